@@ -9,6 +9,11 @@ public final class Amount {
 
   private Amount() {}
 
+  /** Whether {@link InLongRuns} run: with {@code -Dgofka.all=true}, and in every long run. */
+  public static boolean includesAllTests() {
+    return LONG || Boolean.getBoolean("gofka.all");
+  }
+
   /**
    * @param property that says how much, if somebody sets it
    * @param sample for a build

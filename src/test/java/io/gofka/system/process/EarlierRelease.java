@@ -41,9 +41,7 @@ public final class EarlierRelease {
     return root.toAbsolutePath().resolve("gofka");
   }
 
-  /**
-   * The jar. A long run builds it if it isn't there yet. The test is skipped when there is none.
-   */
+  /** The jar, built now if it isn't there yet. The test is skipped when it can't be built. */
   public Path jar() throws IOException {
     if (Files.exists(jar)) { // It appears there when it is complete.
       return jar;
@@ -55,7 +53,6 @@ public final class EarlierRelease {
 
   private void assumeItCanBeBuilt() {
     String why = "no jar of the earlier release " + commit.substring(0, 8) + ": ";
-    Assumptions.assumeTrue(Boolean.getBoolean("gofka.long"), why + "-Dgofka.long=true builds it");
     for (String program : List.of("git", "mvn", "tar")) {
       Assumptions.assumeTrue(isInstalled(program), why + program + " is not installed");
     }

@@ -12,6 +12,10 @@ import java.util.TreeMap;
  * Kafka's, the documentation of the setting says so.
  */
 public final class BrokerConfigs {
+  /** Why settings for logins between Kafka's brokers have no effect. */
+  public static final String OTHER_LOGINS =
+      "nodes connect to each other by gRPC, protected by server.cluster.secret or certificates";
+
   public static final ConfigSet KEYS =
       new ConfigSet("broker", definitions(), BrokerConfigs::ofListener);
 

@@ -55,10 +55,10 @@ final class BrokerSaslKeys {
                 JAAS,
                 null,
                 "Users of PLAIN in addition to the SCRAM users, as options `user_NAME=\"password\"`."
-                    + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`. Other options have"
-                    + " no effect.")
+                    + " Usually set as `listener.name.NAME.plain.sasl.jaas.config`. Options for a broker's"
+                    + " own login, such as `username`, have no effect; others are refused.")
             .allowing(
-                readableBy(JaasConfig.TEXT, text -> JaasConfig.plainUsers((String) text) != null)),
+                new ValueRule(JaasText.FORM, text -> JaasConfig.parse((String) text) != null)),
         ofLong(
             MAX_REAUTH,
             0,

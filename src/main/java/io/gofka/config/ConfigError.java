@@ -11,8 +11,11 @@ package io.gofka.config;
 public record ConfigError(String key, String value, String allowed, String message) {
 
   static ConfigError badValue(ConfigKey key, String value) {
-    String shown = key.sensitive() ? "[hidden]" : value;
-    return of(key.name(), shown, key.allowed());
+    return badValue(key, value, key.allowed());
+  }
+
+  static ConfigError badValue(ConfigKey key, String value, String allowed) {
+    return of(key.name(), key.sensitive() ? "[hidden]" : value, allowed);
   }
 
   /** A value that violates a rule outside of the setting's definition. */

@@ -141,6 +141,8 @@ public record ConfigKey(
     try {
       parse(value);
       return Optional.empty();
+    } catch (RefusedValueException refused) {
+      return Optional.of(ConfigError.badValue(this, value, refused.getMessage()));
     } catch (IllegalArgumentException notAllowed) {
       return Optional.of(ConfigError.badValue(this, value));
     }

@@ -1,24 +1,20 @@
 package io.gofka.config;
 
-import java.io.IOException;
-import java.io.StreamTokenizer;
-import java.io.StringReader;
-import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * Reads {@code sasl.jaas.config}: {@code MODULE required name="value" …;}. The text is never given
- * to JAAS, and no class is loaded for it.
+ * What a broker's {@code sasl.jaas.config} means. The text is never given to JAAS, and no class is
+ * loaded for it.
+ *
+ * @param plainUsers the passwords of the options {@code user_NAME} of a PlainLoginModule, by name
+ * @param ownLogin names of the options with which one of Kafka's brokers logs in at another
  */
-final class JaasConfig {
-  static final String TEXT =
-      "one of Kafka's PlainLoginModule, ScramLoginModule and OAuthBearerLoginModule, as in"
-          + " org.apache.kafka.common.security.plain.PlainLoginModule required"
-          + " user_alice=\"password\";";
-
+public record JaasConfig(Map<String, String> plainUsers, List<String> ownLogin) {
   private static final String PLAIN = "org.apache.kafka.common.security.plain.PlainLoginModule";
 
   private static final Set<String> MODULES =
@@ -27,66 +23,71 @@ final class JaasConfig {
           "org.apache.kafka.common.security.scram.ScramLoginModule",
           "org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule");
 
-  private static final Set<String> FLAGS =
-      Set.of("required", "requisite", "sufficient", "optional");
-
   private static final String USER = "user_";
 
-  private final StreamTokenizer tokens;
-
-  private JaasConfig(String text) {
-    tokens = new StreamTokenizer(new StringReader(text));
-    tokens.resetSyntax();
-    tokens.wordChars('!', 0xff);
-    tokens.whitespaceChars(0, ' ');
-    "=;/".chars().forEach(tokens::ordinaryChar);
-    "\"'".chars().forEach(tokens::quoteChar);
-    tokens.slashSlashComments(true);
-    tokens.slashStarComments(true);
-  }
+  private static final Pattern OWN_LOGIN =
+      Pattern.compile(
+          "username|password|tokenauth|serviceName|debug|clientId|clientSecret|scope"
+              + "|extension_.+|unsecuredLogin.+");
 
   /**
-   * The passwords of the options {@code user_NAME} of a PlainLoginModule, by name. Other options
-   * are for logins between Kafka's brokers, and are ignored.
-   *
-   * @throws IllegalArgumentException when the text has another form; the message doesn't quote it
+   * @throws RefusedValueException when the text has another form, or has a module or an option that
+   *     Gofka can't follow
    */
-  static Map<String, String> plainUsers(String text) {
-    try {
-      return text.isBlank() ? Map.of() : new JaasConfig(text).read();
-    } catch (IOException impossible) {
-      throw new UncheckedIOException(impossible);
-    }
-  }
-
-  private Map<String, String> read() throws IOException {
-    String module = text();
-    require(MODULES.contains(module) && FLAGS.contains(text().toLowerCase(Locale.ROOT)));
+  public static JaasConfig parse(String text) {
     Map<String, String> users = new HashMap<>();
-    while (tokens.nextToken() != ';') {
-      tokens.pushBack();
-      String name = text();
-      require(tokens.nextToken() == '=');
-      String value = text();
-      if (module.equals(PLAIN) && name.startsWith(USER)) {
-        require(name.length() > USER.length() && !value.isEmpty());
-        users.put(name.substring(USER.length()), value);
-      }
+    List<String> ownLogin = new ArrayList<>();
+    for (JaasModule module : JaasText.modules(text)) {
+      requireKnown(module);
+      module
+          .options()
+          .forEach(
+              (option, value) -> {
+                if (OWN_LOGIN.matcher(option).matches()) {
+                  ownLogin.add(option);
+                } else {
+                  requireUser(module, option, value);
+                  users.putIfAbsent(option.substring(USER.length()), value); // As Kafka does.
+                }
+              });
     }
-    require(tokens.nextToken() == StreamTokenizer.TT_EOF);
-    return Map.copyOf(users);
+    return new JaasConfig(Map.copyOf(users), ownLogin.stream().distinct().toList());
   }
 
-  /** The next word or quoted text. */
-  private String text() throws IOException {
-    int type = tokens.nextToken();
-    require(type == StreamTokenizer.TT_WORD || type == '"' || type == '\'');
-    return tokens.sval;
+  private static void requireKnown(JaasModule module) {
+    if (!MODULES.contains(module.className())) {
+      throw new RefusedValueException(
+          "without the module "
+              + module.className()
+              + ": Gofka has Kafka's PlainLoginModule, ScramLoginModule and OAuthBearerLoginModule"
+              + " built in, and loads no others");
+    }
   }
 
-  private static void require(boolean wellFormed) {
-    if (!wellFormed) {
-      throw new IllegalArgumentException(TEXT);
+  private static void requireUser(JaasModule module, String option, String value) {
+    String reason;
+    if (option.startsWith("unsecuredValidator")) {
+      reason = "unsigned tokens are never accepted; signed ones are checked by login.oauth.issuer";
+    } else if (option.startsWith("ssl.")) {
+      reason = "the issuer's certificate is checked with the JVM's javax.net.ssl.trustStore";
+    } else if (!option.startsWith(USER) || option.equals(USER)) {
+      reason = "Kafka's module has no such option; users are written as user_NAME=\"password\"";
+    } else if (!module.className().equals(PLAIN)) {
+      reason =
+          "only PlainLoginModule has users, in Kafka too; login.users."
+              + option.substring(USER.length())
+              + " creates one for SCRAM";
+    } else if (value.isEmpty()) {
+      reason = "nobody can log in with an empty password";
+    } else {
+      return;
     }
+    throw new RefusedValueException(
+        "without the option " + option + " of " + module.name() + ": " + reason);
+  }
+
+  @Override
+  public String toString() {
+    return "JaasConfig" + plainUsers.keySet();
   }
 }

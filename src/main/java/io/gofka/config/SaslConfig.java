@@ -63,7 +63,7 @@ public final class SaslConfig {
         .ofMechanism("PLAIN")
         .text(BrokerSaslKeys.JAAS)
         .filter(text -> mechanisms().contains("PLAIN"))
-        .map(JaasConfig::plainUsers)
+        .map(text -> JaasConfig.parse(text).plainUsers())
         .orElse(Map.of());
   }
 
@@ -103,7 +103,32 @@ public final class SaslConfig {
       return mistake(
           listener, BrokerSaslKeys.MECHANISMS, "some of " + String.join(", ", SUPPORTED));
     }
-    if (!mechanisms.contains(OAUTHBEARER) || text(BrokerSaslKeys.KEYS_URL).isPresent()) {
+    return usersOfAnotherMechanism().or(this::bearerMistake);
+  }
+
+  private Optional<ConfigError> usersOfAnotherMechanism() {
+    String forAll = listener.source(BrokerSaslKeys.JAAS);
+    return mechanisms().stream()
+        .filter(mechanism -> !mechanism.equals("PLAIN"))
+        .map(listener::ofMechanism)
+        .filter(config -> !config.source(BrokerSaslKeys.JAAS).equals(forAll))
+        .filter(
+            config ->
+                !JaasConfig.parse(config.text(BrokerSaslKeys.JAAS).orElse(""))
+                    .plainUsers()
+                    .isEmpty())
+        .findFirst()
+        .map(
+            config ->
+                ConfigError.of(
+                    config.source(BrokerSaslKeys.JAAS),
+                    "[hidden]",
+                    "without options user_NAME, which only PLAIN has; login.users.NAME creates a"
+                        + " user for SCRAM"));
+  }
+
+  private Optional<ConfigError> bearerMistake() {
+    if (!mechanisms().contains(OAUTHBEARER) || text(BrokerSaslKeys.KEYS_URL).isPresent()) {
       return Optional.empty();
     }
     if (!hasKeys()) {

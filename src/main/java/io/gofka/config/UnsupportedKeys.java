@@ -18,9 +18,6 @@ final class UnsupportedKeys {
 
   private static final String NO_PLUGINS = "Gofka loads no classes of Kafka's plug-in interfaces";
 
-  private static final String OTHER_LOGINS =
-      "nodes connect to each other by gRPC, protected by server.cluster.secret or certificates";
-
   private static final String OTHER_QUORUM =
       "Gofka's controllers use gRPC, with their own time-outs";
 
@@ -78,7 +75,7 @@ final class UnsupportedKeys {
   private static List<ConfigKey> definitions() {
     List<ConfigKey> keys = new ArrayList<>();
     keys.addAll(onlyWithTheirDefaults(NO_PLUGINS, SECURITY));
-    keys.addAll(withAnyValue(OTHER_LOGINS, OWN_LOGINS));
+    keys.addAll(withAnyValue(BrokerConfigs.OTHER_LOGINS, OWN_LOGINS));
     keys.addAll(withAnyValue("Gofka has no GSSAPI", KERBEROS));
     keys.addAll(withAnyValue("permissions depend on the user, not on scopes", SCOPES));
     keys.addAll(onlyWithTheirDefaults(NO_TIERED_STORAGE, REMOTE_SWITCH));

@@ -2,6 +2,7 @@ package io.gofka.node.config;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -36,21 +37,45 @@ final class FileSettings {
     return new FileSettings(file, mistakes, notes).read();
   }
 
-  private List<Setting> read() {
+  /**
+   * The text of a file that a setting names, to the letter.
+   *
+   * @throws IllegalArgumentException with the reason why it can't be read
+   */
+  static String text(Path file) {
+    return new String(content(file), StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
+  }
+
+  /**
+   * @throws IllegalArgumentException with the reason why it can't be read
+   */
+  static byte[] content(Path file) {
+    String problem;
     try (InputStream input = Files.newInputStream(file)) {
       byte[] content = input.readNBytes(MAX_FILE_BYTES + 1);
       if (content.length <= MAX_FILE_BYTES) {
-        return parse(content);
+        return content;
       }
-      report("it is larger than " + MAX_FILE_BYTES + " bytes, too large for a configuration");
+      problem = "it is larger than " + MAX_FILE_BYTES + " bytes, too large for a configuration";
     } catch (NoSuchFileException missing) {
-      report("the file doesn't exist");
+      problem = "the file doesn't exist";
     } catch (AccessDeniedException denied) {
-      report("this user is not allowed to read it");
+      problem = "this user is not allowed to read it";
     } catch (IOException unreadable) {
-      report(Files.isDirectory(file) ? "it is a directory" : "it can't be read: " + unreadable);
+      problem = Files.isDirectory(file) ? "it is a directory" : "it can't be read: " + unreadable;
     }
-    return List.of();
+    throw new IllegalArgumentException(problem);
+  }
+
+  private List<Setting> read() {
+    byte[] content;
+    try {
+      content = content(file);
+    } catch (IllegalArgumentException unreadable) {
+      report(unreadable.getMessage());
+      return List.of();
+    }
+    return parse(content);
   }
 
   private List<Setting> parse(byte[] content) {

@@ -23,6 +23,15 @@ final class LoginKeys {
               + " once: after it was altered or deleted, this setting has no effect. In the name of a"
               + " variable, a NAME in capitals means one in lower case.");
 
+  static final NodeKey<String> JAAS_FILE =
+      key(
+          "login.jaas_file",
+          "the path of a file",
+          "A JAAS file of Kafka's broker, with the sections `KafkaServer` and `name.KafkaServer`."
+              + " Default: the JVM's option -D"
+              + JaasFile.PROPERTY
+              + ".");
+
   static final NodeKey<String> ISSUER =
       key(
           "login.oauth.issuer",

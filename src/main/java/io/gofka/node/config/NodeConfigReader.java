@@ -3,11 +3,13 @@ package io.gofka.node.config;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.BrokerConfigs;
 import io.gofka.config.ConfigError;
+import io.gofka.config.JaasConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,11 +43,12 @@ public final class NodeConfigReader {
    */
   public static NodeConfig read(Optional<Path> file, Map<String, String> environment) {
     NodeConfigReader reader = new NodeConfigReader();
+    JaasFile.ofJvm().ifPresent(reader::takeOrOverride);
     file.ifPresent(
         path ->
             FileSettings.read(path, reader.mistakes, reader.notes).forEach(reader::takeOrOverride));
     EnvironmentSettings.read(environment, reader.notes).forEach(reader::takeOrOverride);
-    return reader.checked();
+    return reader.checked(environment);
   }
 
   /**
@@ -60,7 +63,7 @@ public final class NodeConfigReader {
             (key, value) ->
                 reader.takeOrOverride(
                     new Setting(key, value, "given settings", Setting.Form.YAML)));
-    return reader.checked();
+    return reader.checked(Map.of());
   }
 
   private void takeOrOverride(Setting setting) {
@@ -68,7 +71,20 @@ public final class NodeConfigReader {
     settings.put(setting.key(), setting);
   }
 
-  private NodeConfig checked() {
+  /** A property of the JVM, or one that Kafka's start script would give to it. */
+  private static Optional<String> property(String name, Map<String, String> environment) {
+    Matcher option =
+        Pattern.compile("(?:^|\\s)-D" + Pattern.quote(name) + "=(\\S*)")
+            .matcher(environment.getOrDefault("KAFKA_OPTS", ""));
+    return option.find()
+        ? Optional.of(option.group(1))
+        : Optional.ofNullable(System.getProperty(name));
+  }
+
+  private NodeConfig checked(Map<String, String> environment) {
+    if (settings.containsKey(LoginKeys.JAAS_FILE.name())) {
+      new JaasFile(name -> property(name, environment), mistakes, notes).addTo(settings);
+    }
     Map<String, Setting> understood = new LinkedHashMap<>();
     Set<String> notUnderstood = new HashSet<>();
     for (Setting written : settings.values()) {
@@ -166,12 +182,21 @@ public final class NodeConfigReader {
 
   /** One line for all of them: a complete configuration of Kafka has many. */
   private Optional<String> noteAboutNoEffect(NodeValues values) {
-    Map<String, List<String>> keysByReason = new TreeMap<>();
+    Map<String, Set<String>> keysByReason = new TreeMap<>();
     for (Setting setting : settings.values()) {
+      if (setting.key().endsWith(".sasl.jaas.config")) {
+        for (String option : JaasConfig.parse(setting.value()).ownLogin()) {
+          keysByReason
+              .computeIfAbsent(BrokerConfigs.OTHER_LOGINS, r -> new LinkedHashSet<>())
+              .add("the JAAS option " + option);
+        }
+      }
       noEffect(setting.key(), values)
           .ifPresent(
               reason ->
-                  keysByReason.computeIfAbsent(reason, r -> new ArrayList<>()).add(setting.name()));
+                  keysByReason
+                      .computeIfAbsent(reason, r -> new LinkedHashSet<>())
+                      .add(setting.name()));
     }
     return keysByReason.isEmpty()
         ? Optional.empty()

@@ -336,6 +336,7 @@ public final class NodeKeys {
           REPLICA_FETCH_INTERVAL,
           JOINING_DURATION,
           LoginKeys.USER,
+          LoginKeys.JAAS_FILE,
           LoginKeys.ISSUER,
           LoginKeys.AUDIENCE,
           LoginKeys.CLAIM,

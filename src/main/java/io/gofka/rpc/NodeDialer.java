@@ -4,6 +4,7 @@ import io.gofka.common.Backoff;
 import io.gofka.common.HostNames;
 import io.gofka.common.HostPort;
 import io.gofka.common.NodeFaults;
+import io.gofka.security.tls.TlsMaterial;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http2Settings;
@@ -12,6 +13,7 @@ import io.vertx.core.http.HttpClientOptions;
 import io.vertx.core.http.HttpVersion;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /** Opens connections to other nodes. */
@@ -30,12 +32,18 @@ public final class NodeDialer {
   /** Names of the nodes that have answered at an address. */
   private final Map<HostPort, String> known = new HashMap<>();
 
+  /** With which the sessions that the agent may resume were begun. */
+  private Optional<TlsMaterial> ofSessions;
+
+  private Future<?> sessionsForgotten = Future.succeededFuture();
+
   public NodeDialer(
       Vertx vertx, RpcSettings settings, Greetings greetings, RandomGenerator random) {
     this.vertx = vertx;
     this.settings = settings;
     this.greetings = greetings;
     this.random = random;
+    this.ofSessions = tlsMaterial();
     this.agent =
         vertx.createHttpClient(
             settings.tls().map(tls -> tls.applyTo(options())).orElseGet(NodeDialer::options));
@@ -71,7 +79,23 @@ public final class NodeDialer {
         : open(address, toNodeId);
   }
 
+  private Optional<TlsMaterial> tlsMaterial() {
+    return settings.tls().map(tls -> tls.load().current());
+  }
+
+  /** A resumed TLS session would go on with the certificates of files that have changed since. */
   private Future<NodeConnection> open(HostPort address, String toNodeId) {
+    Optional<TlsMaterial> now = tlsMaterial();
+    if (!now.equals(ofSessions) || sessionsForgotten.failed()) {
+      ofSessions = now;
+      sessionsForgotten =
+          agent.updateSSLOptions(
+              settings.tls().orElseThrow().applyTo(options()).getSslOptions(), true);
+    }
+    return sessionsForgotten.compose(done -> connect(address, toNodeId));
+  }
+
+  private Future<NodeConnection> connect(HostPort address, String toNodeId) {
     return NodeConnection.open(
             vertx,
             agent,

@@ -227,6 +227,14 @@ public final class NodeServer {
       connection.close();
       return;
     }
+    if (settings.tls().filter(tls -> !tls.stillTrustsClient(connection)).isPresent()) {
+      refusals.refused(
+          host(connection),
+          "it has resumed a TLS session whose certificate is not trusted any more",
+          "certificate");
+      forgetTlsSessions().onComplete(done -> connection.close());
+      return;
+    }
     if (settings.tls().isPresent() && !NodeTls.isOfNode(connection)) {
       refusals.refused(
           host(connection), "its certificate is only for a client, not for a node", "certificate");
@@ -245,6 +253,13 @@ public final class NodeServer {
           faults.onClosed(connection);
           List.copyOf(node.closers).forEach(Runnable::run);
         });
+  }
+
+  /** Otherwise a node with a renewed certificate would resume its former session again. */
+  private Future<Boolean> forgetTlsSessions() {
+    return http.updateSSLOptions(
+            settings.tls().orElseThrow().applyTo(httpOptions()).getSslOptions(), true)
+        .onFailure(cause -> LOG.error("The TLS sessions of other nodes can't be ended", cause));
   }
 
   private void onRequest(HttpServerRequest request) {

@@ -80,6 +80,15 @@ public final class NodeTls {
     return new JdkSSLEngineOptions().setUseWorkerThread(true);
   }
 
+  /** The handshake of a resumed session has checked no certificate. */
+  boolean stillTrustsClient(HttpConnection connection) {
+    try {
+      return load().trustsClient(connection.peerCertificates());
+    } catch (SSLPeerUnverifiedException unknown) {
+      return false;
+    }
+  }
+
   /**
    * Whether the client's certificate may also be that of a server, as every node's must. So a
    * certificate that the same CA has issued only for a Kafka client doesn't make its owner a node.

@@ -2,6 +2,7 @@ package io.gofka.rpc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -11,8 +12,10 @@ import io.gofka.common.HostPort;
 import io.gofka.rpc.metadata.Leaders;
 import io.gofka.security.tls.CertificateAuthority;
 import io.gofka.security.tls.Identity;
+import io.gofka.security.tls.TlsMaterial;
 import io.gofka.security.tls.TlsSettings;
 import io.gofka.system.process.Await;
+import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Who gets a connection to a node with {@code server.cluster.tls}. */
@@ -65,12 +70,20 @@ class NodeTlsTest {
 
   private Optional<NodeTls> tls(String name, Identity own, CertificateAuthority trusted)
       throws IOException {
+    return tls(name, own, trusted, "TLSv1.2,TLSv1.3");
+  }
+
+  private Optional<NodeTls> tls(
+      String name, Identity own, CertificateAuthority trusted, String protocols)
+      throws IOException {
     Path keys = Files.writeString(folder.resolve(name + ".pem"), own.keyPem() + own.chainPem());
     Path ca = Files.writeString(folder.resolve(name + "-ca.pem"), trusted.identity().chainPem());
     NodeTls tls =
         new NodeTls(
             TlsSettings.of(
                 Map.of(
+                    "ssl.enabled.protocols",
+                    protocols,
                     "ssl.keystore.location",
                     keys.toString(),
                     "ssl.truststore.location",
@@ -93,24 +106,34 @@ class NodeTlsTest {
 
   /** On a busy machine a handshake may be too late, so this tries until the outcome is logged. */
   private String dialUntil(Optional<NodeTls> tls, HostPort address, String expected) {
-    Greetings greetings = new Greetings(client.bus, new Leaders(true));
     String[] outcome = {""};
     Await.until(
         () -> expected + " in " + outcome[0] + logged(),
         LIMIT,
         () -> {
-          outcome[0] =
-              client.call(
-                  () ->
-                      new NodeDialer(
-                              client.vertx, settings(tls), greetings, new SplittableRandom(1))
-                          .dial(address, "")
-                          .onSuccess(NodeConnection::close)
-                          .map(open -> "connected to " + open.remote().nodeId())
-                          .otherwise(Throwable::getMessage));
+          outcome[0] = dial(dialer(tls), address);
           return (outcome[0] + logged()).contains(expected);
         });
     return outcome[0];
+  }
+
+  /** It keeps its TLS sessions from one connection to the next. */
+  private NodeDialer dialer(Optional<NodeTls> tls) {
+    Greetings greetings = new Greetings(client.bus, new Leaders(true));
+    return client.call(
+        () ->
+            Future.succeededFuture(
+                new NodeDialer(client.vertx, settings(tls), greetings, new SplittableRandom(1))));
+  }
+
+  private String dial(NodeDialer dialer, HostPort address) {
+    return client.call(
+        () ->
+            dialer
+                .dial(address, "")
+                .onSuccess(NodeConnection::close)
+                .map(open -> "connected to " + open.remote().nodeId())
+                .otherwise(Throwable::getMessage));
   }
 
   private void assertRefused(Optional<NodeTls> tls, HostPort address, String sentence) {
@@ -130,6 +153,52 @@ class NodeTlsTest {
     var unused = tls("a", node(OTHER), OTHER);
 
     assertEquals(CONNECTED, dialUntil(tls("c", node(OTHER), OTHER), server.address(), CONNECTED));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+  void serverResumesNoSessionOfACaThatWasRemoved(String protocol) throws IOException {
+    NodeDialer dialer = dialer(tls("b", node(CA), CA, protocol));
+    awaitOutcome(dialer, CONNECTED);
+
+    var unused = tls("a", node(CA), OTHER);
+    dialUntil(tls("c", node(OTHER), CA), server.address(), CONNECTED);
+
+    assertNotEquals(CONNECTED, dial(dialer, server.address()));
+
+    // This dialer doesn't follow its files, so it is the server that must end the session.
+    dialUntilRefusedInHandshake(dialer);
+  }
+
+  private void dialUntilRefusedInHandshake(NodeDialer dialer) {
+    Await.until(
+        this::logged,
+        LIMIT,
+        () ->
+            !dial(dialer, server.address()).equals(CONNECTED)
+                && logged().contains("it has no certificate of a CA"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TLSv1.3", "TLSv1.2"})
+  void clientResumesNoSessionOfACaThatWasRemoved(String protocol) throws IOException {
+    NodeTls own = tls("b", node(CA), CA, protocol).orElseThrow();
+    client.vertx.runOnContext(v -> own.watch(client.vertx));
+    NodeDialer dialer = dialer(Optional.of(own));
+    awaitOutcome(dialer, CONNECTED);
+
+    TlsMaterial before = own.load().current();
+    Files.writeString(folder.resolve("b-ca.pem"), OTHER.identity().chainPem());
+    Await.until(() -> "the files are read", LIMIT, () -> !own.load().current().equals(before));
+
+    assertNotEquals(CONNECTED, dial(dialer, server.address()));
+
+    Files.writeString(folder.resolve("b-ca.pem"), CA.identity().chainPem());
+    awaitOutcome(dialer, CONNECTED);
+  }
+
+  private void awaitOutcome(NodeDialer dialer, String expected) {
+    Await.until(() -> expected, LIMIT, () -> dial(dialer, server.address()).equals(expected));
   }
 
   @Test

@@ -5,9 +5,13 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SSLOptions;
 import io.vertx.core.net.TrustOptions;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,6 +149,17 @@ public final class FileTls implements AutoCloseable {
     return settings;
   }
 
+  /** Whether a full handshake would accept this chain of a client now. */
+  public boolean trustsClient(List<Certificate> chain) {
+    X509Certificate[] all = chain.toArray(X509Certificate[]::new);
+    try {
+      current.trustManager().checkClientTrusted(all, all[0].getPublicKey().getAlgorithm());
+      return true;
+    } catch (CertificateException untrusted) {
+      return false;
+    }
+  }
+
   /** For Vert.x: always the current keys. */
   public KeyCertOptions keyCertOptions() {
     return KeyCertOptions.wrap(keys);
@@ -158,7 +173,7 @@ public final class FileTls implements AutoCloseable {
   /**
    * Sets keys, trust, protocols and cipher suites in the options of a Vert.x server or client,
    * which then needs no update when the files change. Client certificates and host names are left
-   * to the caller.
+   * to the caller, and so are resumed sessions, for which Java checks no certificate.
    */
   public <T extends SSLOptions> T applyTo(T options) {
     if (settings.hasKey()) {

@@ -118,7 +118,8 @@ final class OtherNodes {
         .<Throwable>map(
             reason ->
                 new StartException(
-                    "server.port: can't listen for other nodes at "
+                    (config.server().bindHost().isPresent() ? "server.bind_address, " : "")
+                        + "server.port: can't listen for other nodes at "
                         + config.server().bindAddress()
                         + ": "
                         + reason

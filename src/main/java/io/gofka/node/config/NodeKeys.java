@@ -45,6 +45,16 @@ public final class NodeKeys {
           NodeKeyForms::host,
           "Host name or address at which the other nodes reach this one.");
 
+  static final NodeKey<String> BIND_ADDRESS =
+      key(
+          "server.bind_address",
+          null,
+          "a host name or an address",
+          NodeKeyForms::host,
+          "Address of this machine at which server.port is open, such as that of a private"
+              + " network. Default: server.address if that is a loopback address, otherwise all"
+              + " addresses.");
+
   static final NodeKey<Integer> PORT =
       key(
           "server.port",
@@ -309,6 +319,7 @@ public final class NodeKeys {
           ROLES,
           DATA_DIR,
           ADDRESS,
+          BIND_ADDRESS,
           PORT,
           MAX_RECONNECTION_RETRIES,
           INITIAL_BACKOFF,

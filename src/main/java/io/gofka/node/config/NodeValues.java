@@ -236,6 +236,7 @@ final class NodeValues {
             id().map(OptionalInt::of).orElse(OptionalInt.empty()),
             address().host(),
             address().port(),
+            value(NodeKeys.BIND_ADDRESS),
             roles(),
             dataDir(),
             logDirs(),

@@ -22,6 +22,7 @@ import java.util.UUID;
  * @param id the number by which Kafka clients know it; empty when the controllers assign one
  * @param address host name at which other nodes reach it
  * @param port for gRPC connections of other nodes
+ * @param bindHost at which that port is open, if it is configured
  * @param dataDir directory for metadata, the node's id and its lock
  * @param logDirs directories for partitions, at least one
  * @param peers the configured controllers, by node id; a controller without peers is the only entry
@@ -35,6 +36,7 @@ public record ServerSettings(
     OptionalInt id,
     String address,
     int port,
+    Optional<String> bindHost,
     Set<Role> roles,
     Path dataDir,
     List<Path> logDirs,
@@ -76,12 +78,12 @@ public record ServerSettings(
   }
 
   /**
-   * Address to listen at for other nodes. The configured name may be that of a proxy or another
-   * network interface, so the node listens on all interfaces, unless the name is one of the
-   * loopback interface.
+   * Address to listen at for other nodes. The name by which they reach it may be that of a proxy or
+   * another network interface, so by default the node listens on all interfaces, unless the name is
+   * one of the loopback interface.
    */
   public HostPort bindAddress() {
-    return hostPort().isLoopback() ? hostPort() : new HostPort("0.0.0.0", port);
+    return new HostPort(bindHost.orElse(hostPort().isLoopback() ? address : "0.0.0.0"), port);
   }
 
   /** Address at which other nodes reach it. */

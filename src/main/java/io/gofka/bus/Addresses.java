@@ -120,6 +120,10 @@ public final class Addresses {
   public static final Address<AskToStop.Await, AskToStop.Answer> BEFORE_STOP =
       new Address<>("metadata.before-stop");
 
+  /** Waits for the permit that an advice lacks, if any. Answered by BeforeStopVerticle. */
+  public static final Address<AskToStop.Stopping, AskToStop.Answer> STOPPING =
+      new Address<>("metadata.stopping");
+
   /**
    * Sends a command once to the node that is the active controller; for ForwardingVerticle.
    * Answered by RpcVerticle. Errors: NOT_CONTROLLER when the command was not carried out, because

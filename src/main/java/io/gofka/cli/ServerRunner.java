@@ -155,6 +155,7 @@ public final class ServerRunner {
 
   private static void stop(RunningNode node, Logger log) {
     try {
+      node.awaitTurnToStop().toCompletionStage().toCompletableFuture().get();
       node.stop()
           .toCompletionStage()
           .toCompletableFuture()

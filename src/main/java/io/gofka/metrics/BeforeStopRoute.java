@@ -3,10 +3,13 @@ package io.gofka.metrics;
 import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.metadata.command.AskToStop;
+import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpVersion;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -14,6 +17,9 @@ import java.util.OptionalInt;
  * {@code GET /health/before-stop?seconds=240}: to be called before the node is stopped; answered
  * when that harms nobody, and at the latest after the given time. Kubernetes calls it as {@code
  * preStop} hook and ignores the status.
+ *
+ * <p>Only a program on this machine takes the node's permit to stop. For other callers the node
+ * takes it when the signal to stop follows the answer.
  */
 final class BeforeStopRoute {
   /**
@@ -24,10 +30,12 @@ final class BeforeStopRoute {
   record Answer(int status, String text) {}
 
   /** Longest time that a request may ask for. */
-  static final int MAX_SECONDS = 300;
+  static final int MAX_SECONDS = AskToStop.MAX_WAIT_MS / 1_000;
 
   private static final int DEFAULT_SECONDS = 60;
   private static final String SECONDS = "seconds";
+  private static final List<String> PROXY_HEADERS =
+      List.of("Forwarded", "Via", "X-Forwarded-For", "X-Forwarded-Proto", "X-Real-IP");
 
   /**
    * Time between signs of life on a connection that waits; less than the server's time limit for
@@ -57,10 +65,21 @@ final class BeforeStopRoute {
                 request.response().writeContinue();
               }
             });
-    return bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(seconds.getAsInt() * 1_000))
+    return bus.request(
+            Addresses.BEFORE_STOP, new AskToStop.Await(seconds.getAsInt() * 1_000, kind(request)))
         .map(BeforeStopRoute::answer)
         .otherwise(cause -> new Answer(503, "not known: " + cause.getMessage()))
         .onComplete(done -> vertx.cancelTimer(signs));
+  }
+
+  /** A browser sends what any page tells it to, and a proxy what anybody does. */
+  private static AskToStop.Kind kind(HttpServerRequest request) {
+    boolean own =
+        NetUtil.createInetAddressFromIpAddressString(request.remoteAddress().hostAddress())
+                .isLoopbackAddress()
+            && !String.valueOf(request.getHeader(HttpHeaders.USER_AGENT)).startsWith("Mozilla/")
+            && PROXY_HEADERS.stream().noneMatch(request.headers()::contains);
+    return own ? AskToStop.Kind.PERMIT : AskToStop.Kind.ADVICE;
   }
 
   private static Answer answer(AskToStop.Answer answer) {

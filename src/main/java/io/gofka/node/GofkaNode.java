@@ -8,6 +8,7 @@ import io.gofka.demo.Processes;
 import io.gofka.fault.FaultVerticle;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.LogShards;
+import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.node.BeforeStopVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataFollowerVerticle;
@@ -293,6 +294,18 @@ public final class GofkaNode implements RunningNode {
   /** How partitions are distributed over shards. */
   LogShards shards() {
     return context.shards();
+  }
+
+  @Override
+  public synchronized Future<Void> awaitTurnToStop() {
+    if (end.isPresent() || broken().isComplete()) {
+      return Future.succeededFuture();
+    }
+    return context
+        .bus()
+        .request(Addresses.STOPPING, new AskToStop.Stopping())
+        .<Void>mapEmpty()
+        .otherwiseEmpty();
   }
 
   @Override

@@ -21,6 +21,14 @@ public interface RunningNode {
   /** Completes with the reason, as a sentence, when the node has failed and must be stopped. */
   Future<String> broken();
 
+  /**
+   * Completes when a stop that was announced at {@code /health/before-stop} harms no other node,
+   * and at once for any other stop. The node works as usual meanwhile. Never fails.
+   */
+  default Future<Void> awaitTurnToStop() {
+    return Future.succeededFuture();
+  }
+
   /** Refuses new requests, completes those in progress, and leaves the data in a clean state. */
   Future<Void> stop();
 }

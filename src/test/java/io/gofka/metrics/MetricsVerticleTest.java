@@ -219,6 +219,28 @@ class MetricsVerticleTest {
   }
 
   @Test
+  void browsersAndProxiesOnThisMachineTakeNoPermit() throws Exception {
+    await(
+        on(
+            () ->
+                bus.serve(
+                    Addresses.BEFORE_STOP,
+                    wait -> Future.succeededFuture(new AskToStop.Answer(wait.kind().name())))));
+    URI uri = URI.create("http://127.0.0.1:" + verticle.actualPort() + "/health/before-stop");
+    var kinds =
+        Map.of(
+            List.of("User-Agent", "curl/8"), "PERMIT",
+            List.of("User-Agent", "Mozilla/5.0"), "ADVICE",
+            List.of("X-Forwarded-For", "192.0.2.1"), "ADVICE");
+    for (var kind : kinds.entrySet()) {
+      var request = HttpRequest.newBuilder(uri).header(kind.getKey().get(0), kind.getKey().get(1));
+      assertEquals(
+          "the node should not stop yet: " + kind.getValue() + "\n",
+          HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofString()).body());
+    }
+  }
+
+  @Test
   void otherPathsAndMethodsAreRefused() throws Exception {
     assertEquals(404, ask("GET", "/").statusCode());
     assertEquals(405, ask("POST", "/metrics").statusCode());

@@ -8,7 +8,18 @@ import io.gofka.bus.WaitingRequest;
  *
  * @param nodeId name of the node
  */
-public record AskToStop(String nodeId) {
+public record AskToStop(String nodeId, Kind kind) {
+  /** Longest time that a node waits until it may stop. */
+  public static final int MAX_WAIT_MS = 300_000;
+
+  /** What is asked for. */
+  public enum Kind {
+    /** The permission, for which other nodes then wait. */
+    PERMIT,
+    /** Only whether it could be had now. That changes nothing for a node that asks for one. */
+    ADVICE
+  }
+
   /**
    * The answer.
    *
@@ -27,5 +38,16 @@ public record AskToStop(String nodeId) {
    * Waits until this node may stop, and for at most {@code maxWaitMs}; then the answer is the
    * obstacle that remains.
    */
-  public record Await(int maxWaitMs) implements WaitingRequest {}
+  public record Await(int maxWaitMs, Kind kind) implements WaitingRequest {}
+
+  /**
+   * The process has been told to stop. If that follows an advice, waits for the permission, for the
+   * rest of the time for which the advice was asked.
+   */
+  public record Stopping() implements WaitingRequest {
+    @Override
+    public int maxWaitMs() {
+      return MAX_WAIT_MS;
+    }
+  }
 }

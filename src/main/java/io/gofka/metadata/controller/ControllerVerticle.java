@@ -390,7 +390,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
 
   private CommandResult<?> mayStop(AskToStop ask) {
     checkLeading();
-    return asResult(permits.onAsked(ask.nodeId(), machine.committed(), log.state(), log.nowMs()));
+    return asResult(permits.onAsked(ask, machine.committed(), log.state(), log.nowMs()));
   }
 
   private <R> CommandResult<R> asResult(R reply) {

@@ -1,5 +1,6 @@
 package io.gofka.metadata.controller;
 
+import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.AskToStop.Answer;
 import io.gofka.metadata.decision.StopRules;
 import io.gofka.metadata.image.BrokerImage;
@@ -25,6 +26,8 @@ import java.util.stream.Collectors;
  *
  * <p>If every node that runs has been asking for a while, the whole cluster is being stopped. Then
  * waiting would help nobody, and all may stop.
+ *
+ * <p>Anybody can make a node ask for advice, so such a question has no effect on permissions.
  *
  * <p>Confined to one thread, without I/O or clock; {@code nowMs} is monotonic.
  */
@@ -54,12 +57,17 @@ final class StopPermits {
 
   private final Map<String, Permit> permits = new HashMap<>();
   private final Map<String, Wish> wishes = new HashMap<>();
+
+  /** Like {@link #wishes}, but also of those who ask for advice. */
+  private final Map<String, Wish> questions = new HashMap<>();
+
   private long activeSinceMs;
 
   /** This controller has become the active one. */
   void onActive(long nowMs) {
     permits.clear();
     wishes.clear();
+    questions.clear();
     activeSinceMs = nowMs;
   }
 
@@ -68,20 +76,29 @@ final class StopPermits {
    *
    * @param image of the committed metadata
    */
-  Answer onAsked(String nodeId, ClusterImage image, QuorumState quorum, long nowMs) {
+  Answer onAsked(AskToStop asked, ClusterImage image, QuorumState quorum, long nowMs) {
+    String nodeId = asked.nodeId();
+    boolean wantsPermit = asked.kind() == AskToStop.Kind.PERMIT;
     permits.entrySet().removeIf(permit -> isOver(permit.getKey(), permit.getValue(), image, nowMs));
-    wishes.values().removeIf(wish -> nowMs - wish.lastMs >= INTEREST_MS);
-    wishes.merge(nodeId, new Wish(nowMs, nowMs), (old, now) -> new Wish(old.sinceMs, nowMs));
+    note(questions, nodeId, nowMs);
+    if (wantsPermit) {
+      note(wishes, nodeId, nowMs);
+    }
     Set<String> others = running(image, quorum, nowMs);
     others.remove(nodeId);
     Optional<String> obstacle =
-        others.isEmpty() || allStop(others, nodeId, nowMs)
+        others.isEmpty() || allStop(wantsPermit ? wishes : questions, others, nodeId, nowMs)
             ? Optional.empty()
             : obstacle(nodeId, image, quorum, nowMs);
-    if (obstacle.isEmpty()) {
+    if (obstacle.isEmpty() && wantsPermit) {
       permits.put(nodeId, new Permit(nowMs + PERMIT_MS, epoch(nodeId, image)));
     }
     return obstacle.map(Answer::new).orElse(Answer.GO);
+  }
+
+  private static void note(Map<String, Wish> wishes, String nodeId, long nowMs) {
+    wishes.values().removeIf(wish -> nowMs - wish.lastMs >= INTEREST_MS);
+    wishes.merge(nodeId, new Wish(nowMs, nowMs), (old, now) -> new Wish(old.sinceMs, nowMs));
   }
 
   private static boolean isOver(String nodeId, Permit permit, ClusterImage image, long nowMs) {
@@ -114,7 +131,8 @@ final class StopPermits {
         .collect(Collectors.toCollection(HashSet::new));
   }
 
-  private boolean allStop(Set<String> others, String nodeId, long nowMs) {
+  private static boolean allStop(
+      Map<String, Wish> wishes, Set<String> others, String nodeId, long nowMs) {
     return wishes.keySet().containsAll(others)
         && nowMs - wishes.get(nodeId).sinceMs >= ALL_STOP_MS
         && others.stream().allMatch(other -> nowMs - wishes.get(other).sinceMs >= ALL_STOP_MS);

@@ -8,6 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.AskToStop.Answer;
+import io.gofka.metadata.command.AskToStop.Kind;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.vertx.core.Future;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Lets those who are about to stop this node wait until that harms nobody: it asks the active
@@ -38,9 +40,9 @@ public final class BeforeStopVerticle extends VerticleBase {
   private final Bus bus;
   private final String nodeId;
   private final Clock clock;
-  private final Set<Promise<Answer>> waiting = new HashSet<>();
-  private StopWait wait;
-  private Answer last = new Answer("the active controller has not answered yet");
+  private final Requests forPermit = new Requests(Kind.PERMIT);
+  private final Requests forAdvice = new Requests(Kind.ADVICE);
+  private final LastAdvice advice = new LastAdvice();
 
   public BeforeStopVerticle(Bus bus, String nodeId, Clock clock) {
     this.bus = bus;
@@ -50,55 +52,31 @@ public final class BeforeStopVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.serve(Addresses.BEFORE_STOP, this::await);
+    return bus.serve(Addresses.BEFORE_STOP, this::await)
+        .compose(next -> bus.serve(Addresses.STOPPING, stopping -> onStopping()));
   }
 
   @Override
   public Future<?> stop() {
-    List.copyOf(waiting).forEach(one -> one.tryComplete(Answer.GO)); // It stops already.
-    return bus.withdraw(Addresses.BEFORE_STOP);
+    forPermit.letGo(); // It stops already.
+    forAdvice.letGo();
+    return Future.all(bus.withdraw(Addresses.BEFORE_STOP), bus.withdraw(Addresses.STOPPING));
   }
 
   private Future<Answer> await(AskToStop.Await request) {
-    if (waiting.size() >= MAX_WAITING) {
-      return Future.failedFuture(
-          new ApiException(
-              ErrorCode.THROTTLING_QUOTA_EXCEEDED,
-              MAX_WAITING + " requests already wait until this node may stop"));
+    if (request.kind() == Kind.PERMIT) {
+      return forPermit.await(request.maxWaitMs());
     }
-    Promise<Answer> answer = Promise.promise();
-    boolean first = waiting.isEmpty();
-    waiting.add(answer);
-    long timer = vertx.setTimer(Math.max(1, request.maxWaitMs()), over -> answer.tryComplete(last));
-    if (first) {
-      wait = new StopWait(nodeId);
-      ask(wait);
-    }
-    return answer
-        .future()
-        .onComplete(
-            done -> {
-              vertx.cancelTimer(timer);
-              waiting.remove(answer);
-            });
+    long deadlineMs = clock.nowMs() + request.maxWaitMs();
+    // Also after a refusal: Kubernetes stops the node whatever the answer is.
+    return forAdvice
+        .await(request.maxWaitMs())
+        .andThen(answered -> advice.onAnswered(deadlineMs, clock.nowMs()));
   }
 
-  private void ask(StopWait current) {
-    long askedMs = clock.nowMs();
-    ForwardingVerticle.ask(
-            bus,
-            new CommandRequest<>(
-                Commands.ASK_TO_STOP, new AskToStop(nodeId), Principal.ANONYMOUS, ANSWER_MS))
-        .map(current::onAnswer)
-        .recover(
-            cause ->
-                bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
-                    .map(
-                        image ->
-                            current.onFailure(
-                                code(cause), cause.getMessage(), image, askedMs, clock.nowMs())))
-        .onSuccess(answer -> onAnswer(current, answer))
-        .onFailure(cause -> LOG.debug("This node has stopped", cause));
+  private Future<Answer> onStopping() {
+    long leftMs = advice.timeLeftMs(clock.nowMs());
+    return leftMs > 0 ? forPermit.await(leftMs) : Future.succeededFuture(Answer.GO);
   }
 
   private static ErrorCode code(Throwable cause) {
@@ -107,25 +85,88 @@ public final class BeforeStopVerticle extends VerticleBase {
         : ErrorCode.UNKNOWN_SERVER_ERROR;
   }
 
-  private void onAnswer(StopWait current, Answer answer) {
-    if (current != wait || waiting.isEmpty()) {
-      return;
+  /** The requests of one kind. Each has its own limit, so that those for advice crowd out none. */
+  private final class Requests {
+    private final Kind kind;
+    private final Level level;
+    private final Set<Promise<Answer>> waiting = new HashSet<>();
+    private StopWait wait;
+    private Answer last = new Answer("the active controller has not answered yet");
+
+    Requests(Kind kind) {
+      this.kind = kind;
+      this.level = kind == Kind.PERMIT ? Level.INFO : Level.DEBUG;
     }
-    if (answer.mayStop()) {
-      LOG.info("This node may stop now");
-      List.copyOf(waiting).forEach(one -> one.tryComplete(answer));
-      return;
+
+    void letGo() {
+      List.copyOf(waiting).forEach(one -> one.tryComplete(Answer.GO));
     }
-    if (!answer.equals(last)) {
-      LOG.info("This node should not stop yet: {}", answer.obstacle());
+
+    private Future<Answer> await(long maxWaitMs) {
+      if (waiting.size() >= MAX_WAITING) {
+        return Future.failedFuture(
+            new ApiException(
+                ErrorCode.THROTTLING_QUOTA_EXCEEDED,
+                MAX_WAITING + " requests already wait until this node may stop"));
+      }
+      Promise<Answer> answer = Promise.promise();
+      boolean first = waiting.isEmpty();
+      waiting.add(answer);
+      long timer = vertx.setTimer(Math.max(1, maxWaitMs), over -> answer.tryComplete(last));
+      if (first) {
+        wait = new StopWait(nodeId);
+        ask(wait);
+      }
+      return answer
+          .future()
+          .onComplete(
+              done -> {
+                vertx.cancelTimer(timer);
+                waiting.remove(answer);
+              });
     }
-    last = answer;
-    vertx.setTimer(
-        INTERVAL_MS,
-        due -> {
-          if (current == wait && !waiting.isEmpty()) {
-            ask(current);
-          }
-        });
+
+    private void ask(StopWait current) {
+      long askedMs = clock.nowMs();
+      ForwardingVerticle.ask(
+              bus,
+              new CommandRequest<>(
+                  Commands.ASK_TO_STOP,
+                  new AskToStop(nodeId, kind),
+                  Principal.ANONYMOUS,
+                  ANSWER_MS))
+          .map(current::onAnswer)
+          .recover(
+              cause ->
+                  bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+                      .map(
+                          image ->
+                              current.onFailure(
+                                  code(cause), cause.getMessage(), image, askedMs, clock.nowMs())))
+          .onSuccess(answer -> onAnswer(current, answer))
+          .onFailure(cause -> LOG.debug("This node has stopped", cause));
+    }
+
+    private void onAnswer(StopWait current, Answer answer) {
+      if (current != wait || waiting.isEmpty()) {
+        return;
+      }
+      if (answer.mayStop()) {
+        LOG.atLevel(level).log("This node may stop now");
+        List.copyOf(waiting).forEach(one -> one.tryComplete(answer));
+        return;
+      }
+      if (!answer.equals(last)) {
+        LOG.info("This node should not stop yet: {}", answer.obstacle());
+      }
+      last = answer;
+      vertx.setTimer(
+          INTERVAL_MS,
+          due -> {
+            if (current == wait && !waiting.isEmpty()) {
+              ask(current);
+            }
+          });
+    }
   }
 }

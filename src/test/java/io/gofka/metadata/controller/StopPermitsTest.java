@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
+import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.AskToStop.Answer;
+import io.gofka.metadata.command.AskToStop.Kind;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
@@ -93,7 +95,11 @@ class StopPermitsTest {
   }
 
   private Answer ask(int node) {
-    return permits.onAsked("n" + node, image(), quorum(), nowMs);
+    return permits.onAsked(new AskToStop("n" + node, Kind.PERMIT), image(), quorum(), nowMs);
+  }
+
+  private Answer advise(int node) {
+    return permits.onAsked(new AskToStop("n" + node, Kind.ADVICE), image(), quorum(), nowMs);
   }
 
   private void assertWaits(String why, int node) {
@@ -175,6 +181,25 @@ class StopPermitsTest {
   }
 
   @Test
+  void adviceHoldsUpNoOtherNode() {
+    assertTrue(advise(3).mayStop());
+    assertTrue(ask(2).mayStop());
+    assertEquals(new Answer("of 3 controllers, too few would remain: n1"), advise(3));
+  }
+
+  @Test
+  void adviceForAllNodesGivesNoneOfThemAPermit() {
+    fenced.add(4);
+    stop(3);
+    for (long sinceMs = nowMs; nowMs - sinceMs < StopPermits.ALL_STOP_MS; nowMs += 1_000) {
+      assertTrue(!ask(1).mayStop());
+      assertTrue(!advise(2).mayStop());
+    }
+    assertTrue(advise(2).mayStop(), "its hook ends, and the signal makes it ask for a permit");
+    assertTrue(!ask(1).mayStop(), "a stranger may have asked for node 2");
+  }
+
+  @Test
   void waitingEndsWhenAnotherNodeNoLongerWantsToStop() {
     fenced.add(4);
     stop(3);
@@ -207,7 +232,10 @@ class StopPermitsTest {
   @Test
   void nodeThatServesNobodyMayAlwaysStop() {
     permits.onActive(nowMs);
-    assertTrue(permits.onAsked("visualizer", image(), quorum(), nowMs).mayStop());
+    assertTrue(
+        permits
+            .onAsked(new AskToStop("visualizer", Kind.PERMIT), image(), quorum(), nowMs)
+            .mayStop());
   }
 
   /**

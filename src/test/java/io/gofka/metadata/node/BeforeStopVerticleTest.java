@@ -3,6 +3,7 @@ package io.gofka.metadata.node;
 import static io.gofka.support.TestLoop.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
@@ -11,6 +12,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.AskToStop.Answer;
+import io.gofka.metadata.command.AskToStop.Kind;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.support.TestLoop;
@@ -18,6 +20,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -32,6 +35,8 @@ class BeforeStopVerticleTest {
   private final Vertx vertx = Vertx.vertx();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
+  private final ManualClock clock = new ManualClock();
+  private final List<Kind> kinds = new CopyOnWriteArrayList<>();
   private final AtomicInteger asked = new AtomicInteger();
 
   /** Number of questions that are answered with {@link #WAIT}. */
@@ -41,7 +46,7 @@ class BeforeStopVerticleTest {
 
   @BeforeEach
   void start() throws Exception {
-    await(vertx.deployVerticle(new BeforeStopVerticle(bus, "gofka-1", new ManualClock())));
+    await(vertx.deployVerticle(new BeforeStopVerticle(bus, "gofka-1", clock)));
     loop.run(() -> bus.serve(Addresses.ASK_CONTROLLER, request -> answer(request.asked())));
     loop.run(
         () ->
@@ -55,7 +60,8 @@ class BeforeStopVerticleTest {
   }
 
   private Future<CommandResult<?>> answer(Object question) {
-    assertEquals(new AskToStop("gofka-1"), question);
+    assertEquals("gofka-1", ((AskToStop) question).nodeId());
+    kinds.add(((AskToStop) question).kind());
     if (old) {
       return Future.failedFuture(new ApiException(ErrorCode.UNSUPPORTED_VERSION, "older"));
     }
@@ -64,7 +70,8 @@ class BeforeStopVerticleTest {
   }
 
   private Answer ask(int maxWaitMs) throws Exception {
-    return loop.run(() -> bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(maxWaitMs)));
+    return loop.run(
+        () -> bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(maxWaitMs, Kind.PERMIT)));
   }
 
   @Test
@@ -72,6 +79,45 @@ class BeforeStopVerticleTest {
     refusals = 1;
     assertEquals(Answer.GO, ask(LONG_MS));
     assertEquals(2, asked.get());
+  }
+
+  private Future<Answer> advise() {
+    return bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.ADVICE));
+  }
+
+  private Answer signal() throws Exception {
+    return loop.run(() -> bus.request(Addresses.STOPPING, new AskToStop.Stopping()));
+  }
+
+  @Test
+  void signalAfterAnAdviceWaitsForThePermit() throws Exception {
+    assertEquals(Answer.GO, loop.run(this::advise));
+    refusals = 2;
+    assertEquals(Answer.GO, signal());
+    assertEquals(List.of(Kind.ADVICE, Kind.PERMIT, Kind.PERMIT), kinds);
+  }
+
+  @Test
+  void anyOtherSignalWaitsForNothing() throws Exception {
+    assertEquals(Answer.GO, signal());
+    assertEquals(Answer.GO, loop.run(this::advise));
+    clock.advance(LastAdvice.FOLLOWS_MS);
+    assertEquals(Answer.GO, signal());
+    assertEquals(List.of(Kind.ADVICE), kinds);
+  }
+
+  @Test
+  void requestsForAdviceCrowdOutNoPermit() throws Exception {
+    refusals = Integer.MAX_VALUE;
+    loop.run(
+        () -> {
+          for (int i = 0; i < BeforeStopVerticle.MAX_WAITING; i++) {
+            advise();
+          }
+          return Future.succeededFuture();
+        });
+    assertThrows(ApiException.class, () -> loop.run(this::advise));
+    assertTrue(!ask(200).mayStop());
   }
 
   @Test
@@ -94,7 +140,8 @@ class BeforeStopVerticleTest {
             () -> {
               List<Future<Answer>> all = new ArrayList<>();
               for (int i = 0; i < BeforeStopVerticle.MAX_WAITING; i++) {
-                all.add(bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(LONG_MS)));
+                all.add(
+                    bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.PERMIT)));
               }
               return Future.succeededFuture(all);
             });

@@ -4,6 +4,7 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.GofkaCommand;
 import io.gofka.cli.InputWatch;
 import io.gofka.cli.LogStream;
+import io.gofka.cli.MemoryWatch;
 import io.gofka.cli.ServerRunner;
 import io.gofka.common.HostNames;
 import io.gofka.node.EarlyStart;
@@ -43,9 +44,16 @@ public final class Main {
     NodeStarter starter = plainServer ? EarlyStart.begin() : GofkaNode::start;
     HostNames.disableJdkCache();
     ServerRunner runner = new ServerRunner(starter, System.getenv(), System.err);
-    return plainServer
-        ? runner.run(configFile(args)).orElse(GofkaCommand.RUNNING)
-        : GofkaCommand.run(runner, writer(System.out, args), writer(System.err, args), args);
+    Optional<MemoryWatch> memory =
+        isServer(args) ? Optional.of(MemoryWatch.begin()) : Optional.empty();
+    int exitCode =
+        plainServer
+            ? runner.run(configFile(args)).orElse(GofkaCommand.RUNNING)
+            : GofkaCommand.run(runner, writer(System.out, args), writer(System.err, args), args);
+    if (exitCode == GofkaCommand.RUNNING) {
+      memory.ifPresent(MemoryWatch::watchLog);
+    }
+    return exitCode;
   }
 
   /** The usual starts don't wait for the command line library to look at itself. */

@@ -114,9 +114,12 @@ final class Acquisition {
     runs.extendTo(batch.endOffset());
     for (Run run : runs.within(first, batch.endOffset())) {
       if (run.isAvailable() && !stopped) {
-        long size = fits(batch) ? Math.min(run.size(), mostOf(run)) : 0;
+        long size = fits(batch) ? Math.min(run.size(), mostOf(run, batch)) : 0;
         if (size > 0) {
-          reserve(run.between(run.firstOffset(), run.firstOffset() + size), batch);
+          // As it is now: mostOf may have split it.
+          reserve(
+              runs.at(run.firstOffset()).between(run.firstOffset(), run.firstOffset() + size),
+              batch);
         }
         stopped = size < run.size();
       }
@@ -136,10 +139,10 @@ final class Acquisition {
   }
 
   /** How many records of an available run may be added to the answer. */
-  private long mostOf(Run run) {
+  private long mostOf(Run run, LogBatch batch) {
     boolean isSuspect = run.deliveryCount() >= rules.suspectFromCount();
     if (isSuspect && allowance.isUnused()) {
-      suspectsLeft = suspectsAtOnce(run);
+      suspectsLeft = suspectsAtOnce(run, batch);
     }
     if (suspectsLeft >= 0) {
       boolean belongs =
@@ -155,13 +158,23 @@ final class Acquisition {
         : locksLeft;
   }
 
-  private long suspectsAtOnce(Run run) {
+  /** Half as many with each delivery, counted from those that came together before. */
+  private long suspectsAtOnce(Run run, LogBatch batch) {
     if (run.deliveryCount() + 1 >= rules.deliveryCountLimit()) {
       return 1;
     }
-    long neighbours = runs.at(run.firstOffset()).endOffset() - run.firstOffset();
+    long first = run.firstOffset();
+    long most =
+        allowance.limits().mode() == AcquireRecords.Mode.RECORD_LIMIT
+            ? allowance.recordsLeft()
+            : Math.max(allowance.recordsLeft(), batch.endOffset() - first);
+    Run whole = runs.at(first);
+    if (whole.splitFrom() == 0) {
+      whole = whole.between(first, Math.min(whole.endOffset(), first + most)).split();
+      runs.put(whole);
+    }
     int halvings = run.deliveryCount() - rules.suspectFromCount() + 1;
-    return Math.max(1, Math.min(neighbours, allowance.recordsLeft()) >> halvings);
+    return Math.max(1, Math.min(whole.splitFrom() >> halvings, most));
   }
 
   private void reserve(Run run, LogBatch batch) {

@@ -11,6 +11,8 @@ import java.util.Optional;
  * @param state as it is stored: acquired records are AVAILABLE and have a lock
  * @param rejected whether a member has rejected them; tells why they are ARCHIVING
  * @param writeNumber of the first write that has their latest change
+ * @param splitFrom how many records came together before they were first delivered in smaller
+ *     parts; 0 until then. Not stored, and no reason to keep runs apart
  */
 record Run(
     long firstOffset,
@@ -19,11 +21,13 @@ record Run(
     int deliveryCount,
     Optional<RecordLock> lock,
     boolean rejected,
-    long writeNumber) {
+    long writeNumber,
+    long splitFrom) {
 
   /** Offsets that have never been delivered. */
   static Run untouched(long firstOffset, long endOffset) {
-    return new Run(firstOffset, endOffset, DeliveryState.AVAILABLE, 0, Optional.empty(), false, 0);
+    return new Run(
+        firstOffset, endOffset, DeliveryState.AVAILABLE, 0, Optional.empty(), false, 0, 0);
   }
 
   long size() {
@@ -43,29 +47,50 @@ record Run(
   }
 
   Run between(long first, long end) {
-    return new Run(first, end, state, deliveryCount, lock, rejected, writeNumber);
+    return new Run(first, end, state, deliveryCount, lock, rejected, writeNumber, splitFrom);
   }
 
   Run lockedBy(RecordLock holder) {
     return new Run(
-        firstOffset, endOffset, state, deliveryCount, Optional.of(holder), false, writeNumber);
+        firstOffset,
+        endOffset,
+        state,
+        deliveryCount,
+        Optional.of(holder),
+        false,
+        writeNumber,
+        splitFrom);
   }
 
   Run unlocked() {
     return new Run(
-        firstOffset, endOffset, state, deliveryCount, Optional.empty(), false, writeNumber);
+        firstOffset,
+        endOffset,
+        state,
+        deliveryCount,
+        Optional.empty(),
+        false,
+        writeNumber,
+        splitFrom);
   }
 
   Run counted(int count, long write) {
-    return new Run(firstOffset, endOffset, state, count, lock, rejected, write);
+    return new Run(firstOffset, endOffset, state, count, lock, rejected, write, splitFrom);
   }
 
   Run finished(DeliveryState next, long write) {
-    return new Run(firstOffset, endOffset, next, deliveryCount, Optional.empty(), false, write);
+    return new Run(
+        firstOffset, endOffset, next, deliveryCount, Optional.empty(), false, write, splitFrom);
+  }
+
+  Run split() {
+    return new Run(
+        firstOffset, endOffset, state, deliveryCount, lock, rejected, writeNumber, size());
   }
 
   Run asRejected() {
-    return new Run(firstOffset, endOffset, state, deliveryCount, lock, true, writeNumber);
+    return new Run(
+        firstOffset, endOffset, state, deliveryCount, lock, true, writeNumber, splitFrom);
   }
 
   /** Whether one run can stand for both, given the last write that is known to be committed. */

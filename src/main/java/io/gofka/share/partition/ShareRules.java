@@ -54,9 +54,9 @@ record ShareRules(
 
   /**
    * The number of deliveries from which a record is suspected of making its consumers fail, and is
-   * delivered with fewer others.
+   * delivered with fewer others. Never reached with a limit of 2, as in Kafka.
    */
   int suspectFromCount() {
-    return Math.min(deliveryCountLimit - 1, Math.max(2, (deliveryCountLimit + 1) / 2));
+    return Math.max(2, (deliveryCountLimit + 1) / 2);
   }
 }

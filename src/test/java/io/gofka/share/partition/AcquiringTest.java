@@ -171,16 +171,54 @@ class AcquiringTest extends SharePartitionScenario {
 
   @Test
   void lastDeliveryIsAloneInItsAnswerAndIsNotStarvedByOtherPartitions() {
-    set("share.delivery.count.limit", 2);
+    set("share.delivery.count.limit", 3);
     assigned = List.of(ShareWorld.SECOND, ShareWorld.FIRST);
     log.append(2);
-    assertEquals("0-1#1", fetch("a"));
-    acknowledge("a", 0, 1, RELEASE);
-    for (String expected : List.of("second:0-0#1", "0-0#2", "second:1-2#1", "1-1#2")) {
+    for (String expected : List.of("0-1#1", "0-1#2")) {
+      assertEquals(expected, fetch("a"));
+      acknowledge("a", 0, 1, RELEASE);
+    }
+    for (String expected : List.of("second:0-0#1", "0-0#3", "second:1-2#1", "1-1#3")) {
       world.logs.get(1).append(1);
       pass(0);
       assertEquals(expected, fetch("a"));
     }
+  }
+
+  /** What a member gets that releases everything, so many times. */
+  private List<String> deliveriesOfReleased(int times) {
+    List<String> deliveries = new ArrayList<>();
+    while (deliveries.size() < times) {
+      String got = fetch("a", new Limits(500, 500, 1, ANY_BYTES, WAIT_MS, Mode.BATCH_OPTIMIZED));
+      deliveries.add(got);
+      String[] numbers = got.split("[-#]");
+      acknowledge("a", Long.parseLong(numbers[0]), Long.parseLong(numbers[1]), RELEASE);
+    }
+    return deliveries;
+  }
+
+  @Test
+  void secondDeliveryIsWholeWhenItIsTheLast() {
+    set("share.delivery.count.limit", 2);
+    log.append(40);
+    assertEquals(List.of("0-39#1", "0-39#2"), deliveriesOfReleased(2));
+    assertEquals("", fetch("a"));
+  }
+
+  @Test
+  void partsAreHalvedOnceForEachDelivery() {
+    set("share.delivery.count.limit", 10);
+    log.append(512);
+    assertEquals(
+        List.of("0-511#5", "0-255#6", "0-127#7", "0-63#8", "0-31#9", "0-0#10", "1-1#10"),
+        deliveriesOfReleased(11).subList(4, 11));
+  }
+
+  @Test
+  void partsOfTheSameDeliveryHaveTheSameSize() {
+    log.append(40);
+    deliveriesOfReleased(3);
+    assertEquals(List.of("0-19#4", "20-39#4"), List.of(fetch("a"), fetch("b")));
   }
 
   @Test

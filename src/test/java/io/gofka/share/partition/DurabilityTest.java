@@ -223,7 +223,7 @@ class DurabilityTest extends SharePartitionScenario {
     set("errors.deadletterqueue.topic.name", "dlq.jobs");
     set("share.delivery.count.limit", 2);
     acknowledge("a", 0, 1, REJECT, RELEASE);
-    assertEquals("1-1#2", fetch("a"));
+    assertEquals("1-1#2", fetch("a", atMost(1)));
     pass(10_000);
     assertEquals(0, state.startOffset);
     changeLeader();

@@ -93,7 +93,7 @@ class MeasuringTest extends SharePartitionScenario {
     assertEquals(List.of(), warnings());
     for (int offset = 0; offset < 4; offset++) {
       pass(offset == 3 ? GivenUpWarning.INTERVAL_MS : 0);
-      assertEquals(offset + "-" + offset + "#2", fetch("a"));
+      assertEquals(offset + "-" + offset + "#2", fetch("a", atMost(1)));
       acknowledge("a", offset, offset, RELEASE);
     }
     assertEquals(2, warnings().size());

@@ -50,6 +50,7 @@ import io.gofka.api.transaction.EndTxnHandler;
 import io.gofka.api.transaction.InitProducerIdHandler;
 import io.gofka.api.transaction.ListTransactionsHandler;
 import io.gofka.api.transaction.WriteTxnMarkersHandler;
+import io.gofka.common.HeapShare;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.LogDirs;
 import io.gofka.protocol.ApiKey;
@@ -67,11 +68,13 @@ public final class BrokerApis {
   public static ApiRegistry create(BrokerContext broker, int loops, LogDirs logDirectories) {
     BrokerConfig config = broker.config().get();
     int sessions = Math.max(1, config.maxIncrementalFetchSessionCacheSlots() / loops);
+    long sessionBytes = HeapShare.FETCH_SESSIONS.of(HeapShare.HEAP_BYTES) / loops;
     ApiRegistry apis = new ApiRegistry();
     apis.register(ApiKey.PRODUCE, new ProduceHandler(broker));
     apis.register(
         ApiKey.FETCH,
-        new FetchHandler(broker, config.fetchMaxBytes(), sessions, ReplicaSelector.of(config)));
+        new FetchHandler(
+            broker, config.fetchMaxBytes(), sessions, sessionBytes, ReplicaSelector.of(config)));
     ShareMembers members = new ShareMembers(broker);
     apis.register(ApiKey.SHARE_FETCH, new ShareFetchHandler(broker, members));
     apis.register(ApiKey.SHARE_ACKNOWLEDGE, new ShareAcknowledgeHandler(broker, members));

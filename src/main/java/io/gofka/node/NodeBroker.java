@@ -24,6 +24,7 @@ import io.gofka.replica.FailedReplicasVerticle;
 import io.gofka.replica.IsrVerticle;
 import io.gofka.replica.LeadershipVerticle;
 import io.gofka.share.deadletter.DeadLetterVerticle;
+import io.gofka.share.partition.SharePartitionCount;
 import io.gofka.share.partition.SharePartitionsVerticle;
 import io.gofka.share.session.ShareSessionVerticle;
 import io.gofka.share.state.ShareCoordinatorVerticle;
@@ -136,6 +137,7 @@ final class NodeBroker {
     LogShards shards = node.shards();
     BrokerConfig kafka = config.kafka();
     LogDirs dirs = directories.logDirs();
+    SharePartitionCount sharePartitions = new SharePartitionCount();
     return bus.listen(
             LogAddresses.LOG_DIRECTORIES_BROKEN, all -> node.broken().tryComplete(all.why()))
         .compose(next -> startShards(brokerId, brokerEpoch, dirs))
@@ -187,7 +189,7 @@ final class NodeBroker {
                     shards.count(),
                     at ->
                         new SharePartitionsVerticle(
-                            bus, at, shards, brokerId, kafka, node.clock())))
+                            bus, at, shards, brokerId, kafka, node.clock(), sharePartitions)))
         .compose(next -> stages.control(new InternalTopicGrowthVerticle(bus, brokerId, kafka)))
         .compose(
             next -> stages.data(1, only -> new TelemetryVerticle(bus, kafka.telemetryMaxBytes())))

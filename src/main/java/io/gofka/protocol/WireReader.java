@@ -1,5 +1,6 @@
 package io.gofka.protocol;
 
+import io.gofka.common.HeapShare;
 import io.gofka.common.Payload;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -29,6 +30,10 @@ public final class WireReader {
    * allowed size could fill the heap.
    */
   static final int MAX_ELEMENTS = 1_000_000;
+
+  /** The same for a request, whose handler needs about 500 bytes for an element and its answer. */
+  private static final int MAX_REQUEST_ELEMENTS =
+      Math.min(MAX_ELEMENTS, HeapShare.REQUEST.count(HeapShare.HEAP_BYTES, 500));
 
   /** Minimum size of a tagged field: its tag and its length. */
   private static final int MIN_TAGGED_FIELD_BYTES = 2;
@@ -157,6 +162,13 @@ public final class WireReader {
       throw error(name, "the message has more than " + MAX_ELEMENTS + " elements");
     }
     elements += Math.max(0, more);
+    if (elements > MAX_REQUEST_ELEMENTS && message.endsWith("Request")) {
+      throw error(
+          name,
+          "the request has more than "
+              + MAX_REQUEST_ELEMENTS
+              + " elements, which is too many for this node's heap");
+    }
   }
 
   /** A list with capacity for that many elements, within limits. */

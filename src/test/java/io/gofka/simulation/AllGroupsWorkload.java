@@ -18,6 +18,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.share.deadletter.AppendDeadLetters;
 import io.gofka.share.deadletter.DeadLetterVerticle;
+import io.gofka.share.partition.SharePartitionCount;
 import io.gofka.share.partition.SharePartitionsVerticle;
 import io.gofka.share.state.ShareCoordinatorVerticle;
 import io.gofka.share.state.ShareStateRouterVerticle;
@@ -126,7 +127,8 @@ final class AllGroupsWorkload extends ReplicationWorkload {
         new ShareStateRouterVerticle(new FarBus(bus, broker), id, broker, image -> noCreation()));
     loop.start(
         new DeadLetterVerticle(bus, id, shards, config, broker, (topic, now) -> noCreation()));
-    loop.start(new SharePartitionsVerticle(bus, 0, shards, id, config, broker));
+    loop.start(
+        new SharePartitionsVerticle(bus, 0, shards, id, config, broker, new SharePartitionCount()));
   }
 
   private static Future<Void> noCreation() {

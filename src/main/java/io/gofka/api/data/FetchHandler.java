@@ -70,13 +70,20 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
   /**
    * @param maxResponseBytes {@code fetch.max.bytes} of the broker
    * @param maxSessions {@code max.incremental.fetch.session.cache.slots} of this loop
+   * @param maxSessionBytes memory for the sessions of this loop
    * @param selector which replicas a client in a certain rack should read from
    */
   public FetchHandler(
-      BrokerContext broker, int maxResponseBytes, int maxSessions, ReplicaSelector selector) {
+      BrokerContext broker,
+      int maxResponseBytes,
+      int maxSessions,
+      long maxSessionBytes,
+      ReplicaSelector selector) {
     this.broker = broker;
     this.reads = new FetchReads(broker);
-    this.sessions = new FetchSessions(maxSessions, () -> ThreadLocalRandom.current().nextInt());
+    this.sessions =
+        new FetchSessions(
+            maxSessions, maxSessionBytes, () -> ThreadLocalRandom.current().nextInt());
     this.maxResponseBytes = maxResponseBytes;
     this.selector = selector;
   }

@@ -2,10 +2,8 @@ package io.gofka.api.data;
 
 import io.gofka.common.ErrorCode;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.IntSupplier;
@@ -16,8 +14,8 @@ import java.util.function.IntSupplier;
  * response holds.
  *
  * <p>Pure and confined to one data loop; a client that reconnects to another loop begins a new
- * session. When there are too many, the session that was idle for longest is removed, unless it was
- * used within {@link #EVICTION_MS}.
+ * session. When there are too many, or their partitions take too much memory, the session that was
+ * idle for longest is removed, unless it was used within {@link #EVICTION_MS}.
  */
 final class FetchSessions {
   /** No session. */
@@ -32,17 +30,25 @@ final class FetchSessions {
   /** A session that was used within this time isn't removed to make room for another one. */
   static final long EVICTION_MS = 120_000;
 
+  /** Of a partition in a session, without its topic's name. */
+  static final int PARTITION_BYTES = 240;
+
   private final int maxSessions;
+  private final long maxBytes;
   private final IntSupplier randomIds;
 
   /** By last use, the longest idle first. */
   private final LinkedHashMap<Integer, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
+  private long bytes;
+
   /**
    * @param maxSessions {@code max.incremental.fetch.session.cache.slots} of this loop
+   * @param maxBytes memory for the partitions of all sessions
    * @param randomIds random numbers, any
    */
-  FetchSessions(int maxSessions, IntSupplier randomIds) {
+  FetchSessions(int maxSessions, long maxBytes, IntSupplier randomIds) {
+    this.maxBytes = maxBytes;
     this.maxSessions = maxSessions;
     this.randomIds = randomIds;
   }
@@ -93,6 +99,7 @@ final class FetchSessions {
     private final LinkedHashMap<PartitionName, State> partitions = new LinkedHashMap<>();
     private int nextEpoch = 1;
     private long lastUsedMs;
+    private long bytes;
 
     private Session(int id, boolean byTopicId) {
       this.id = id;
@@ -118,11 +125,20 @@ final class FetchSessions {
         State state = partitions.get(wanted.key());
         if (state == null) {
           partitions.put(wanted.key(), new State(wanted));
+          bytes += bytesOf(wanted.key());
         } else {
           state.wanted = wanted;
         }
       }
-      request.forgotten().forEach(partitions::remove);
+      for (PartitionName key : request.forgotten()) {
+        if (partitions.remove(key) != null) {
+          bytes -= bytesOf(key);
+        }
+      }
+    }
+
+    private static long bytesOf(PartitionName key) {
+      return PARTITION_BYTES + 2L * key.topic().length();
     }
 
     private List<Wanted> wanted() {
@@ -165,7 +181,7 @@ final class FetchSessions {
   /** Begins, continues or ends a session, as the request wants. */
   Fetch begin(Request request, long nowMs) {
     if (request.epoch() == FINAL_EPOCH || request.epoch() == INITIAL_EPOCH) {
-      sessions.remove(request.sessionId());
+      remove(request.sessionId());
       Optional<Session> created =
           request.epoch() == INITIAL_EPOCH && !request.wanted().isEmpty()
               ? create(request, nowMs)
@@ -182,15 +198,38 @@ final class FetchSessions {
     if (session.nextEpoch != request.epoch()) {
       return new Fetch.Refused(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
     }
-    session.update(request);
-    session.lastUsedMs = nowMs;
+    if (!update(session, request, nowMs)) {
+      return new Fetch.Refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+    }
     session.nextEpoch = session.nextEpoch == Integer.MAX_VALUE ? 1 : session.nextEpoch + 1;
     return new Fetch.Accepted(session.wanted(), Optional.of(session), true);
   }
 
   /** Removes a session whose id the client doesn't get. */
   void end(Session session) {
-    sessions.remove(session.id());
+    remove(session.id());
+  }
+
+  private void remove(int sessionId) {
+    Session removed = sessions.remove(sessionId);
+    if (removed != null) {
+      bytes -= removed.bytes;
+    }
+  }
+
+  /** False when the session has been removed for lack of memory; its client can do without. */
+  private boolean update(Session session, Request request, long nowMs) {
+    bytes -= session.bytes;
+    session.update(request);
+    session.lastUsedMs = nowMs;
+    bytes += session.bytes;
+    while (bytes > maxBytes) {
+      if (session.bytes > maxBytes || !evict(nowMs)) {
+        end(session);
+        return false;
+      }
+    }
+    return true;
   }
 
   private Optional<Session> create(Request request, long nowMs) {
@@ -202,18 +241,16 @@ final class FetchSessions {
       id = randomIds.getAsInt() & Integer.MAX_VALUE;
     } while (id == NO_SESSION || sessions.containsKey(id));
     Session session = new Session(id, request.byTopicId());
-    session.lastUsedMs = nowMs;
-    session.update(request);
     sessions.put(id, session);
-    return Optional.of(session);
+    return update(session, request, nowMs) ? Optional.of(session) : Optional.empty();
   }
 
   private boolean evict(long nowMs) {
-    Iterator<Map.Entry<Integer, Session>> idleLongest = sessions.entrySet().iterator();
-    if (!idleLongest.hasNext() || nowMs - idleLongest.next().getValue().lastUsedMs <= EVICTION_MS) {
-      return false;
-    }
-    idleLongest.remove();
-    return true;
+    Optional<Session> idleLongest =
+        sessions.values().stream()
+            .findFirst()
+            .filter(session -> nowMs - session.lastUsedMs > EVICTION_MS);
+    idleLongest.ifPresent(this::end);
+    return idleLongest.isPresent();
   }
 }

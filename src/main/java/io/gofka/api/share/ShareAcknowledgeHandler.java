@@ -54,7 +54,14 @@ public final class ShareAcknowledgeHandler implements ApiHandler<ShareAcknowledg
     Acknowledgements acknowledgements = acknowledgements(request);
     var valid =
         new AcknowledgeRecords(member, acknowledgements.check(new ShareTopics(broker, client)));
-    var session = new SessionRequest(member, client.connection().id(), epoch, List.of(), List.of());
+    var session =
+        new SessionRequest(
+            member,
+            client.connection().id(),
+            epoch,
+            List.of(),
+            List.of(),
+            ShareTopics.existing(broker));
     return members
         .inSession(session, partitions -> members.acknowledge(valid))
         .map(

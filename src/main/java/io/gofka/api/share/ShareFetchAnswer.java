@@ -17,10 +17,16 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Collects the response to a ShareFetch: the partitions with records, errors or acknowledgements.
+ * Collects the response to a ShareFetch: the partitions with records, errors or acknowledgements,
+ * and all partitions of a session that it opens.
  */
 final class ShareFetchAnswer {
   private final Map<PartitionId, PartitionData> partitions = new LinkedHashMap<>();
+
+  /** Without records, unless it has some already. */
+  void add(PartitionId id) {
+    of(id);
+  }
 
   void addRefusal(PartitionId id, ApiException refusal) {
     of(id).errorCode(refusal.errorCode().code()).errorMessage(refusal.getMessage());

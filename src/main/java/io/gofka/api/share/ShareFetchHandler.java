@@ -64,6 +64,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
           ErrorCode.INVALID_REQUEST, "a request that opens a share session can't acknowledge");
     }
     boolean onlyAcknowledges = limits.maxRecords() < 1 || limits.maxBytes() < 1;
+    boolean opens = request.shareSessionEpoch() == SessionRequest.OPEN;
     return members
         .inSession(
             sessionRequest(request, member, client),
@@ -72,15 +73,20 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
                     member,
                     acknowledgements,
                     onlyAcknowledges ? List.of() : partitions,
+                    opens ? partitions : List.of(),
                     limits,
                     client))
         .recover(cause -> delayIfFull(cause, limits.maxWaitMs()));
   }
 
+  /**
+   * @param alwaysAnswered are in the response even without records or an error
+   */
   private Future<Reply> fetch(
       ShareMember member,
       Acknowledgements acknowledgements,
       List<PartitionId> wanted,
+      List<PartitionId> alwaysAnswered,
       Limits limits,
       RequestContext client) {
     ShareTopics topics = new ShareTopics(broker, client);
@@ -99,6 +105,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
             reply -> {
               reply.results().forEach(answer::addResult);
               acknowledgements.outcomes(reply.acknowledged()).forEach(answer::addOutcome);
+              alwaysAnswered.forEach(answer::add);
               return Reply.of(
                   answer
                       .response(new CurrentLeaders(broker, client))
@@ -168,7 +175,7 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
     return all;
   }
 
-  private static SessionRequest sessionRequest(
+  private SessionRequest sessionRequest(
       ShareFetchRequest request, ShareMember member, RequestContext client) {
     List<PartitionId> added = new ArrayList<>();
     for (FetchTopic topic : request.topics()) {
@@ -183,7 +190,12 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
       }
     }
     return new SessionRequest(
-        member, client.connection().id(), request.shareSessionEpoch(), added, forgotten);
+        member,
+        client.connection().id(),
+        request.shareSessionEpoch(),
+        added,
+        forgotten,
+        ShareTopics.existing(broker));
   }
 
   /** Gives back the records of a response that isn't sent. */

@@ -14,6 +14,7 @@ import io.gofka.security.ResourceType;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /** Finds the partitions of one request, and asks once for each topic whether it may be read. */
 final class ShareTopics {
@@ -50,6 +51,16 @@ final class ShareTopics {
                 new ApiException(
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                     topic.name() + " has no partition " + id.partition()));
+  }
+
+  /** Tells which partitions exist now; for any thread. */
+  static Predicate<PartitionId> existing(BrokerContext broker) {
+    ClusterImage image = broker.image().get();
+    return id ->
+        image
+            .topic(id.topicId())
+            .flatMap(topic -> PartitionLookup.partition(topic, id.partition()))
+            .isPresent();
   }
 
   static PartitionId idOf(TopicIdPartition partition) {

@@ -4,6 +4,7 @@ import io.gofka.disk.Disk;
 import io.gofka.disk.DiskFile;
 import io.gofka.log.compact.SegmentShape;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.HeaderWalk;
@@ -56,7 +57,8 @@ public final class AbortedRebuild {
 
   /** May only run while no segment can be renamed. */
   public List<AbortedTransaction> run() throws IOException {
-    ProducerState state = new ProducerState();
+    // Only open transactions matter here, and those are kept whatever the limit is.
+    ProducerState state = new ProducerState(new ProducerMemory(0));
     List<AbortedTransaction> aborted = new ArrayList<>();
     List<String> names = disk.list(folder);
     for (Part part : parts) {

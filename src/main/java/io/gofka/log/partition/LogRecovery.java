@@ -1,5 +1,6 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.HeapShare;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.disk.Disk;
@@ -7,6 +8,7 @@ import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentTail;
@@ -54,9 +56,29 @@ public final class LogRecovery {
     this.aborted = new AbortedRecovery(disk, folder);
   }
 
+  /** Opens a log that has the whole heap's limit for its producers. */
+  public static PartitionLog open(
+      Disk disk,
+      String folder,
+      TopicIdPartition partition,
+      LogConfig config,
+      long timestampMs,
+      double jitter)
+      throws IOException {
+    return open(
+        disk,
+        folder,
+        partition,
+        config,
+        timestampMs,
+        jitter,
+        ProducerMemory.ofHeap(HeapShare.HEAP_BYTES));
+  }
+
   /**
    * @param timestampMs wall clock
    * @param jitter see {@link PartitionLog}
+   * @param memory limits the producers that are loaded; used by this thread only
    * @throws LogCorruptException when something that was durable is missing or damaged
    * @throws IOException when the disk fails
    */
@@ -66,16 +88,17 @@ public final class LogRecovery {
       TopicIdPartition partition,
       LogConfig config,
       long timestampMs,
-      double jitter)
+      double jitter,
+      ProducerMemory memory)
       throws IOException {
     LogRecovery recovery = new LogRecovery(disk, folder, partition, config, timestampMs);
-    RecoveredLog recovered = recovery.recover();
+    RecoveredLog recovered = recovery.recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
     log.compaction().restore(recovery.cleaned);
     return log;
   }
 
-  private RecoveredLog recover() throws IOException {
+  private RecoveredLog recover(ProducerMemory memory) throws IOException {
     List<String> names = disk.list(folder);
     if (SegmentSwap.isInterrupted(names)) {
       SegmentSwap.recover(disk, folder, partition);
@@ -116,7 +139,8 @@ public final class LogRecovery {
             snapshotOffsets,
             segments.get(0).baseOffset(),
             active.endOffset(),
-            timestampMs);
+            timestampMs,
+            memory);
     Optional<LeaderEpochs> known = stored.filter(epochs -> knowsAll(epochs, found, logStartOffset));
     LeaderEpochs epochs = known.orElseGet(LeaderEpochs::new);
     // Later epochs may be from before a truncation; the batches' headers have the valid ones.

@@ -5,6 +5,7 @@ import io.gofka.disk.Disk;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -93,7 +94,8 @@ final class LogSnapshots {
       List<Long> offsets,
       long firstOffset,
       long endOffset,
-      long nowMs)
+      long nowMs,
+      ProducerMemory memory)
       throws IOException {
     for (int i = offsets.size() - 1; i >= 0; i--) {
       long offset = offsets.get(i);
@@ -104,13 +106,13 @@ final class LogSnapshots {
               ? Optional.empty()
               : disk.readStart(file, LogFiles.MAX_SIDE_FILE_BYTES)
                   .flatMap(bytes -> Stamp.fromBinary(partition, name, bytes))
-                  .flatMap(content -> ProducerState.decode(content, nowMs));
+                  .flatMap(content -> ProducerState.decode(content, nowMs, memory));
       if (state.isPresent()) {
         return new Found(offset, state.get());
       }
       disk.delete(file);
       offsets.remove(i);
     }
-    return new Found(0, new ProducerState());
+    return new Found(0, new ProducerState(memory));
   }
 }

@@ -7,6 +7,7 @@ import io.gofka.disk.Disk;
 import io.gofka.log.compact.LastRecord;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.producer.ProducerState.Duplicate;
 import io.gofka.log.replication.CopiedBatches;
@@ -135,8 +136,9 @@ public final class PartitionLog {
     durability.updateConfig(changed);
   }
 
-  /** From now on, its open files count towards the limit of {@code files}. */
-  public void track(OpenFiles files) {
+  /** From now on, its open files and its producers count towards these limits. */
+  public void track(OpenFiles files, ProducerMemory memory) {
+    producers.moveTo(memory);
     segments.track(files);
   }
 
@@ -429,6 +431,31 @@ public final class PartitionLog {
     }
   }
 
+  /**
+   * Rolls the active segment, whatever its size and age; false when it is empty.
+   *
+   * @param timestampMs wall clock
+   */
+  public boolean rollEarly(long timestampMs) throws IOException {
+    if (active().sizeBytes() == 0) {
+      return false;
+    }
+    roll(timestampMs);
+    return true;
+  }
+
+  /**
+   * Releases the indexes of complete segments that were not used since {@code idleSinceMs}
+   * (monotonic), and are durable.
+   */
+  public void releaseIndexes(long idleSinceMs) {
+    for (Segment segment : segments.all()) {
+      if (segment != active() && segment.endOffset() <= flushedOffset()) {
+        segment.closeIfIdle(idleSinceMs, false);
+      }
+    }
+  }
+
   public LogCompaction compaction() {
     return compaction;
   }
@@ -492,7 +519,14 @@ public final class PartitionLog {
 
   private PartitionLog reopened(long timestampMs) throws IOException {
     PartitionLog log =
-        LogRecovery.open(disk, folder, partition, config, timestampMs, appender.jitter());
+        LogRecovery.open(
+            disk,
+            folder,
+            partition,
+            config,
+            timestampMs,
+            appender.jitter(),
+            producers.memory().forWorker());
     log.onCommitted(highWatermark);
     return log;
   }

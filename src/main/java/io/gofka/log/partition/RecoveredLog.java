@@ -1,7 +1,9 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.HeapShare;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.disk.Disk;
+import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentTail;
@@ -27,7 +29,7 @@ record RecoveredLog(
   static RecoveredLog nothing(
       Disk disk, String folder, TopicIdPartition partition, long timestampMs) {
     LeaderEpochs epochs = new LeaderEpochs();
-    ProducerState producers = new ProducerState();
+    ProducerState producers = new ProducerState(ProducerMemory.ofHeap(HeapShare.HEAP_BYTES));
     LogSnapshots snapshots = new LogSnapshots(disk, folder, partition, List.of());
     return new RecoveredLog(
         List.of(Segment.empty(disk, folder, 0, timestampMs)),

@@ -3,7 +3,7 @@ package io.gofka.log.producer;
 import io.gofka.log.producer.UnstableTransactions.Ended;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -67,15 +67,16 @@ final class ProducerSnapshot {
   }
 
   /**
-   * Reads the file into {@code producers} and {@code transactions}, both empty.
+   * Gives each producer of the file to {@code producers}, and its ended transactions to {@code
+   * transactions}.
    *
    * @param nowMs wall clock; limits the stored times, in case the clock was ahead
-   * @return false when the file is damaged; the content of the two is undefined then
+   * @return false when the file is damaged; what the two have got is undefined then
    */
   static boolean decode(
       byte[] content,
       long nowMs,
-      Map<Long, ProducerEntry> producers,
+      BiConsumer<Long, ProducerEntry> producers,
       UnstableTransactions transactions) {
     int end = content.length - CRC_BYTES;
     if (end < HEADER_BYTES) {
@@ -89,13 +90,8 @@ final class ProducerSnapshot {
     int producerCount = in.getInt();
     int endedCount = in.getInt();
     for (int i = 0; i < producerCount; i++) {
-      Optional<Long> id = read(in, nowMs, producers);
-      if (id.isEmpty()) {
+      if (!read(in, nowMs, producers)) {
         return false;
-      }
-      ProducerEntry producer = producers.get(id.get());
-      if (producer.isInTransaction()) {
-        transactions.began(producer.transactionFirstOffset, id.get());
       }
     }
     if (in.remaining() != (long) endedCount * ENDED_BYTES) {
@@ -107,10 +103,10 @@ final class ProducerSnapshot {
     return true;
   }
 
-  private static Optional<Long> read(
-      ByteBuffer in, long nowMs, Map<Long, ProducerEntry> producers) {
+  private static boolean read(
+      ByteBuffer in, long nowMs, BiConsumer<Long, ProducerEntry> producers) {
     if (in.remaining() < PRODUCER_BYTES) {
-      return Optional.empty();
+      return false;
     }
     long producerId = in.getLong();
     ProducerEntry producer = new ProducerEntry();
@@ -124,14 +120,14 @@ final class ProducerSnapshot {
     if (batches < 0
         || batches > ProducerEntry.REMEMBERED_BATCHES
         || in.remaining() < batches * BATCH_BYTES) {
-      return Optional.empty();
+      return false;
     }
     for (int batch = 0; batch < batches; batch++) {
       producer.remember(in.getInt(), in.getInt(), in.getLong(), in.getLong());
     }
     producer.restoreConsecutive(consecutive);
-    producers.put(producerId, producer);
-    return Optional.of(producerId);
+    producers.accept(producerId, producer);
+    return true;
   }
 
   private static int crc(byte[] content, int length) {

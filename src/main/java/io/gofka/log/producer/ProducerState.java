@@ -22,21 +22,29 @@ import java.util.OptionalLong;
  * Remembers the offsets of each producer's last five batches.
  *
  * <p>Confined to one thread, without I/O or clock. A producer that the log doesn't know, or whose
- * entry has expired, may begin with any sequence number. 0 follows after 2³¹-1. Source: KIP-98,
- * KIP-360, KIP-890, KIP-1228.
+ * entry has expired or was removed by {@link ProducerMemory}, may begin with any sequence number. 0
+ * follows after 2³¹-1. Source: KIP-98, KIP-360, KIP-890, KIP-1228.
  */
 public final class ProducerState {
   /**
-   * Above this number, the producer that was inactive longest is removed, unless it has an open
-   * transaction.
+   * Limits the size of a snapshot. Above this number, the producer that was inactive longest is
+   * removed, unless it has an open transaction.
    */
   static final int MAX_PRODUCERS = 100_000;
 
   /** Open transactions in one log; further ones are refused. */
   static final int MAX_OPEN_TRANSACTIONS = 50_000;
 
-  private final LinkedHashMap<Long, ProducerEntry> producers = new LinkedHashMap<>(0, 0.75f, true);
   private final UnstableTransactions transactions = new UnstableTransactions();
+  private Map<Long, ProducerEntry> producers = byLastUse();
+  // Since the map was created.
+  private int mostProducers;
+  private ProducerMemory memory;
+
+  public ProducerState(ProducerMemory memory) {
+    this.memory = memory;
+    memory.add(this);
+  }
 
   /**
    * The batch was written before.
@@ -165,6 +173,11 @@ public final class ProducerState {
           ErrorCode.POLICY_VIOLATION,
           "no more than " + MAX_OPEN_TRANSACTIONS + " transactions can be open in a partition");
     }
+    if (!open && batch.isTransactional() && !memory.hasRoomForTransaction()) {
+      throw new ApiException(
+          ErrorCode.POLICY_VIOLATION,
+          "the broker has no memory for more open transactions; give it a larger heap, or add brokers");
+    }
   }
 
   /**
@@ -219,9 +232,17 @@ public final class ProducerState {
     if (!batch.hasProducerId()) {
       return Optional.empty();
     }
+    Optional<AbortedTransaction> aborted = Optional.empty();
     if (batch.isControl()) {
-      return EndTxnMarker.in(batch).flatMap(marker -> ended(batch, marker, timestampMs));
+      aborted = EndTxnMarker.in(batch).flatMap(marker -> ended(batch, marker, timestampMs));
+    } else {
+      wrote(batch, timestampMs);
     }
+    memory.enforce(timestampMs);
+    return aborted;
+  }
+
+  private void wrote(RecordBatch batch, long timestampMs) {
     ProducerEntry producer = enter(batch, timestampMs);
     producer.remember(
         batch.lastSequence(), batch.lastOffsetDelta(), batch.lastOffset(), batch.maxTimestamp());
@@ -230,8 +251,8 @@ public final class ProducerState {
       producer.transactionFirstOffset = batch.baseOffset();
       producer.transactionBeganMs = timestampMs;
       transactions.began(batch.baseOffset(), batch.producerId());
+      memory.changed(0, 1);
     }
-    return Optional.empty();
   }
 
   private Optional<AbortedTransaction> ended(
@@ -245,6 +266,7 @@ public final class ProducerState {
     long firstOffset = producer.transactionFirstOffset;
     producer.transactionFirstOffset = ProducerEntry.NO_TRANSACTION;
     long lastStableOffset = transactions.ended(firstOffset, batch.lastOffset());
+    memory.changed(0, -1);
     return marker.type() == EndTxnMarker.Type.ABORT
         ? Optional.of(
             new AbortedTransaction(
@@ -255,9 +277,8 @@ public final class ProducerState {
   private ProducerEntry enter(RecordBatch batch, long timestampMs) {
     ProducerEntry producer = producers.get(batch.producerId());
     if (producer == null) {
-      makeRoom();
       producer = new ProducerEntry();
-      producers.put(batch.producerId(), producer);
+      add(batch.producerId(), producer);
     }
     producer.enter(batch.producerEpoch());
     producer.lastAppendMs = timestampMs;
@@ -281,18 +302,74 @@ public final class ProducerState {
     return last;
   }
 
-  private void makeRoom() {
-    int kept = 0;
-    while (producers.size() >= MAX_PRODUCERS && kept < producers.size()) {
-      Map.Entry<Long, ProducerEntry> oldest = producers.entrySet().iterator().next();
-      if (oldest.getValue().isInTransaction()) {
-        // Moves it to the end of the access order, so that it isn't checked again.
-        producers.get(oldest.getKey());
-        kept++;
-      } else {
-        producers.remove(oldest.getKey());
-      }
+  // ---- memory
+
+  /** Adds a producer that isn't known. */
+  private void add(long producerId, ProducerEntry producer) {
+    if (producers.size() >= MAX_PRODUCERS && producers.size() > transactions.openCount()) {
+      forgetOldest();
     }
+    producers.put(producerId, producer);
+    mostProducers = Math.max(mostProducers, producers.size());
+    memory.changed(1, 0);
+  }
+
+  /** From now on, the producers count towards the limit of {@code other}. */
+  public void moveTo(ProducerMemory other) {
+    memory.remove(this);
+    memory = other;
+    other.add(this);
+  }
+
+  /** The log isn't used any more. */
+  public void release() {
+    moveTo(memory.forWorker());
+  }
+
+  /** What the producers count towards. */
+  public ProducerMemory memory() {
+    return memory;
+  }
+
+  int openTransactions() {
+    return transactions.openCount();
+  }
+
+  /** Of the producer that {@link #forgetOldest} would remove. */
+  long oldestAppendMs() {
+    return oldest().getValue().lastAppendMs;
+  }
+
+  /** Removes the producer that was inactive longest, of those without an open transaction. */
+  void forgetOldest() {
+    producers.remove(oldest().getKey());
+    onRemoved(1);
+  }
+
+  /** There must be a producer without an open transaction. */
+  private Map.Entry<Long, ProducerEntry> oldest() {
+    Map.Entry<Long, ProducerEntry> oldest = producers.entrySet().iterator().next();
+    while (oldest.getValue().isInTransaction()) {
+      // Moves it to the end of the access order, so that it isn't checked again.
+      producers.get(oldest.getKey());
+      oldest = producers.entrySet().iterator().next();
+    }
+    return oldest;
+  }
+
+  /** A map never gives its table back, which would add up over logs that once had many. */
+  private void onRemoved(int count) {
+    memory.changed(-count, 0);
+    if (producers.size() < mostProducers / 4) {
+      Map<Long, ProducerEntry> left = producers;
+      producers = byLastUse();
+      producers.putAll(left);
+      mostProducers = producers.size();
+    }
+  }
+
+  private static Map<Long, ProducerEntry> byLastUse() {
+    return new LinkedHashMap<>(0, 0.75f, true);
   }
 
   // ---- transactions
@@ -346,11 +423,13 @@ public final class ProducerState {
 
   /** Removes producers that were inactive for too long, except those with an open transaction. */
   public void expire(long nowMs, long expirationMs) {
+    int before = producers.size();
     producers
         .values()
         .removeIf(
             producer ->
                 nowMs - producer.lastAppendMs >= expirationMs && !producer.isInTransaction());
+    onRemoved(before - producers.size());
   }
 
   // ---- snapshots
@@ -365,11 +444,24 @@ public final class ProducerState {
    *
    * @param nowMs wall clock; limits the stored times, in case the clock was ahead
    */
-  public static Optional<ProducerState> decode(byte[] content, long nowMs) {
-    ProducerState state = new ProducerState();
-    return ProducerSnapshot.decode(content, nowMs, state.producers, state.transactions)
-        ? Optional.of(state)
-        : Optional.empty();
+  public static Optional<ProducerState> decode(byte[] content, long nowMs, ProducerMemory memory) {
+    ProducerState state = new ProducerState(memory);
+    if (ProducerSnapshot.decode(
+        content, nowMs, (id, producer) -> state.restore(id, producer, nowMs), state.transactions)) {
+      return Optional.of(state);
+    }
+    state.release();
+    return Optional.empty();
+  }
+
+  /** A snapshot may have more producers than fit, so the limit applies to each one. */
+  private void restore(long producerId, ProducerEntry producer, long timestampMs) {
+    add(producerId, producer);
+    if (producer.isInTransaction()) {
+      transactions.began(producer.transactionFirstOffset, producerId);
+      memory.changed(0, 1);
+    }
+    memory.enforce(timestampMs);
   }
 
   private static int next(int sequence) {

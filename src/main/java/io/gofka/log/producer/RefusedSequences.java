@@ -1,11 +1,13 @@
 package io.gofka.log.producer;
 
+import io.gofka.common.HeapShare;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.record.RecordBatch;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Producers of one partition whose batch was refused with a retriable error.
+ * Producers whose batch was refused by a partition of the shard with a retriable error.
  *
  * <p>A producer that the log doesn't know may begin with any sequence number, because its first
  * batches may have been deleted long ago (KIP-360). But when the first of several batches in flight
@@ -14,13 +16,24 @@ import java.util.Map;
  * them again, in order. On the shard's thread.
  */
 public final class RefusedSequences {
-  /** Maximum number of producers; the one refused first is removed first. */
-  static final int MAX_PRODUCERS = 100;
+  /** Of one refusal in memory. */
+  private static final int REFUSAL_BYTES = 160;
 
   /** After this many later batches, the refused one is not expected any more. */
   static final int MAX_TURNED_AWAY = 30;
 
-  private Map<Long, Refused> byProducer = Map.of();
+  // Above this number, the one refused first is removed.
+  private final int limit;
+  private final Map<Key, Refused> byProducer = new LinkedHashMap<>();
+
+  /**
+   * @param heapBytes the shard's part of the heap
+   */
+  public RefusedSequences(long heapBytes) {
+    this.limit = HeapShare.REFUSED_SEQUENCES.count(heapBytes, REFUSAL_BYTES);
+  }
+
+  private record Key(TopicIdPartition partition, long producerId) {}
 
   private static final class Refused {
     private final short epoch;
@@ -34,32 +47,31 @@ public final class RefusedSequences {
   }
 
   /** The batch was refused, and is expected to be sent again. */
-  public void refused(RecordBatch batch) {
-    Refused before = byProducer.get(batch.producerId());
+  public void refused(TopicIdPartition partition, RecordBatch batch) {
+    Refused before = byProducer.get(new Key(partition, batch.producerId()));
     if (before != null
         && before.epoch == batch.producerEpoch()
         && before.sequence < batch.baseSequence()) {
       return; // The earliest refused batch is the one to wait for.
     }
-    if (byProducer.isEmpty()) {
-      byProducer = new LinkedHashMap<>(2);
-    }
-    byProducer.put(batch.producerId(), new Refused(batch.producerEpoch(), batch.baseSequence()));
-    if (byProducer.size() > MAX_PRODUCERS) {
+    byProducer.put(
+        new Key(partition, batch.producerId()),
+        new Refused(batch.producerEpoch(), batch.baseSequence()));
+    if (byProducer.size() > limit) {
       byProducer.remove(byProducer.keySet().iterator().next());
     }
   }
 
   /** Whether a batch of an unknown producer follows a refused one. */
-  public boolean mustWait(RecordBatch batch) {
-    Refused refused = byProducer.get(batch.producerId());
+  public boolean mustWait(TopicIdPartition partition, RecordBatch batch) {
+    Refused refused = byProducer.get(new Key(partition, batch.producerId()));
     if (refused == null
         || refused.epoch != batch.producerEpoch()
         || batch.baseSequence() <= refused.sequence) {
       return false;
     }
     if (refused.turnedAway == MAX_TURNED_AWAY) {
-      forget(batch);
+      forget(partition, batch);
       return false;
     }
     refused.turnedAway++;
@@ -67,12 +79,9 @@ public final class RefusedSequences {
   }
 
   /** The log knows the producer now. */
-  public void forget(RecordBatch batch) {
+  public void forget(TopicIdPartition partition, RecordBatch batch) {
     if (!byProducer.isEmpty()) {
-      byProducer.remove(batch.producerId());
-      if (byProducer.isEmpty()) {
-        byProducer = Map.of();
-      }
+      byProducer.remove(new Key(partition, batch.producerId()));
     }
   }
 }

@@ -23,6 +23,9 @@ import java.util.OptionalLong;
  * without use.
  */
 public final class Segment {
+  /** An {@link AbortedTransaction} with its place in the list. */
+  private static final int ABORTED_BYTES = 56;
+
   private final Disk disk;
   private final String folder;
   private final long baseOffset;
@@ -286,6 +289,12 @@ public final class Segment {
 
   public boolean isIndexed() {
     return indexer != null;
+  }
+
+  /** The memory that its index and its aborted transactions take now. */
+  public long indexBytes() {
+    return (indexer == null ? 0 : index().heapBytes())
+        + (aborted.isEmpty() ? 0 : (long) aborted.get().size() * ABORTED_BYTES);
   }
 
   public SparseIndex index() {

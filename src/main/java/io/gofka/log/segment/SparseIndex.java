@@ -12,6 +12,7 @@ import java.util.Arrays;
  */
 public final class SparseIndex {
   private static final int INITIAL_ENTRIES = 16;
+  private static final int ENTRY_BYTES = 3 * Integer.BYTES + Long.BYTES;
 
   private int[] relativeOffsets;
   private int[] positions;
@@ -68,6 +69,10 @@ public final class SparseIndex {
     positions = Arrays.copyOf(positions, capacity);
     maxTimestampsBefore = Arrays.copyOf(maxTimestampsBefore, capacity);
     headerHashes = Arrays.copyOf(headerHashes, capacity);
+  }
+
+  long heapBytes() {
+    return (long) positions.length * ENTRY_BYTES;
   }
 
   int relativeOffset(int entry) {

@@ -478,7 +478,8 @@ final class LogMove {
         id,
         partition.config(),
         host.timestampMs(),
-        ShardOpening.jitter(id));
+        ShardOpening.jitter(id),
+        shard.limits().producers().forWorker());
   }
 
   private void ended(Outcome outcome) {

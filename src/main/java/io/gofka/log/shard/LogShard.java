@@ -14,7 +14,6 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.replication.ShardReplication;
 import io.gofka.log.replication.ShardWatermarks;
-import io.gofka.log.segment.OpenFiles;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
@@ -60,8 +59,9 @@ public final class LogShard {
   private final ShardOpening opening;
   private final ShardMoves moves;
   private final ShardTidying tidying;
+  private final ShardMemory memory;
   private final Map<TopicIdPartition, ShardPartition> partitions = new HashMap<>();
-  private final OpenFiles openFiles;
+  private final ShardLimits limits;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean stopping;
   private boolean allDurable;
@@ -84,7 +84,7 @@ public final class LogShard {
     this.brokerId = brokerId;
     this.shard = shard;
     this.shards = shards;
-    this.openFiles = OpenFiles.ofShard(shards.count());
+    this.limits = ShardLimits.of(host.heapBytes(), shards.count());
     this.directories = new ShardDirectories(directories, offline, shard);
     this.configs = configs;
     this.host = host;
@@ -94,13 +94,14 @@ public final class LogShard {
     this.replication = new ShardReplication(this, host, brokerId, replicas);
     this.watermarks = new ShardWatermarks(this, host, replicas.checkpointIntervalMs());
     this.appends = new ShardAppends(this, host);
-    this.markers = new ShardMarkers(appends, host);
+    this.markers = new ShardMarkers(appends, host, limits.heapBytes());
     this.reads = new ShardReads(this, host);
     this.queries = new ShardQueries(this);
     this.cleanings = new ShardCleaning(this, host);
     this.opening = new ShardOpening(this, host, this.directories);
     this.moves = new ShardMoves(this, host, this.directories);
     this.tidying = new ShardTidying(this, host);
+    this.memory = new ShardMemory(this, host);
   }
 
   public int number() {
@@ -110,6 +111,14 @@ public final class LogShard {
   /** The number of shards of this node. */
   public int shards() {
     return shards.count();
+  }
+
+  ShardMemory memory() {
+    return memory;
+  }
+
+  ShardLimits limits() {
+    return limits;
   }
 
   public ShardWork work() {
@@ -319,8 +328,7 @@ public final class LogShard {
         reads.wake(known);
       } else {
         ShardPartition added =
-            new ShardPartition(
-                id, brokerId, current, configs.apply(image, topic.name()), openFiles);
+            new ShardPartition(id, brokerId, current, configs.apply(image, topic.name()), limits);
         partitions.put(id, added);
         opening.create(added);
       }
@@ -351,7 +359,7 @@ public final class LogShard {
       if (shards.of(id) == shard && partition.replicas().contains(brokerId)) {
         assigned.add(
             new ShardPartition(
-                id, brokerId, partition, configs.apply(image, topic.name()), openFiles));
+                id, brokerId, partition, configs.apply(image, topic.name()), limits));
       }
     }
     return assigned;

@@ -353,6 +353,7 @@ public final class LogShardVerticle extends VerticleBase {
 
   private void setPeriodicTidy() {
     vertx.setPeriodic(config.logRetentionCheckIntervalMs(), id -> core.tidy());
+    vertx.setPeriodic(ShardMemory.CHECK_INTERVAL_MS, id -> core.memory().check());
   }
 
   @Override

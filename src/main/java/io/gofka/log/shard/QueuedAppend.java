@@ -8,6 +8,7 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.AppendResult.RecordError;
+import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState.Duplicate;
 import io.gofka.record.EndTxnMarker;
@@ -151,6 +152,7 @@ public final class QueuedAppend {
       Optional<Duplicate> duplicate = log.duplicateOf(firstBatch());
       if (duplicate.isEmpty() && firstBatch().isTransactional()) {
         checkVerified(log, firstBatch());
+        checkFirstSequence(log, firstBatch());
       }
       return duplicate;
     }
@@ -179,10 +181,32 @@ public final class QueuedAppend {
     }
   }
 
+  /**
+   * A producer whose requests add their partitions has a new epoch for each transaction, and so
+   * begins each one with 0. No earlier batch can have been forgotten: its transaction would be
+   * open.
+   */
+  private void checkFirstSequence(PartitionLog log, RecordBatch batch) {
+    if (batch.baseSequence() != 0
+        && !log.producers().isKnown(batch.producerId())
+        && request
+            .transaction()
+            .flatMap(AppendRecords.Transaction::verification)
+            .equals(Optional.of(Mode.ADD))) {
+      throw new ApiException(
+          ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
+          "producer "
+              + batch.producerId()
+              + " sends sequence "
+              + batch.baseSequence()
+              + ", but a transaction has to begin with 0");
+    }
+  }
+
   private void checkRefused(PartitionLog log, RecordBatch batch) {
     if (batch.hasProducerId()
         && !log.producers().isKnown(batch.producerId())
-        && partition.refusedSequences().mustWait(batch)) {
+        && partition.refusedSequences().mustWait(id(), batch)) {
       throw new ApiException(
           ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER,
           "producer "
@@ -200,7 +224,7 @@ public final class QueuedAppend {
    */
   public void succeed(long logAppendTimeMs, long logStartOffset) {
     if (firstBatch().hasProducerId()) {
-      partition.refusedSequences().forget(firstBatch());
+      partition.refusedSequences().forget(id(), firstBatch());
     }
     answer(
         new AppendResult(
@@ -237,7 +261,9 @@ public final class QueuedAppend {
 
   public void refuse(ErrorCode error, String message) {
     if (isFromClient() && error.retriable()) {
-      header().filter(RecordBatch::hasProducerId).ifPresent(partition.refusedSequences()::refused);
+      header()
+          .filter(RecordBatch::hasProducerId)
+          .ifPresent(batch -> partition.refusedSequences().refused(id(), batch));
     }
     answer(AppendResult.refused(id(), error, message, logStartOffset()));
   }

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.HeapShare;
 import io.gofka.log.disk.WriteBack;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.PartitionsInTransaction;
@@ -35,6 +36,11 @@ public interface ShardHost extends Clock {
 
   /** Writes or syncs on a worker thread, in parallel with other work and other writes. */
   <T> void write(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed);
+
+  /** The maximum size of the node's heap. */
+  default long heapBytes() {
+    return HeapShare.HEAP_BYTES;
+  }
 
   /** Whether writes may have to wait for a disk; not if all files are in memory. */
   default boolean hasDisk() {

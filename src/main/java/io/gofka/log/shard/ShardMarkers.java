@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.HeapShare;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -28,7 +29,10 @@ final class ShardMarkers {
    */
   private static final int TIMEOUT_MS = 30_000;
 
-  /** Producers whose latest attempt is remembered; the one with the oldest marker is forgotten. */
+  /** Of one producer's latest attempt in memory. */
+  private static final int ATTEMPT_BYTES = 160;
+
+  /** Attempts that are remembered, however large the heap is. */
   private static final int MAX_REMEMBERED = 50_000;
 
   private record Key(TopicIdPartition partition, long producerId) {}
@@ -38,8 +42,12 @@ final class ShardMarkers {
   private final Map<Key, Attempt> latestAttempts = new LinkedHashMap<>(0, 0.75f, true);
   private final ShardAppends appends;
   private final ShardHost host;
+  // Above this number, the producer with the oldest marker is forgotten.
+  private final int maxRemembered;
 
-  ShardMarkers(ShardAppends appends, ShardHost host) {
+  ShardMarkers(ShardAppends appends, ShardHost host, long heapBytes) {
+    this.maxRemembered =
+        Math.min(MAX_REMEMBERED, HeapShare.MARKER_ATTEMPTS.count(heapBytes, ATTEMPT_BYTES));
     this.appends = appends;
     this.host = host;
   }
@@ -104,7 +112,7 @@ final class ShardMarkers {
       return false;
     }
     latestAttempts.put(key, new Attempt(marker.coordinatorEpoch(), marker.attempt()));
-    if (latestAttempts.size() > MAX_REMEMBERED) {
+    if (latestAttempts.size() > maxRemembered) {
       latestAttempts.remove(latestAttempts.keySet().iterator().next());
     }
     return true;

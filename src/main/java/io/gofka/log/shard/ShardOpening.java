@@ -7,6 +7,7 @@ import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.MoveCount;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.replication.ShardWatermarks;
 import io.gofka.log.shard.ShardDirectories.Place;
 import java.io.IOException;
@@ -157,13 +158,15 @@ final class ShardOpening {
   /** On the worker thread. */
   private List<Opened> openAll(Collection<ShardPartition> toOpen) {
     List<Opened> outcomes = new ArrayList<>(toOpen.size());
+    ProducerMemory memory = shard.limits().producers().forWorker();
     for (ShardPartition partition : toOpen) {
       try {
-        outcomes.add(new Opened(partition, Optional.of(open(partition)), Optional.empty()));
+        outcomes.add(new Opened(partition, Optional.of(open(partition, memory)), Optional.empty()));
       } catch (IOException | RuntimeException failure) {
         outcomes.add(new Opened(partition, Optional.empty(), Optional.of(failure)));
       }
     }
+    ShardMemory.warnOfForgotten(shard.number(), memory.takeForgottenEarly());
     return outcomes;
   }
 
@@ -171,7 +174,7 @@ final class ShardOpening {
    * On the worker thread: opens the log in the partition's folder, or creates a new one if the
    * folder belongs to another topic.
    */
-  private PartitionLog open(ShardPartition partition) throws IOException {
+  private PartitionLog open(ShardPartition partition, ProducerMemory memory) throws IOException {
     TopicIdPartition id = partition.id();
     String folder = LogDirectory.folderOf(id);
     LogDirectory directory = partition.directory();
@@ -181,7 +184,7 @@ final class ShardOpening {
       return newLog(partition);
     }
     return LogRecovery.open(
-        directory.disk(), folder, id, partition.config(), host.timestampMs(), jitter(id));
+        directory.disk(), folder, id, partition.config(), host.timestampMs(), jitter(id), memory);
   }
 
   private PartitionLog newLog(ShardPartition partition) {

@@ -13,7 +13,6 @@ import io.gofka.log.replication.FollowedPartition;
 import io.gofka.log.replication.LedPartition;
 import io.gofka.log.replication.PartitionReplicaLog;
 import io.gofka.log.replication.ShardReplication;
-import io.gofka.log.segment.OpenFiles;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.replica.ReplicaLog;
 import java.util.LinkedHashSet;
@@ -37,7 +36,7 @@ public final class ShardPartition {
   private final int brokerId;
   private PartitionImage image;
   private LogConfig config;
-  private final OpenFiles openFiles;
+  private final ShardLimits limits;
   private Optional<PartitionLog> log = Optional.empty();
   private Optional<LogDirectory> directory = Optional.empty();
   private LogState state = LogState.OPENING;
@@ -49,7 +48,6 @@ public final class ShardPartition {
   private boolean flushAgain;
   private boolean flushTimerSet;
   private final AppendQueue appends = new AppendQueue();
-  private final RefusedSequences refusedSequences = new RefusedSequences();
   private final DiskTaskQueue diskTasks = new DiskTaskQueue();
   private Set<ActiveRead> parkedReads = Set.of();
   private Optional<LedPartition> led = Optional.empty();
@@ -61,8 +59,8 @@ public final class ShardPartition {
       int brokerId,
       PartitionImage image,
       LogConfig config,
-      OpenFiles openFiles) {
-    this.openFiles = openFiles;
+      ShardLimits limits) {
+    this.limits = limits;
     this.id = id;
     this.brokerId = brokerId;
     this.image = image;
@@ -108,7 +106,8 @@ public final class ShardPartition {
   }
 
   void open(PartitionLog opened) {
-    opened.track(openFiles);
+    releaseProducers();
+    opened.track(limits.openFiles(), limits.producers());
     log = Optional.of(opened);
     become(LogState.SERVING);
     opened.updateConfig(config);
@@ -140,7 +139,8 @@ public final class ShardPartition {
   /** The log has moved to another directory, with the same records. */
   public void replaceLog(PartitionLog other) {
     log.ifPresent(PartitionLog::closeFiles);
-    other.track(openFiles);
+    releaseProducers();
+    other.track(limits.openFiles(), limits.producers());
     log.ifPresent(before -> other.onCommitted(before.highWatermark()));
     log = Optional.of(other);
     other.updateConfig(config);
@@ -170,6 +170,11 @@ public final class ShardPartition {
   /** The partition no longer belongs to this shard; its log must not be used any more. */
   void leave() {
     become(LogState.GONE);
+    releaseProducers();
+  }
+
+  private void releaseProducers() {
+    log.ifPresent(old -> old.producers().release());
   }
 
   /**
@@ -388,9 +393,9 @@ public final class ShardPartition {
     return appends;
   }
 
-  /** Producers whose batches were refused recently. */
+  /** Producers whose batches were refused recently, in all partitions of the shard. */
   RefusedSequences refusedSequences() {
-    return refusedSequences;
+    return limits.refusedSequences();
   }
 
   // ---- flushes independent of appends, one at a time

@@ -24,8 +24,6 @@ import java.util.concurrent.atomic.AtomicLong;
 final class BrokerShell {
   static final long NO_TIMER = -1;
 
-  private static final int MAX_SHARE_PARTITIONS = 200_000;
-
   /** Negative, so that they differ from the ids of fetches. Unique in the process. */
   private static final AtomicLong READ_IDS = new AtomicLong(Long.MIN_VALUE / 2);
 
@@ -35,15 +33,22 @@ final class BrokerShell {
   private final LogShards shards;
   private final Clock clock;
   private final EffectiveConfigs configs;
+  private final SharePartitionCount sharePartitions;
   private final RecordCounts counts = new RecordCounts();
   private ClusterImage image = ClusterImage.EMPTY;
   private long skippedMs;
   private long turns;
   private long heldBytes;
-  private int sharePartitions;
 
   BrokerShell(
-      Scheduler scheduler, Bus bus, int id, LogShards shards, BrokerConfig config, Clock clock) {
+      Scheduler scheduler,
+      Bus bus,
+      int id,
+      LogShards shards,
+      BrokerConfig config,
+      Clock clock,
+      SharePartitionCount sharePartitions) {
+    this.sharePartitions = sharePartitions;
     this.scheduler = scheduler;
     this.bus = bus;
     this.id = id;
@@ -163,16 +168,15 @@ final class BrokerShell {
    * @throws ApiException when there are too many
    */
   void addSharePartition() {
-    if (sharePartitions >= MAX_SHARE_PARTITIONS) {
+    if (!sharePartitions.tryAdd()) {
       throw new ApiException(
           ErrorCode.UNKNOWN_SERVER_ERROR,
-          "this broker has too many share partitions in use; use fewer groups or more brokers");
+          "this broker has too many share partitions in use; use fewer groups, more brokers or a larger heap");
     }
-    sharePartitions++;
   }
 
   void removeSharePartition() {
-    sharePartitions--;
+    sharePartitions.remove();
   }
 
   static long nextReadId() {

@@ -27,15 +27,24 @@ public final class SharePartitionsVerticle extends VerticleBase {
   private final int brokerId;
   private final BrokerConfig config;
   private final Clock clock;
+  private final SharePartitionCount count;
   private Optional<ShareGroupsShell> groups = Optional.empty();
   private Optional<ClusterImage> image = Optional.empty();
   private boolean stopped;
 
   /**
    * @param shard which of the {@code shards.count()} verticles this is
+   * @param count the same for all of them
    */
   public SharePartitionsVerticle(
-      Bus bus, int shard, LogShards shards, int brokerId, BrokerConfig config, Clock clock) {
+      Bus bus,
+      int shard,
+      LogShards shards,
+      int brokerId,
+      BrokerConfig config,
+      Clock clock,
+      SharePartitionCount count) {
+    this.count = count;
     this.bus = bus;
     this.shard = shard;
     this.shards = shards;
@@ -82,7 +91,7 @@ public final class SharePartitionsVerticle extends VerticleBase {
   private ShareGroupsShell groups() {
     if (groups.isEmpty()) {
       BrokerShell broker =
-          new BrokerShell(new LoopScheduler(), bus, brokerId, shards, config, clock);
+          new BrokerShell(new LoopScheduler(), bus, brokerId, shards, config, clock, count);
       broker.onImage(image.orElseThrow());
       groups = Optional.of(new ShareGroupsShell(broker));
     }

@@ -3,6 +3,7 @@ package io.gofka.share.session;
 import io.gofka.common.PartitionId;
 import io.gofka.share.partition.message.ShareMember;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * What a ShareFetch or ShareAcknowledge request does to its share session.
@@ -11,13 +12,15 @@ import java.util.List;
  * @param epoch {@link #OPEN}, {@link #CLOSE}, or one more than in the previous request
  * @param forgotten are removed after {@code added} are added: a client names a partition in both if
  *     it only acknowledges records of it
+ * @param exists whether the broker knows a partition; for any thread
  */
 public record SessionRequest(
     ShareMember member,
     long connectionId,
     int epoch,
     List<PartitionId> added,
-    List<PartitionId> forgotten) {
+    List<PartitionId> forgotten,
+    Predicate<PartitionId> exists) {
   /** The epoch that begins a session, in place of the member's earlier one. */
   public static final int OPEN = 0;
 

@@ -2,6 +2,7 @@ package io.gofka.share.session;
 
 import io.gofka.bus.Bus;
 import io.gofka.bus.ShareAddresses;
+import io.gofka.common.HeapShare;
 import io.gofka.common.PartitionId;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.LogShards;
@@ -20,7 +21,10 @@ public final class ShareSessionVerticle extends VerticleBase {
   public ShareSessionVerticle(Bus bus, LogShards shards, BrokerConfig config) {
     this.bus = bus;
     this.shards = shards;
-    this.sessions = new ShareSessions(config.maxShareSessions(), ShareSessions.MAX_PARTITIONS);
+    this.sessions =
+        new ShareSessions(
+            config.maxShareSessions(),
+            HeapShare.SHARE_SESSIONS.count(HeapShare.HEAP_BYTES, ShareSessions.PARTITION_BYTES));
   }
 
   @Override

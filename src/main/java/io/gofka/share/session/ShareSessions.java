@@ -9,14 +9,21 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The share sessions of one broker, at most one for each member. A session is never evicted for
  * another one, since its member may hold records. Confined to one thread.
  */
 final class ShareSessions {
-  /** Of all sessions together. Clients can name partitions that don't exist, without limit. */
-  static final int MAX_PARTITIONS = 500_000;
+  /** Of a partition in a session. */
+  static final int PARTITION_BYTES = 64;
+
+  /**
+   * Partitions of one session that the broker doesn't know. They have to stay in the session,
+   * because the client may have heard of them first, and doesn't name them again.
+   */
+  static final int MAX_UNKNOWN_PARTITIONS = 100;
 
   /**
    * @param partitions to fetch from; none when the request has closed the session
@@ -106,7 +113,21 @@ final class ShareSessions {
     Set<PartitionId> partitions = new LinkedHashSet<>(before);
     partitions.addAll(request.added());
     request.forgotten().forEach(partitions::remove);
+    checkUnknown(partitions, request);
     return List.copyOf(partitions);
+  }
+
+  /** A session whose topic was deleted can go on, as long as it adds no unknown partition. */
+  private static void checkUnknown(Set<PartitionId> partitions, SessionRequest request) {
+    Predicate<PartitionId> isUnknown = request.exists().negate();
+    if (request.added().stream().filter(isUnknown).anyMatch(partitions::contains)
+        && partitions.stream().filter(isUnknown).count() > MAX_UNKNOWN_PARTITIONS) {
+      throw new ApiException(
+          ErrorCode.SHARE_SESSION_LIMIT_REACHED,
+          "the share session would have more than "
+              + MAX_UNKNOWN_PARTITIONS
+              + " partitions that this broker doesn't know; refresh the metadata");
+    }
   }
 
   private void update(SessionRequest request, Session session, List<PartitionId> partitions) {
@@ -118,7 +139,7 @@ final class ShareSessions {
               + total
               + " partitions, allowed are "
               + maxPartitions
-              + "; use fewer members or more brokers");
+              + "; use fewer members, more brokers or a larger heap");
     }
     partitionCount = total;
     session.partitions = partitions;

@@ -68,6 +68,7 @@ class FetchHandlerTest {
               vertx, bus, 1, new LogShards(1), () -> IMAGE, () -> BrokerConfig.DEFAULTS),
           1 << 20,
           10,
+          1 << 20,
           ReplicaSelector.RACK_AWARE);
   private final List<ByteBuf> given = new ArrayList<>();
   private int recordsBytes = RECORDS_BYTES;

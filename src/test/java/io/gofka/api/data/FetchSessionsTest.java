@@ -14,13 +14,15 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class FetchSessionsTest {
   private static final long NOW_MS = 1_000_000;
 
   private int nextId = 1;
-  private final FetchSessions sessions = new FetchSessions(2, () -> nextId++);
+  private final FetchSessions sessions =
+      new FetchSessions(2, 12 * FetchSessions.PARTITION_BYTES, () -> nextId++);
 
   private static PartitionName name(int partition) {
     return new PartitionName(Uuids.ZERO, "orders", partition);
@@ -144,5 +146,33 @@ class FetchSessionsTest {
     Fetch fetch = sessions.begin(new Request(0, 0, false, List.of(), List.of()), NOW_MS);
     assertTrue(accepted(fetch).session().isEmpty());
     assertEquals(0, sessions.size());
+  }
+
+  private static List<Wanted> many(int from, int end) {
+    return IntStream.range(from, end).mapToObj(partition -> wanted(partition, 0)).toList();
+  }
+
+  private Fetch.Accepted open(List<Wanted> wanted, long nowMs) {
+    return accepted(
+        sessions.begin(new Request(FetchSessions.NO_SESSION, 0, false, wanted, List.of()), nowMs));
+  }
+
+  @Test
+  void fetchWhosePartitionsDoNotFitIsServedWithoutASessionUntilAnotherIsIdle() {
+    assertTrue(open(many(0, 8), NOW_MS).session().isPresent());
+    Fetch.Accepted second = open(many(0, 8), NOW_MS);
+    assertEquals(many(0, 8), second.wanted());
+    assertTrue(second.session().isEmpty());
+    assertTrue(open(many(0, 8), NOW_MS + FetchSessions.EVICTION_MS + 1).session().isPresent());
+    assertEquals(1, sessions.size());
+  }
+
+  @Test
+  void sessionThatGrowsBeyondTheMemoryEndsAndGivesItBack() {
+    Session session = open(many(0, 8), NOW_MS).session().orElseThrow();
+    assertEquals(
+        new Fetch.Refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND),
+        next(session, 1, many(8, 16), List.of()));
+    assertTrue(open(many(0, 11), NOW_MS).session().isPresent());
   }
 }

@@ -269,7 +269,7 @@ class ReplicatedPartitionsTest {
   }
 
   private FetchHandler fetchHandler() {
-    return new FetchHandler(broker, 1 << 20, 10, ReplicaSelector.of(config));
+    return new FetchHandler(broker, 1 << 20, 10, 1 << 20, ReplicaSelector.of(config));
   }
 
   private List<Integer> closeReplicas(String rack) throws Exception {

@@ -95,7 +95,7 @@ class ZstdVersionsTest {
     request.topics().add(topic);
     return broker
         .ask(
-            new FetchHandler(broker.context, 1000, 1, ReplicaSelector.LEADER),
+            new FetchHandler(broker.context, 1000, 1, 1 << 20, ReplicaSelector.LEADER),
             request,
             version,
             FetchResponse::read)

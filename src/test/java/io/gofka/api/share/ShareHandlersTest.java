@@ -45,6 +45,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -241,8 +242,7 @@ class ShareHandlersTest {
   @ValueSource(ints = {1, 2})
   void fetchReturnsRecordsWithTheirRangesAndLockDuration(int version) throws Exception {
     var response = broker.ask(fetches, fetch(OPEN, 0, 1), version, ShareFetchResponse::read);
-
-    assertEquals(List.of("0 NONE NONE"), errors(response));
+    assertEquals(List.of("0 NONE NONE", "1 NONE NONE"), errors(response));
     assertEquals(LOCK_MS, response.acquisitionLockTimeoutMs());
     var partition = response.responses().get(0).partitions().get(0);
     assertEquals(3, partition.records().size());
@@ -252,6 +252,21 @@ class ShareHandlersTest {
         broker.ask(
             acknowledges, acknowledgement(1, ACCEPT), version, ShareAcknowledgeResponse::read);
     assertEquals(ErrorCode.NONE, errorOf(acknowledged));
+  }
+
+  @Test
+  void onlyTheFetchThatOpensASessionAnswersForPartitionsWithoutRecords() throws Exception {
+    var opened = send(fetch(OPEN, 1));
+    assertEquals(List.of("1 NONE NONE"), errors(opened));
+    assertEquals(0, opened.responses().get(0).partitions().get(0).records().size());
+    assertEquals(List.of(), errors(send(fetch(1))));
+  }
+
+  @Test
+  void sessionWithManyPartitionsThatDoNotExistTakesNoRoom() throws Exception {
+    var unknown = fetch(OPEN, IntStream.range(0, 1_000).toArray()).memberId("bob");
+    assertEquals(ErrorCode.SHARE_SESSION_LIMIT_REACHED.code(), send(unknown).errorCode());
+    open(0);
   }
 
   @Test

@@ -19,7 +19,8 @@ class ProducerStateTest {
   private static final long NOW = 1_700_000_000_000L;
   private static final long PRODUCER = 7;
 
-  private ProducerState state = new ProducerState();
+  private final ProducerMemory memory = new ProducerMemory(Integer.MAX_VALUE);
+  private ProducerState state = new ProducerState(memory);
   private long nextOffset = 100;
 
   private static RecordBatch batch(int epoch, int sequence, int count) {
@@ -84,7 +85,7 @@ class ProducerStateTest {
     for (int i = 0; i < 7; i++) {
       append(0, 3 * i, 3);
     }
-    state = ProducerState.decode(state.encode(), NOW).orElseThrow();
+    state = ProducerState.decode(state.encode(), NOW, memory).orElseThrow();
     assertPassed(0, 3, 105);
     assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, refusal(0, Integer.MAX_VALUE, 1));
   }
@@ -190,7 +191,7 @@ class ProducerStateTest {
     for (int i = 0; i < 6; i++) {
       offsets[i] = append(0, i, 1);
     }
-    state = ProducerState.decode(state.encode(), NOW).orElseThrow();
+    state = ProducerState.decode(state.encode(), NOW, memory).orElseThrow();
     for (int i = 1; i < 6; i++) {
       assertEquals(Optional.of(offsets[i]), duplicate(0, i, 1));
     }
@@ -205,9 +206,9 @@ class ProducerStateTest {
     for (int at = 0; at < content.length; at++) {
       byte[] damaged = content.clone();
       damaged[at] ^= 4;
-      assertEquals(Optional.empty(), ProducerState.decode(damaged, NOW), "byte " + at);
+      assertEquals(Optional.empty(), ProducerState.decode(damaged, NOW, memory), "byte " + at);
       byte[] cut = java.util.Arrays.copyOf(content, at);
-      assertEquals(Optional.empty(), ProducerState.decode(cut, NOW), "length " + at);
+      assertEquals(Optional.empty(), ProducerState.decode(cut, NOW, memory), "length " + at);
     }
   }
 
@@ -224,7 +225,7 @@ class ProducerStateTest {
   @Test
   void snapshotFromAClockThatWasAheadStillExpires() {
     append(0, 0, 1);
-    state = ProducerState.decode(state.encode(), NOW - 50_000).orElseThrow();
+    state = ProducerState.decode(state.encode(), NOW - 50_000, memory).orElseThrow();
     state.expire(NOW - 50_000 + 1000, 1000);
     assertEquals(0, state.size());
   }

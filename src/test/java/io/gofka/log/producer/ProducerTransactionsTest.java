@@ -27,7 +27,8 @@ class ProducerTransactionsTest {
   private static final boolean SAME_EPOCH = false;
   private static final boolean BUMPED_EPOCH = true;
 
-  private ProducerState state = new ProducerState();
+  private final ProducerMemory memory = new ProducerMemory(Integer.MAX_VALUE);
+  private ProducerState state = new ProducerState(memory);
   private long nextOffset = 100;
 
   private static RecordBatch heap(ByteBuf bytes) {
@@ -234,7 +235,7 @@ class ProducerTransactionsTest {
     append(data(7, 3, 0)); // 100
     append(data(8, 0, 0)); // 101
     end(marker(EndTxnMarker.Type.ABORT, 7, 4, 9), BUMPED_EPOCH); // 102
-    state = ProducerState.decode(state.encode(), NOW).orElseThrow();
+    state = ProducerState.decode(state.encode(), NOW, memory).orElseThrow();
     assertEquals(OptionalLong.of(100), state.firstUnstableOffset());
     state.onCommitted(103);
     assertEquals(OptionalLong.of(101), state.firstUnstableOffset());

@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.HeapShare;
 import io.gofka.common.ManualClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.config.BrokerConfig;
@@ -327,5 +328,13 @@ public class ManualShardHost implements ShardHost {
 
   private void advanceTo(long ms) {
     clock.advance(Math.max(0, ms - clock.nowMs()));
+  }
+
+  /** For shards that are started from now on. */
+  public long heapBytes = HeapShare.HEAP_BYTES;
+
+  @Override
+  public long heapBytes() {
+    return heapBytes;
   }
 }

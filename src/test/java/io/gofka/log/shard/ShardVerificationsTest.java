@@ -41,6 +41,7 @@ class ShardVerificationsTest {
   private final ShardFixture fixture = new ShardFixture(new MemoryDisk());
   private final ManualShardHost host = fixture.host();
   private TopicIdPartition partition;
+  private Mode mode = Mode.VERIFY;
 
   @BeforeEach
   void start() throws IOException {
@@ -57,7 +58,7 @@ class ShardVerificationsTest {
       appends.add(new PartitionAppend(to, Unpooled.copiedBuffer(batch)));
       batch.release();
     }
-    var transaction = Optional.of(new Transaction("billing", Optional.of(Mode.VERIFY)));
+    var transaction = Optional.of(new Transaction("billing", Optional.of(mode)));
     List<AppendResult> answer = new ArrayList<>();
     fixture
         .shard()
@@ -116,6 +117,25 @@ class ShardVerificationsTest {
         List.of(1L, 2L, 3L),
         Stream.of(first, second, third).map(answer -> answer.get(0).baseOffset()).toList());
     assertEquals(List.of(), host.transactionQuestions);
+  }
+
+  @Test
+  void transactionThatAddsItsPartitionsBeginsWithSequenceZero() { // KIP-890
+    mode = Mode.ADD;
+    List<AppendResult> early = produce(3, 1, partition);
+    coordinatorAnswers(ErrorCode.NONE);
+    assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, early.get(0).error());
+
+    open(3, 0);
+    List<AppendResult> again = produce(3, 1, partition);
+    host.endTurn();
+    assertEquals(1, again.get(0).baseOffset());
+  }
+
+  @Test
+  void unknownProducerThatKeepsItsEpochMayBeginATransactionAnywhere() { // KIP-360
+    open(3, 17);
+    assertEquals(1, fixture.log(partition).logEndOffset());
   }
 
   @Test

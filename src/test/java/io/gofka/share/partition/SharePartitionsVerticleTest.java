@@ -54,7 +54,13 @@ class SharePartitionsVerticleTest {
         get(
             vertx.deployVerticle(
                 new SharePartitionsVerticle(
-                    bus, 0, ShareWorld.SHARDS, 1, BrokerConfig.DEFAULTS, Clock.SYSTEM)));
+                    bus,
+                    0,
+                    ShareWorld.SHARDS,
+                    1,
+                    BrokerConfig.DEFAULTS,
+                    Clock.SYSTEM,
+                    new SharePartitionCount())));
     assertEquals(List.of(new AcquireRecords.Range(0, 1, 1)), acquired(acquire(1, LONG_WAIT_MS)));
   }
 

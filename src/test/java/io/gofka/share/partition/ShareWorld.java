@@ -59,7 +59,9 @@ final class ShareWorld extends Bus {
 
   /** A broker that has just started. */
   ShareGroupsShell start(int brokerId) {
-    var broker = new BrokerShell(time, this, brokerId, SHARDS, BrokerConfig.DEFAULTS, time);
+    var broker =
+        new BrokerShell(
+            time, this, brokerId, SHARDS, BrokerConfig.DEFAULTS, time, new SharePartitionCount());
     broker.onImage(metadata().image());
     return new ShareGroupsShell(broker);
   }

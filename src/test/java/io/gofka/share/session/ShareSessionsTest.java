@@ -13,6 +13,7 @@ import io.gofka.share.session.ShareSessions.Accepted;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
@@ -21,7 +22,8 @@ class ShareSessionsTest {
   private static final ShareMember BOB = new ShareMember("g", "bob");
   private static final ShareMember OTHER_ANN = new ShareMember("other", "ann");
 
-  private final ShareSessions sessions = new ShareSessions(2, 4);
+  private ShareSessions sessions = new ShareSessions(2, 4);
+  private int existing = 1_000;
 
   private static List<PartitionId> partitions(int... indexes) {
     return Arrays.stream(indexes).mapToObj(i -> new PartitionId(new UUID(1, 1), i)).toList();
@@ -29,7 +31,13 @@ class ShareSessionsTest {
 
   private Accepted send(ShareMember member, long connection, int epoch, int... added) {
     return sessions.onRequest(
-        new SessionRequest(member, connection, epoch, partitions(added), List.of()));
+        new SessionRequest(
+            member,
+            connection,
+            epoch,
+            partitions(added),
+            List.of(),
+            id -> id.partition() < existing));
   }
 
   private static void assertRefused(ErrorCode expected, Executable request) {
@@ -40,7 +48,7 @@ class ShareSessionsTest {
   void sessionKeepsItsPartitionsUntilTheyAreForgotten() {
     assertEquals(partitions(0, 1), send(ANN, 1, OPEN, 0, 1, 0).partitions());
     assertEquals(partitions(0, 1), send(ANN, 1, 1).partitions());
-    var change = new SessionRequest(ANN, 1, 2, partitions(2, 3), partitions(0, 3, 9));
+    var change = new SessionRequest(ANN, 1, 2, partitions(2, 3), partitions(0, 3, 9), id -> true);
     assertEquals(partitions(1, 2), sessions.onRequest(change).partitions());
   }
 
@@ -105,5 +113,21 @@ class ShareSessionsTest {
     assertEquals(4, send(ANN, 1, OPEN, 4, 5, 6, 7).partitions().size());
     send(ANN, 1, CLOSE);
     assertEquals(4, send(BOB, 2, OPEN, 0, 1, 2, 3).partitions().size());
+  }
+
+  @Test
+  void unknownPartitionsDoNotAddUpOverRequests() {
+    sessions = new ShareSessions(2, 1_000);
+    existing = 1;
+    send(ANN, 1, OPEN, IntStream.rangeClosed(0, ShareSessions.MAX_UNKNOWN_PARTITIONS).toArray());
+    assertRefused(ErrorCode.SHARE_SESSION_LIMIT_REACHED, () -> send(ANN, 1, 1, 999));
+  }
+
+  @Test
+  void sessionGoesOnWhenManyOfItsPartitionsAreDeleted() {
+    sessions = new ShareSessions(2, 1_000);
+    send(ANN, 1, OPEN, IntStream.range(1, 500).toArray());
+    existing = 1;
+    assertEquals(500, send(ANN, 1, 1, 0).partitions().size());
   }
 }

@@ -1,0 +1,138 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.HeapShare;
+import io.gofka.log.partition.LogState;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.segment.Segment;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the indexes of a shard's segments within its part of the heap, and warns when the heap is
+ * too small for its logs.
+ *
+ * <p>The index of a complete segment can be loaded again, so it is released first. That of an
+ * active segment can't: the segment is rolled early, and its index released at one of the next
+ * checks.
+ */
+final class ShardMemory {
+  private static final Logger LOG = LoggerFactory.getLogger(ShardMemory.class);
+
+  /** How often {@link #check} is due. An index that was used within this time stays. */
+  static final long CHECK_INTERVAL_MS = 5_000;
+
+  private static final long WARNING_INTERVAL_MS = 600_000;
+
+  private final LogShard shard;
+  private final ShardHost host;
+  private long rolledEarly;
+  private long nextWarningMs = Long.MIN_VALUE;
+
+  ShardMemory(LogShard shard, ShardHost host) {
+    this.shard = shard;
+    this.host = host;
+  }
+
+  void check() {
+    if (shard.isStopping()) {
+      return;
+    }
+    long limitBytes = HeapShare.INDEXES.of(shard.limits().heapBytes());
+    if (indexBytes() > limitBytes) {
+      List<ShardPartition> serving =
+          shard.partitions().stream().filter(ShardMemory::isSettled).toList();
+      // Only when the disk tasks are done, each complete segment has its index in a file.
+      serving.stream()
+          .filter(partition -> !partition.diskTasks().isRunning())
+          .forEach(partition -> partition.log().releaseIndexes(host.nowMs() - CHECK_INTERVAL_MS));
+      rollLargest(serving, limitBytes - limitBytes / 4);
+    }
+    if (host.nowMs() >= nextWarningMs) {
+      warn();
+    }
+  }
+
+  long indexBytes() {
+    long bytes = 0;
+    for (ShardPartition partition : shard.partitions()) {
+      if (partition.isOpen()) {
+        for (Segment segment : partition.log().segments()) {
+          bytes += segment.indexBytes();
+        }
+      }
+    }
+    return bytes;
+  }
+
+  private static boolean isSettled(ShardPartition partition) {
+    return partition.state() == LogState.SERVING
+        && !partition.isHeld()
+        && !partition.isBeingTruncated();
+  }
+
+  private void rollLargest(List<ShardPartition> partitions, long limitBytes) {
+    long bytes = partitions.stream().mapToLong(ShardMemory::activeBytes).sum();
+    for (ShardPartition partition :
+        partitions.stream()
+            .sorted(Comparator.comparingLong(ShardMemory::activeBytes).reversed())
+            .toList()) {
+      if (bytes <= limitBytes) {
+        return;
+      }
+      bytes -= activeBytes(partition);
+      // A write in progress has its position at the end of the active segment.
+      partition.appends().whenNotWriting(() -> roll(partition));
+    }
+  }
+
+  private static long activeBytes(ShardPartition partition) {
+    List<Segment> segments = partition.log().segments();
+    return segments.get(segments.size() - 1).indexBytes();
+  }
+
+  private void roll(ShardPartition partition) {
+    if (shard.isStopping() || !isSettled(partition)) {
+      return;
+    }
+    PartitionLog log = partition.log();
+    try {
+      if (log.rollEarly(host.timestampMs())) {
+        rolledEarly++;
+        shard.work().runDiskTasks(partition);
+      }
+    } catch (IOException failure) {
+      shard.failures().onFailure(partition, failure);
+    }
+  }
+
+  private void warn() {
+    long forgotten = shard.limits().producers().takeForgottenEarly();
+    if (forgotten == 0 && rolledEarly == 0) {
+      return;
+    }
+    warnOfForgotten(shard.number(), forgotten);
+    if (rolledEarly > 0) {
+      LOG.warn(
+          "Shard {} has rolled {} segments before they had segment.bytes, because their indexes take too much memory. A larger heap allows larger segments",
+          shard.number(),
+          rolledEarly);
+    }
+    rolledEarly = 0;
+    nextWarningMs = host.nowMs() + WARNING_INTERVAL_MS;
+  }
+
+  /** Any thread. */
+  static void warnOfForgotten(int shard, long forgotten) {
+    if (forgotten > 0) {
+      LOG.warn(
+          "Shard {} has too many producers for its memory, and has forgotten {} that wrote to a partition in the last {} minutes. A batch that one of them repeats is stored twice. Reuse producers, or give the node a larger heap",
+          shard,
+          forgotten,
+          ProducerMemory.RETRY_MS / 60_000);
+    }
+  }
+}

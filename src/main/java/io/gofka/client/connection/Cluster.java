@@ -225,6 +225,13 @@ public final class Cluster {
     return metadata.refresh(name, false);
   }
 
+  /**
+   * The same without a pause, for a question of the user's, which is no attempt after a failure.
+   */
+  public Future<TopicLayout> refreshNow(String name) {
+    return metadata.refreshNow(name);
+  }
+
   /** All topics that this user may see, by their names. */
   public Future<Map<String, TopicLayout>> allTopics() {
     return askForMetadata(TopicMetadata.request(null, false))

@@ -58,6 +58,11 @@ final class RefreshPlan {
     wanted.merge(topic, create, Boolean::logicalOr);
   }
 
+  /** The topic's next request is due as soon as it is wanted. */
+  void endPause(String topic) {
+    paces.remove(topic);
+  }
+
   void wantNodes() {
     wanted.put(NODES, false);
   }

@@ -68,6 +68,12 @@ final class TopicMetadata {
     return answer.future();
   }
 
+  /** The same, however recently it was asked for. */
+  Future<TopicLayout> refreshNow(String name) {
+    plan.endPause(name);
+    return refresh(name, false);
+  }
+
   /** The same for the addresses of the nodes and the id of the active controller. */
   Future<Void> refreshNodes() {
     if (isClosed) {

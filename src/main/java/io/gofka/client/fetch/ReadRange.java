@@ -40,7 +40,7 @@ record ReadRange(String topic, OptionalInt partition, Place from, Optional<Place
    */
   Future<Offsets> find(Cluster cluster, OffsetLookup lookup) {
     return cluster
-        .topic(topic)
+        .refreshNow(topic)
         .map(layout -> partitions(layout.partitions()))
         .compose(
             partitions ->

@@ -29,7 +29,7 @@ final class ReadSubscription<T>
     implements SubscriberQueue.Source, RecordMixer.Source, FetchListener {
   private static final Logger LOG = LoggerFactory.getLogger(ReadSubscription.class);
 
-  /** How often the topic is looked at; what is known of it is renewed less often. */
+  /** How often the topic is asked for its partitions. */
   private static final long PARTITIONS_CHECK_MS = 10_000;
 
   private static final long NO_TIMER = -1;
@@ -116,7 +116,7 @@ final class ReadSubscription<T>
   /** Partitions that are added to the topic are read from their beginning. */
   private void findNewPartitions() {
     cluster
-        .topic(range.topic())
+        .refresh(range.topic())
         .onSuccess(
             topic -> {
               for (PartitionLayout layout : topic.partitions()) {

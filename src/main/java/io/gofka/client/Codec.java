@@ -5,7 +5,12 @@ import java.util.function.Function;
 
 /**
  * Turns keys or values into bytes and back. Never sees {@code null}, and never returns it. What it
- * throws reaches the caller as {@link GofkaException.BadData}.
+ * throws reaches the caller as {@link GofkaException.BadData}, unless the failure is temporary.
+ *
+ * <p>A codec that can't work now throws {@link GofkaException.Unavailable#inCodec}. Failures that
+ * are caused by a connection, the lookup of a host or a timeout count as that, too. The caller gets
+ * {@link GofkaException.Unavailable}, and a consumer tries the record again until the codec works,
+ * whatever its {@link FailurePolicy} says.
  *
  * <p>Must be safe for several threads. It runs where a record is sent, and where {@link
  * KafkaRecord#key()} or {@link KafkaRecord#value()} is called first: one that blocks, for instance

@@ -9,12 +9,17 @@ import java.util.Optional;
  * long each time; then what the name says. Can't be changed: each method returns a new one.
  *
  * <p>While a record is tried again, those that must keep their order behind it wait; others go on.
+ * A {@link Codec} that fails temporarily uses up no tries.
  */
 public interface FailurePolicy {
   /**
    * Sends it to this topic, as it was, and goes on once it is there. Its headers tell where it came
    * from and why it failed: {@code dead-letter-topic}, {@code -partition}, {@code -offset}, {@code
-   * -reason}. The topic must exist when the consumer starts.
+   * -reason}. The topic must exist when the consumer starts; a pattern leaves it out.
+   *
+   * <p>A letter that is too large for the topic gets an empty value, and if that isn't enough, an
+   * empty key and none of the record's headers; {@code dead-letter-omitted} names what is missing.
+   * A record that is a dead letter itself isn't sent to a topic that it is in or has come through.
    */
   static FailurePolicy deadLetter(String topic) {
     return HandlerPolicy.of(HandlerPolicy.End.DEAD_LETTER, Optional.of(TopicNames.check(topic)));

@@ -89,7 +89,7 @@ public interface Gofka extends Sender, AutoCloseable {
 
   /**
    * The same for all topics whose whole name matches, those that are created later included.
-   * Internal topics don't match.
+   * Internal topics don't match, nor does the consumer's own topic for dead letters.
    */
   <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(Pattern topics, Codec<K> key, Codec<V> value);
 

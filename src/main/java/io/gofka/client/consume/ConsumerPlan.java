@@ -109,7 +109,9 @@ record ConsumerPlan(
     return new Membership(
         group.orElseThrow(),
         instanceId,
-        subscription,
+        subscription instanceof Subscription.ToPattern pattern
+            ? new Subscription.ToPattern(pattern.names(), policy.deadLetterTopic())
+            : subscription,
         ifNoOffset.orElseGet(Place.Latest::new),
         rack);
   }

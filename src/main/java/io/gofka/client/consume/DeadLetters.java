@@ -9,14 +9,15 @@ import io.smallrye.mutiny.Uni;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Sends records that are given up to their topic: bytes and headers as they were, and headers that
- * tell where each came from and why. Such a record is done only once its copy is stored.
+ * Sends records that are given up to their topic, each as a {@link DeadLetter}. Such a record is
+ * done only once its copy is stored.
  */
 final class DeadLetters implements Handlers {
-  /** A message may contain a whole request, but the copy must not be too large for its topic. */
-  private static final int MAX_REASON_LENGTH = 1_000;
+  private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
 
   /** Stores a letter, and turns the failure of that by a function. */
   @FunctionalInterface
@@ -48,35 +49,31 @@ final class DeadLetters implements Handlers {
   @Override
   public void begin(Task task) {
     Uni.createFrom()
-        .deferred(
-            () -> store.send(letter(topic, task.stored(0), task.givenUpFor()), this::notStored))
+        .deferred(() -> store(task))
         .subscribe()
         .with(
             sent -> outcomes.accept(new Outcome(task, 1, Optional.empty())),
             failure -> outcomes.accept(new Outcome(task, 0, Optional.of(failure))));
   }
 
+  private Uni<?> store(Task task) {
+    StoredRecord record = task.stored(0);
+    DeadLetter letter = new DeadLetter(record, task.givenUpFor());
+    if (letter.hasBeenIn(topic.name())) {
+      LOG.warn(
+          "{}-{}@{} isn't sent to {} after all: it has been there, and would go round in a circle",
+          record.topic(),
+          record.partition(),
+          record.offset(),
+          topic.name());
+      return Uni.createFrom().voidItem();
+    }
+    return store.send(letter.to(topic, task.tooLargeLetters()), this::notStored);
+  }
+
   private IllegalStateException notStored(Throwable failure) {
     return new IllegalStateException(
         "the dead letter can't be stored in " + topic.name() + ": " + failure.getMessage(),
         failure);
-  }
-
-  static NewRecord letter(Topic<byte[], byte[]> topic, StoredRecord record, Throwable reason) {
-    return topic
-        .record(record.key(), record.value())
-        .headers(record.headers())
-        .header("dead-letter-topic", record.topic())
-        .header("dead-letter-partition", Integer.toString(record.partition()))
-        .header("dead-letter-offset", Long.toString(record.offset()))
-        .header("dead-letter-reason", text(reason));
-  }
-
-  private static String text(Throwable reason) {
-    String text = reason.toString();
-    if (reason.getCause() != null && !text.contains(reason.getCause().toString())) {
-      text += ", caused by " + reason.getCause();
-    }
-    return text.length() <= MAX_REASON_LENGTH ? text : text.substring(0, MAX_REASON_LENGTH) + "…";
   }
 }

@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.regex.Pattern;
 
 /** The topics that a member subscribes to, and the partitions that topics have now. */
 public final class SubscribedTopics {
@@ -103,8 +102,7 @@ public final class SubscribedTopics {
   }
 
   private boolean matches(TopicLayout topic) {
-    Pattern names = ((Subscription.ToPattern) subscription).names();
-    return !topic.internal() && names.matcher(topic.name()).matches();
+    return !topic.internal() && ((Subscription.ToPattern) subscription).matches(topic.name());
   }
 
   /** Whether this topic is one of those that the member consumes, and exists. */

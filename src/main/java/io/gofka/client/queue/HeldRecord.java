@@ -19,6 +19,9 @@ final class HeldRecord {
   /** How often a handler has begun again at this delivery, which the broker doesn't count. */
   int retries;
 
+  /** Those of its failures that the policy doesn't count, because a codec could not work. */
+  int outages;
+
   /** False once a subscriber has the record: it renews the lock itself. */
   boolean isRenewedAutomatically = true;
 

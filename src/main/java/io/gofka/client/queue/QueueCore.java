@@ -6,6 +6,7 @@ import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.queue.QueueEffect.HandlerFailed;
+import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
@@ -30,7 +31,8 @@ import java.util.random.RandomGenerator;
  *
  * <p>The broker gives up a record that is released at its delivery limit, and tells members neither
  * that nor the limit. So under a policy, a delivery that may be the last is not released after a
- * failure: it stays locked, and is tried again here until the policy ends.
+ * failure: it stays locked, and is tried again here until the policy ends. So does a record whose
+ * codec can't work now, until that is over.
  */
 public final class QueueCore {
   /** Records in one answer of a broker. */
@@ -44,8 +46,12 @@ public final class QueueCore {
   /** No broker allows a lower {@code share.delivery.count.limit}. */
   private static final int LOWEST_DELIVERY_LIMIT = 2;
 
-  /** What happens after the pause that follows a failure. */
-  private record Rest(long untilMs, QueueTask failed) {}
+  /**
+   * What happens after the pause that follows a failure.
+   *
+   * @param isOutage whether a codec could not work, which must not use up a delivery
+   */
+  private record Rest(long untilMs, QueueTask failed, boolean isOutage) {}
 
   private final FailureRule rule;
   private final HandlerPolicy.End end;
@@ -118,17 +124,24 @@ public final class QueueCore {
       return;
     }
     HeldRecord first = task.records.get(0);
+    boolean isOutage = CodecFailures.isOutage(cause);
     NextStep step;
     int attempt = first.deliveryCount + first.retries;
     if (task.kind() == Kind.DEAD_LETTER) {
       step = NextStep.TRY_AGAIN;
       attempt = ++task.failures;
+      task.tooLargeLetters += FailureRule.isTooLarge(cause) ? 1 : 0;
+    } else if (task.size() > 1) {
+      step = NextStep.ONE_BY_ONE;
+    } else if (isOutage) {
+      step = NextStep.TRY_AGAIN;
+      first.outages++;
     } else {
-      step = task.size() > 1 ? NextStep.ONE_BY_ONE : rule.decide(attempt, cause);
+      step = rule.decide(attempt - first.outages, cause);
     }
     switch (step) {
       case ONE_BY_ONE -> backlog.addSingles(task.records);
-      case TRY_AGAIN -> resting.add(new Rest(nowMs + FailureRule.pauseMs(attempt), task));
+      case TRY_AGAIN -> resting.add(new Rest(nowMs + FailureRule.pauseMs(attempt), task, isOutage));
       case DEAD_LETTER -> begin(QueueTask.deadLetter(first, cause), nowMs);
       case SKIP -> acknowledge(task.records, AckType.REJECT);
       case STOP, MOVES -> {
@@ -227,11 +240,12 @@ public final class QueueCore {
 
   private void endRests(long nowMs) {
     while (!resting.isEmpty() && (isDraining || resting.element().untilMs <= nowMs)) {
-      QueueTask task = resting.remove().failed;
+      Rest rest = resting.remove();
+      QueueTask task = rest.failed;
       // A released record might reach the delivery limit before its dead letter is stored.
       if (task.kind() == Kind.DEAD_LETTER && !isDraining) {
         begin(task, nowMs);
-      } else if (isDraining || mayRelease(task.records.get(0))) {
+      } else if (isDraining || (!rest.isOutage && mayRelease(task.records.get(0)))) {
         acknowledge(task.records, AckType.RELEASE);
       } else {
         task.records.get(0).retries++;

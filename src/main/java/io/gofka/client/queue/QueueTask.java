@@ -19,6 +19,8 @@ public final class QueueTask implements Task, QueueEffect {
   /** Of a dead letter that can't be stored. */
   int failures;
 
+  int tooLargeLetters;
+
   private QueueTask(Kind kind, List<HeldRecord> records, Throwable givenUpFor) {
     this.kind = kind;
     this.records = records;
@@ -56,6 +58,11 @@ public final class QueueTask implements Task, QueueEffect {
   @Override
   public Throwable givenUpFor() {
     return givenUpFor;
+  }
+
+  @Override
+  public int tooLargeLetters() {
+    return tooLargeLetters;
   }
 
   @Override

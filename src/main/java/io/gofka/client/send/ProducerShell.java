@@ -103,7 +103,7 @@ final class ProducerShell {
   }
 
   /**
-   * @throws GofkaException.BadData when it can't be encoded
+   * @throws GofkaException when it can't be encoded
    * @throws IllegalStateException when the client is closed
    */
   EncodedRecord encode(RecordToSend<?, ?> record) {

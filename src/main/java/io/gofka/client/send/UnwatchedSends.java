@@ -27,7 +27,7 @@ final class UnwatchedSends {
     UnwatchedRecord encoded;
     try {
       encoded = new UnwatchedRecord(shell.encode(record));
-    } catch (GofkaException.BadData unusable) {
+    } catch (GofkaException unusable) {
       log(unusable.getMessage());
       return;
     }

@@ -92,6 +92,7 @@ public final class RecordToSend<K, V> implements NewRecord {
    *
    * @param nowMs wall clock, the timestamp of records that have none
    * @throws GofkaException.BadData when a codec or the partitioner fails
+   * @throws GofkaException.Unavailable when a codec can't work now
    */
   public EncodedRecord encode(long nowMs) {
     return new EncodedRecord(
@@ -111,9 +112,8 @@ public final class RecordToSend<K, V> implements NewRecord {
     try {
       return Objects.requireNonNull(codec.encode(item), "the codec has returned null");
     } catch (Throwable failure) { // Also a failed assertion: the sender waits for an answer.
-      throw new GofkaException.BadData(
-          "the " + what + " of a record for " + topic.name() + " can't be encoded: " + failure,
-          failure);
+      throw CodecFailures.toUser(
+          "the " + what + " of a record for " + topic.name() + " can't be encoded", failure);
     }
   }
 

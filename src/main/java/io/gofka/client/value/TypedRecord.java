@@ -72,9 +72,8 @@ public final class TypedRecord<K, V> implements KafkaRecord<K, V> {
   private <T> T decode(String what, Codec<T> codec, byte[] bytes) {
     try {
       return Objects.requireNonNull(codec.decode(bytes), "the codec has returned null");
-    } catch (RuntimeException failure) {
-      throw new GofkaException.BadData(
-          "the " + what + " of " + place() + " can't be decoded: " + failure, failure);
+    } catch (Exception failure) { // Codecs in other languages throw checked ones, too.
+      throw CodecFailures.toUser("the " + what + " of " + place() + " can't be decoded", failure);
     }
   }
 
@@ -112,7 +111,7 @@ public final class TypedRecord<K, V> implements KafkaRecord<K, V> {
     try {
       Object item = decoded.get();
       return item instanceof byte[] ? bytes.length + " bytes" : String.valueOf(item);
-    } catch (GofkaException.BadData unreadable) {
+    } catch (GofkaException unreadable) {
       return bytes.length + " unreadable bytes";
     }
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.FailurePolicy;
+import io.gofka.client.GofkaException;
 import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.consume.order.HandlingRules.Order;
@@ -115,6 +116,24 @@ class QueueCoreTest {
     failAndWait(deliver(1).get(0));
 
     assertEquals(Map.of(JOBS, List.of(new Range(0, 0, AckType.RELEASE))), request.acks());
+  }
+
+  /** The broker would give the record up after a few releases, also without a policy. */
+  @Test
+  void recordWhoseCodecIsAwayUsesUpNoDeliveries() {
+    start(Order.KEY, 1, HandlerPolicy.FOREVER);
+    deliver(1);
+
+    for (int i = 0; i < 4; i++) {
+      Throwable away = GofkaException.Unavailable.inCodec("the registry is away", null);
+      core.onFailed(decided(QueueTask.class).get(0), away, nowMs);
+      nowMs += 2_000;
+      decide();
+      assertNothingIsAcknowledged();
+    }
+    core.onDone(decided(QueueTask.class).get(0), AckType.ACCEPT, nowMs);
+
+    assertAcknowledges(new Range(0, 0, AckType.ACCEPT));
   }
 
   @Test

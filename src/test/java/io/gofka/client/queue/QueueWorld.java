@@ -3,6 +3,7 @@ package io.gofka.client.queue;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.FailurePolicy;
+import io.gofka.client.GofkaException;
 import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.consume.order.HandlingRules.Lists;
@@ -27,6 +28,8 @@ final class QueueWorld {
   static final int BROKERS = 3;
   static final int RETRIES = 2;
   private static final long FAULTS_END_MS = 60_000;
+  private static final long OUTAGE_FROM_MS = 200;
+  private static final long OUTAGE_TO_MS = 4_000;
   private static final long LIMIT_MS = 3_600_000;
 
   private record Event(long atMs, long number, Runnable action) {}
@@ -151,6 +154,9 @@ final class QueueWorld {
   private void store(QueueTask letter) {
     if (fails(3)) {
       core.onFailed(letter, new IllegalStateException("not stored"), nowMs);
+    } else if (letter.tooLargeLetters() < letter.stored(0).offset() % 3) {
+      Throwable refused = new GofkaException.Refused("too large", "MESSAGE_TOO_LARGE");
+      core.onFailed(letter, new IllegalStateException(refused), nowMs);
     } else {
       deadLetters.add(leaders.slot(letter.stored(0)));
       core.onDone(letter, AckType.ACCEPT, nowMs);
@@ -160,7 +166,9 @@ final class QueueWorld {
   private void finish(QueueTask task) {
     running--;
     List<Slot> slots = task.stored().stream().map(leaders::slot).toList();
-    if (slots.stream().anyMatch(poison::contains)) {
+    if (hasFaults && nowMs >= OUTAGE_FROM_MS && nowMs < OUTAGE_TO_MS) {
+      core.onFailed(task, GofkaException.Unavailable.inCodec("the registry is away", null), nowMs);
+    } else if (slots.stream().anyMatch(poison::contains)) {
       if (slots.size() == 1) {
         failures.merge(slots.get(0), 1, Integer::sum);
       }

@@ -1,6 +1,7 @@
 package io.gofka.client.consume.order;
 
 import io.gofka.client.consume.order.HandlerTask.Kind;
+import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ public final class Consumption {
     int attempt = failed.failures;
     switch (next) {
       case SKIP -> dispatcher.onOver(task, done + 1, nowMs);
-      case TRY_AGAIN -> dispatcher.onOver(task, done, nowMs + FailureRule.pauseMs(attempt));
+      case TRY_AGAIN -> dispatcher.onOver(task, done, nowMs + failed.pauseMs);
       default -> dispatcher.onOver(task, done, nowMs);
     }
     return new HandlerFailure(
@@ -118,13 +119,21 @@ public final class Consumption {
       return NextStep.ONE_BY_ONE;
     }
     failed.failures++;
+    failed.pauseMs = FailureRule.pauseMs(failed.failures);
     if (failed.stay.ending) {
       return NextStep.MOVES;
     }
     if (failed.givenUpFor != null) {
+      if (FailureRule.isTooLarge(cause)) {
+        failed.pauseMs = FailureRule.pauseMs(++failed.tooLargeLetters);
+      }
       return NextStep.TRY_AGAIN; // The dead letter isn't stored: only then is the record done.
     }
-    NextStep next = failureRule.decide(failed.failures, cause);
+    if (CodecFailures.isOutage(cause)) {
+      failed.outages++;
+      return NextStep.TRY_AGAIN;
+    }
+    NextStep next = failureRule.decide(failed.failures - failed.outages, cause);
     if (next == NextStep.DEAD_LETTER) {
       failed.givenUpFor = cause;
     }

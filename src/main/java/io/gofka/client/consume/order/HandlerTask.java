@@ -81,6 +81,11 @@ public final class HandlerTask implements Task {
   }
 
   @Override
+  public int tooLargeLetters() {
+    return records.get(0).tooLargeLetters;
+  }
+
+  @Override
   public boolean isInterrupted() {
     return interrupted;
   }

@@ -20,6 +20,15 @@ public final class PendingRecord {
   /** Failed tries. */
   int failures;
 
+  /** Those of them that its policy doesn't count, because a codec could not work. */
+  int outages;
+
+  /** How often its dead letter was refused for its size. */
+  int tooLargeLetters;
+
+  /** Between its last failure and the next try. */
+  long pauseMs;
+
   /** The list that it was part of has failed: it is handled without others. */
   boolean alone;
 
@@ -70,6 +79,8 @@ public final class PendingRecord {
   /** It is the same record as one of an aborted transaction, and keeps that one's failures. */
   void continueFrom(PendingRecord earlier) {
     failures = earlier.failures;
+    outages = earlier.outages;
+    tooLargeLetters = earlier.tooLargeLetters;
     givenUpFor = earlier.givenUpFor;
     isSkipped = earlier.isSkipped;
     replayAtMs = Math.max(earlier.replayAtMs, takenAtMs);

@@ -23,6 +23,9 @@ public interface Task {
   /** The last failure of a record that becomes a dead letter. */
   Throwable givenUpFor();
 
+  /** How often that dead letter was refused for its size. */
+  int tooLargeLetters();
+
   /** The highest of its records. Only queues count deliveries. */
   default int deliveryCount() {
     return 1;

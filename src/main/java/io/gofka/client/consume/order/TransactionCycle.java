@@ -130,10 +130,9 @@ public final class TransactionCycle {
     }
     record.isSkipped = next == NextStep.SKIP;
     if (next == NextStep.TRY_AGAIN) {
-      long recordPauseMs = FailureRule.pauseMs(record.failures);
-      record.replayAtMs = nowMs + recordPauseMs;
+      record.replayAtMs = nowMs + record.pauseMs;
       // Counted from the rewind, so that other records are committed before it aborts them again.
-      record.pauseAfterRewindMs = hasSent ? recordPauseMs : 0;
+      record.pauseAfterRewindMs = hasSent ? record.pauseMs : 0;
     }
     record.stay.setBack(record);
     if (hasSent && isHandling()) {

@@ -152,6 +152,11 @@ final class SimulatedGroup {
     }
   }
 
+  /** Then handlers fail in their codec. */
+  boolean isRegistryAway() {
+    return nowMs % 10_000 < 6_000;
+  }
+
   void onHandled(TopicPartition partition, long offset) {
     handled.get(partition).add(offset);
   }

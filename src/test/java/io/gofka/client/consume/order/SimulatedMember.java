@@ -2,6 +2,7 @@ package io.gofka.client.consume.order;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.GofkaException;
 import io.gofka.client.consume.order.HandlingRules.Order;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.TopicPartition;
@@ -113,6 +114,12 @@ final class SimulatedMember {
     busyLanes.removeAll(each.lanes);
     if (rules.order() != Order.NONE && random.nextDouble() < failures) {
       running.remove(each);
+      if (each.task.kind != HandlerTask.Kind.DEAD_LETTER && group.isRegistryAway()) {
+        Throwable away = GofkaException.Unavailable.inCodec("the registry is away", null);
+        NextStep next = consumption.onFailed(each.task, each.done, away, nowMs).next();
+        assertTrue(next != NextStep.SKIP && next != NextStep.DEAD_LETTER, "a good record is lost");
+        return;
+      }
       HandlerFailure failure =
           consumption.onFailed(each.task, each.done, new IllegalStateException("test"), nowMs);
       if (failure.next() == NextStep.SKIP) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.FailurePolicy;
+import io.gofka.client.GofkaException;
 import io.gofka.client.consume.order.CycleEffect.Abort;
 import io.gofka.client.consume.order.CycleEffect.Begin;
 import io.gofka.client.consume.order.CycleEffect.Commit;
@@ -53,6 +54,7 @@ class TransactionCycleSimulationTest {
 
   private static final class World {
     private static final int FAULTS_END_MS = 5_000;
+    private static final int OUTAGE_FROM_MS = 3_000;
     private static final int END_MS = 600_000;
     private static final int MAX_OPEN_MS = 2_000;
 
@@ -243,18 +245,35 @@ class TransactionCycleSimulationTest {
         dispatch();
         return;
       }
-      boolean fails = !isDeadLetter && records.stream().anyMatch(this::failsNow);
-      boolean sends = !fails || random.nextBoolean();
+      Optional<Throwable> failure = failure(task, records);
+      boolean fails = failure.isPresent();
+      boolean sends = !fails || isDeadLetter || random.nextBoolean();
       if (sends) {
         records.forEach(record -> own.outputs.add(new Output(record.stored(), isDeadLetter)));
       }
       if (fails) {
-        NextStep next = consumption.onFailed(task, done, new IllegalStateException(), nowMs).next();
+        NextStep next = consumption.onFailed(task, done, failure.get(), nowMs).next();
         cycle.onFailed(task, done, next, sends, nowMs);
         dispatch();
       } else {
         call(own, task, done + records.size());
       }
+    }
+
+    /** Most dead letters are too large at first, and the codec has an outage. */
+    private Optional<Throwable> failure(HandlerTask task, List<PendingRecord> records) {
+      if (task.kind == Kind.DEAD_LETTER) {
+        Throwable refused = new GofkaException.Refused("too large", "MESSAGE_TOO_LARGE");
+        return task.tooLargeLetters() < records.get(0).offset % 3
+            ? Optional.of(new IllegalStateException(refused))
+            : Optional.empty();
+      }
+      if (nowMs >= OUTAGE_FROM_MS && nowMs < FAULTS_END_MS) {
+        return Optional.of(GofkaException.Unavailable.inCodec("the registry is away", null));
+      }
+      return records.stream().anyMatch(this::failsNow)
+          ? Optional.of(new IllegalStateException())
+          : Optional.empty();
     }
 
     private boolean failsNow(PendingRecord record) {

@@ -1,0 +1,109 @@
+package io.gofka.client.consume;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Header;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.NewRecord;
+import io.gofka.client.Topic;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.client.value.TypedRecord;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * The copy of a record that is given up: its bytes and headers, and headers that tell where it came
+ * from and why.
+ *
+ * <p>The record may be a dead letter itself. Then the copy names the topics that it has come
+ * through, so that no chain of consumers passes it round in a circle.
+ */
+record DeadLetter(StoredRecord record, Throwable reason) {
+  private static final String TOPIC = "dead-letter-topic";
+  private static final String PARTITION = "dead-letter-partition";
+  private static final String OFFSET = "dead-letter-offset";
+  private static final String REASON = "dead-letter-reason";
+  private static final String PATH = "dead-letter-path";
+  private static final String OMITTED = "dead-letter-omitted";
+  private static final Set<String> ORIGIN = Set.of(TOPIC, PARTITION, OFFSET, REASON, OMITTED);
+
+  /** A message may contain a whole request. */
+  private static final int MAX_REASON_LENGTH = 1_000;
+
+  private static final int SHORT_REASON_LENGTH = 100;
+
+  /** Instead of what is omitted: in a compacted topic, a null value would delete its key. */
+  private static final byte[] EMPTY = {};
+
+  /** Whether the record is in this topic, or is a dead letter that has come through it. */
+  boolean hasBeenIn(String topic) {
+    return path().contains(topic);
+  }
+
+  /**
+   * The topics in which the record has failed, its own being the last. A letter that somebody has
+   * sent on to be handled again isn't where its headers say, and begins a new path.
+   */
+  private List<String> path() {
+    KafkaRecord<byte[], byte[]> read = new TypedRecord<>(record, Codec.bytes(), Codec.bytes());
+    Optional<List<String>> named = read.header(PATH).map(text -> List.of(text.split(",", -1)));
+    if (named.isPresent()) {
+      return named
+          .filter(topics -> topics.get(topics.size() - 1).equals(record.topic()))
+          .orElse(List.of(record.topic()));
+    }
+    return read.header(TOPIC)
+        .filter(origin -> !origin.equals(record.topic()))
+        .map(origin -> List.of(origin, record.topic()))
+        .orElse(List.of(record.topic()));
+  }
+
+  /**
+   * @param timesTooLarge after the first time the value is omitted, after the second also the key
+   *     and the record's headers
+   */
+  NewRecord to(Topic<byte[], byte[]> topic, int timesTooLarge) {
+    boolean isBare = timesTooLarge > 1;
+    NewRecord letter =
+        topic
+            .record(unless(isBare, record.key()), unless(timesTooLarge > 0, record.value()))
+            .headers(isBare ? List.of() : keptHeaders())
+            .header(TOPIC, record.topic())
+            .header(PARTITION, Integer.toString(record.partition()))
+            .header(OFFSET, Long.toString(record.offset()))
+            .header(REASON, reasonText(isBare ? SHORT_REASON_LENGTH : MAX_REASON_LENGTH));
+    List<String> path = path();
+    if (path.size() > 1) {
+      letter = letter.header(PATH, String.join(",", path) + "," + topic.name());
+    }
+    return timesTooLarge == 0
+        ? letter
+        : letter.header(OMITTED, isBare ? "key,value,headers" : "value");
+  }
+
+  private static byte[] unless(boolean isOmitted, byte[] bytes) {
+    return isOmitted && bytes != null ? EMPTY : bytes;
+  }
+
+  /** Of earlier failures only the first is kept, so that a letter doesn't grow with each one. */
+  private List<Header> keptHeaders() {
+    Set<String> seen = new HashSet<>();
+    List<Header> kept = new ArrayList<>();
+    for (Header header : record.headers()) {
+      if (ORIGIN.contains(header.name()) ? seen.add(header.name()) : !header.name().equals(PATH)) {
+        kept.add(header);
+      }
+    }
+    return kept;
+  }
+
+  private String reasonText(int maxLength) {
+    String text = reason.toString();
+    if (reason.getCause() != null && !text.contains(reason.getCause().toString())) {
+      text += ", caused by " + reason.getCause();
+    }
+    return text.length() <= maxLength ? text : text.substring(0, maxLength) + "…";
+  }
+}

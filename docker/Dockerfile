@@ -18,7 +18,9 @@ RUN modules=$(jdeps --ignore-missing-deps --multi-release 25 --print-module-deps
 FROM debian:trixie-slim
 RUN groupadd --gid 10001 gofka \
     && useradd --uid 10001 --gid 10001 --home-dir /var/lib/gofka --shell /usr/sbin/nologin --no-create-home gofka \
-    && install -d -o gofka -g gofka /var/lib/gofka
+    # A new volume takes the owner of the folder that it covers, also at the places of other images.
+    && install -d -o gofka -g gofka /var/lib/gofka /var/lib/kafka /var/lib/kafka/data /bitnami /bitnami/kafka \
+        /bitnami/kafka/data /tmp/kraft-combined-logs /tmp/kafka-logs /data
 COPY --from=build /opt/gofka /opt/gofka
 COPY docker/bin /usr/local/bin
 COPY docker/gofka.yaml /etc/gofka/gofka.yaml

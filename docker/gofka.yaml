@@ -1,7 +1,13 @@
 # Defaults of the image. Environment variables take precedence. A file of your own, mounted at this place or named by
 # --config, replaces this one, so it should have these settings, too.
 server:
-  data_dir: /var/lib/gofka
+  # This image's own place for data, then those of Confluent's, Bitnami's and Apache's images.
+  volumes:
+    - /var/lib/gofka
+    - /var/lib/kafka/data
+    - /bitnami/kafka/data
+    - /tmp/kraft-combined-logs
+    - /tmp/kafka-logs
 
 http:
   address: 0.0.0.0

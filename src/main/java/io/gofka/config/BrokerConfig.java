@@ -82,6 +82,11 @@ public final class BrokerConfig extends BrokerValues {
     return Listener.parse(listValue("listeners"));
   }
 
+  /** Whether {@link #listeners} are not just the default. */
+  public boolean setsListeners() {
+    return setText("listeners").isPresent();
+  }
+
   /** The names of the listeners that belong to the node's controller. */
   public Set<String> controllerListenerNames() {
     List<?> names = (List<?>) optionalValue("controller.listener.names").orElse(List.of());

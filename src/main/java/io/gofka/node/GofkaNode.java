@@ -107,7 +107,7 @@ public final class GofkaNode implements RunningNode {
     this.registration = new NodeRegistration(bus, config, context.incarnationId());
     this.others = new OtherNodes(vertx, bus, stages, config, context.shards());
     this.clients = new NodeClients(context, traffic, registration);
-    this.controller = new NodeController(context, directories.metadata());
+    this.controller = new NodeController(context, directories);
     this.broker = new NodeBroker(context, directories, registration, clients, others);
     this.ignoreClock = run.onClockMoved(this::onClockMoved);
     this.http =

@@ -31,10 +31,10 @@ final class NodeController {
   private final FileMetadataDirectory metadata;
   private final FormationVerticle formation;
 
-  NodeController(NodeContext node, FileMetadataDirectory metadata) {
+  NodeController(NodeContext node, NodeDirectories directories) {
     this.node = node;
     this.config = node.config();
-    this.metadata = metadata;
+    this.metadata = directories.metadata();
     ServerSettings server = config.server();
     this.formation =
         new FormationVerticle(
@@ -46,7 +46,8 @@ final class NodeController {
                 server.roles(),
                 server.hostPort(),
                 server.peers(),
-                server.controllersToFind()),
+                server.controllersToFind(),
+                directories.whyNotToForm()),
             metadata.identity());
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import static io.gofka.node.directory.FileDataDirectory.METADATA;
+
 import io.gofka.disk.DiskFaults;
 import io.gofka.disk.Disks;
 import io.gofka.disk.FileReserve;
@@ -24,13 +26,11 @@ import java.util.UUID;
 
 /** The directories of a node, locked for it: of the node itself, of the metadata and of logs. */
 final class NodeDirectories implements AutoCloseable {
-  /** Folder of the metadata log in the data directory. */
-  private static final String METADATA = "metadata";
-
   private final FileDataDirectory data;
   private final FileMetadataDirectory metadata;
   private final Optional<FileLogDirs> logs;
   private final Optional<FileCleanStop> cleanStop;
+  private final Optional<String> whyNotToForm;
 
   /** What is broken on purpose in the disks; empty when nothing may be. */
   private final Optional<DiskFaults> faults;
@@ -39,7 +39,9 @@ final class NodeDirectories implements AutoCloseable {
       FileDataDirectory data,
       FileMetadataDirectory metadata,
       Optional<FileLogDirs> logs,
+      Optional<String> whyNotToForm,
       Optional<DiskFaults> faults) {
+    this.whyNotToForm = whyNotToForm;
     this.data = data;
     this.metadata = faults.map(metadata::with).orElse(metadata);
     this.logs = logs;
@@ -64,7 +66,9 @@ final class NodeDirectories implements AutoCloseable {
       if (config.opensNodePort()) {
         PortCheck.run(listeners, config.http(), data.contains(METADATA));
       }
-      FileMetadataDirectory metadata = openMetadata(server, data);
+      Optional<String> whyNotToForm = whyNotToForm(server, disks);
+      FileMetadataDirectory metadata =
+          openMetadata(server, data, server.isAlone() && whyNotToForm.isEmpty());
       Optional<FileLogDirs> logs =
           server.isBroker()
               ? Optional.of(FileLogDirs.open(data, server.logDirs()))
@@ -73,6 +77,7 @@ final class NodeDirectories implements AutoCloseable {
           data,
           metadata,
           logs,
+          whyNotToForm,
           config.chaos().enabled() ? Optional.of(new DiskFaults()) : Optional.empty());
     } catch (StartException refused) {
       data.close();
@@ -80,13 +85,27 @@ final class NodeDirectories implements AutoCloseable {
     }
   }
 
-  private static FileMetadataDirectory openMetadata(ServerSettings server, FileDataDirectory data) {
+  private static FileMetadataDirectory openMetadata(
+      ServerSettings server, FileDataDirectory data, boolean forms) {
     try {
       return FileMetadataDirectory.open(
-          data.folder(METADATA), server.nodeId(), server.hostPort(), server.isAlone());
+          data.folder(METADATA), server.nodeId(), server.hostPort(), forms);
     } catch (IOException failure) {
       throw new StartException("The metadata directory can't be used: " + failure.getMessage());
     }
+  }
+
+  /** A new cluster would know none of the partitions that the node has, and set them aside. */
+  private static Optional<String> whyNotToForm(ServerSettings server, Disks disks) {
+    return FileLogDirs.withPartitions(disks, server.isBroker() ? server.logDirs() : List.of())
+        .map(
+            logs ->
+                "%s has partitions, but their metadata is not in %s, and a new cluster would not know them. Set server.data_dir to the directory that has the metadata, or start the controllers that have it. To begin without these records, move %s away."
+                    .formatted(logs, server.dataDir().toAbsolutePath().normalize(), logs));
+  }
+
+  Optional<String> whyNotToForm() {
+    return whyNotToForm;
   }
 
   FileMetadataDirectory metadata() {

@@ -3,7 +3,6 @@ package io.gofka.node;
 import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.config.Listener;
 import io.gofka.metadata.command.Command;
@@ -21,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -34,18 +32,7 @@ import org.slf4j.LoggerFactory;
 final class NodeRegistration {
   private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);
 
-  /** Errors after which registration is tried again. */
-  private static final Set<ErrorCode> RETRIABLE =
-      Set.of(
-          ErrorCode.REQUEST_TIMED_OUT,
-          ErrorCode.NOT_CONTROLLER,
-          ErrorCode.COORDINATOR_NOT_AVAILABLE,
-          ErrorCode.BROKER_NOT_AVAILABLE);
-
-  /**
-   * After this time, registration fails: another broker has the same name or id, or the cluster
-   * refuses it.
-   */
+  /** After refusals for this time, registration fails: another broker has the same name or id. */
   private static final long REGISTRATION_TIMEOUT_MS = 60_000;
 
   /** Well below the time that the process has for the whole stop. */
@@ -153,7 +140,7 @@ final class NodeRegistration {
         .recover(
             cause -> {
               if (cause instanceof ApiException refused
-                  && RETRIABLE.contains(refused.errorCode())) {
+                  && BrokerLifecycle.NO_CONTROLLER.contains(refused.errorCode())) {
                 LOG.info(
                     "Node {} waits for the active controller: {}",
                     config.server().nodeId(),

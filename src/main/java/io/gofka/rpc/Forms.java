@@ -76,6 +76,14 @@ public final class Forms {
     return form;
   }
 
+  private static String clusterId(String form) {
+    if (form.length() > MAX_NAME_CHARS || !form.chars().allMatch(c -> c > ' ' && c < 127)) {
+      throw new IllegalArgumentException(
+          "a cluster id has visible characters of ASCII only, at most " + MAX_NAME_CHARS);
+    }
+    return form;
+  }
+
   private static boolean isNameCharacter(int c) {
     return c < 128 && (Character.isLetterOrDigit(c) || c == '.' || c == '_' || c == '-');
   }
@@ -155,7 +163,7 @@ public final class Forms {
       throw new IllegalArgumentException("a node without a name");
     }
     return new NodeStatus(
-        name(form.getClusterId()),
+        clusterId(form.getClusterId()),
         name(form.getNodeId()),
         uuid(form.getDirectoryId()),
         uuid(form.getIncarnationId()),

@@ -68,11 +68,12 @@ final class SettingsPage {
               "process.roles",
               "The same as server.roles.",
               "controller.quorum.voters",
-              "Accepted when it names this node alone, or beside server.cluster.peers, which"
-                  + " replaces it. Otherwise the message at the start names the settings to use.",
+              "The controllers, as id@host:port. Nodes reach them at these hosts and port 42069."
+                  + " Without effect beside server.cluster.peers.",
+              "metadata.log.dir",
+              "The same as server.data_dir.",
               "controller.quorum.bootstrap.servers",
-              "Like controller.quorum.voters. A broker that is not a controller uses"
-                  + " broker.controller_address instead."));
+              "Like controller.quorum.voters, without ids."));
 
   private static final String BROKER =
       """

@@ -24,7 +24,7 @@ public record ControllerSettings(
     long gracePeriodMs,
     long snapshotBytes,
     long snapshotIntervalMs,
-    Optional<UUID> newClusterId) {
+    Optional<String> newClusterId) {
   public static final ControllerSettings DEFAULTS =
       new ControllerSettings(Optional.empty(), 5_000, 10_000, 20L * 1024 * 1024, 3_600_000);
 

@@ -323,7 +323,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   }
 
   private void lead() {
-    String clusterId = Uuids.toBase64(settings.newClusterId().orElseGet(newIds));
+    String clusterId = settings.newClusterId().orElseGet(() -> Uuids.toBase64(newIds.get()));
     perform(
             (image, index) -> {
               var decision = BrokerDecisions.createCluster(image, clusterId, config);
@@ -349,7 +349,6 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     LOG.info("Cluster id {}", clusterId);
     settings
         .newClusterId()
-        .map(Uuids::toBase64)
         .filter(wanted -> !wanted.equals(clusterId))
         .ifPresent(
             wanted ->

@@ -27,7 +27,7 @@ import java.util.random.RandomGenerator;
  * any         → STOPPING  its owner wants it to stop
  * STOPPING    → STOPPED   the controller lets it go, doesn't do so in time, has not answered for
  *                         that time (so it is fenced anyway, or soon), or doesn't know it
- * REGISTERING → FAILED    it is refused for good, or was never accepted in time
+ * REGISTERING → FAILED    it is refused for good, or at first for too long
  * </pre>
  *
  * <p>Confined to one thread, without I/O or clock; {@code nowMs} is monotonic. One registration and
@@ -66,7 +66,7 @@ public final class BrokerLifecycle {
   /**
    * @param heartbeatIntervalMs {@code broker.heartbeat_interval}
    * @param sessionTimeoutMs {@code kraft.timeout}
-   * @param registrationTimeoutMs the first registration must succeed within this time
+   * @param registrationTimeoutMs how long an active controller may refuse the first registration
    * @param shutdownTimeoutMs maximum time of a controlled shutdown
    */
   public record Settings(
@@ -87,11 +87,18 @@ public final class BrokerLifecycle {
           ErrorCode.INCONSISTENT_CLUSTER_ID,
           ErrorCode.UNSUPPORTED_VERSION);
 
+  /** Errors that say that no controller is active; a node waits for one without a limit. */
+  public static final Set<ErrorCode> NO_CONTROLLER =
+      Set.of(
+          ErrorCode.REQUEST_TIMED_OUT,
+          ErrorCode.NOT_CONTROLLER,
+          ErrorCode.COORDINATOR_NOT_AVAILABLE,
+          ErrorCode.BROKER_NOT_AVAILABLE);
+
   private static final long NEVER = Long.MAX_VALUE;
 
   private final Settings settings;
   private final Backoff backoff;
-  private final long startedMs;
   private State state = State.REGISTERING;
   private Optional<Registration> registration = Optional.empty();
   private boolean everRegistered;
@@ -110,13 +117,13 @@ public final class BrokerLifecycle {
   /** Fenced only because no controller has answered in time; no controller has said so. */
   private boolean silent;
 
+  private long refusedSinceMs = NEVER;
   private long stopAtMs = NEVER;
   private long patientUntilMs = NEVER;
 
   BrokerLifecycle(Settings settings, RandomGenerator random, long nowMs) {
     this.settings = settings;
     this.backoff = new Backoff(FIRST_RETRY_MS, LAST_RETRY_MS, random);
-    this.startedMs = nowMs;
     this.nextMs = nowMs;
   }
 
@@ -218,7 +225,10 @@ public final class BrokerLifecycle {
     if (state != State.REGISTERING) {
       return effects;
     }
-    boolean tooLate = !everRegistered && nowMs - startedMs >= settings.registrationTimeoutMs();
+    boolean refused = !NO_CONTROLLER.contains(cause.errorCode());
+    refusedSinceMs = refused ? Math.min(refusedSinceMs, nowMs) : NEVER;
+    boolean tooLate =
+        refused && !everRegistered && nowMs - refusedSinceMs >= settings.registrationTimeoutMs();
     if (tooLate || FINAL.contains(cause.errorCode())) {
       become(State.FAILED, effects);
       effects.add(new Refused(cause));

@@ -15,7 +15,7 @@ final class AddressOnly {
 
   static Optional<String> note(NodeValues values) {
     HostPort address = values.address();
-    if (!values.isSet(NodeKeys.ADDRESS.name())
+    if (!values.isWritten(NodeKeys.ADDRESS)
         || address.isLoopback()
         || !values.roles().contains(Role.BROKER)
         || values.kafka(LISTENERS).isPresent()

@@ -3,6 +3,7 @@ package io.gofka.node.config;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.config.Listener;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,7 @@ final class ClusterRules {
     rules.checkSameDuration(NodeKeys.JOINING_DURATION, "group.initial.rebalance.delay.ms");
     rules.checkSameDuration(NodeKeys.HEARTBEAT_INTERVAL, "broker.heartbeat.interval.ms");
     rules.checkSameDuration(NodeKeys.KRAFT_TIMEOUT, "broker.session.timeout.ms");
+    rules.checkSameDataDir();
     rules.checkHeartbeat();
     rules.checkPorts();
     rules.mistakes.addAll(DiscoveryRules.check(values));
@@ -38,6 +40,9 @@ final class ClusterRules {
   }
 
   private void checkPeers() {
+    if (!values.isWritten(NodeKeys.PEERS)) {
+      return;
+    }
     Optional<Map<String, HostPort>> peers = values.value(NodeKeys.PEERS);
     HostPort self = peers.orElse(Map.of()).get(values.nodeId());
     if (self != null && !values.isController()) {
@@ -51,14 +56,6 @@ final class ClusterRules {
   }
 
   private void checkControllerAddress() {
-    boolean byKafka =
-        values.kafka(KafkaQuorum.VOTERS).isPresent()
-            || values.kafka(KafkaQuorum.BOOTSTRAP_SERVERS).isPresent();
-    Optional<Mistake> ofKafka = byKafka ? KafkaQuorum.check(values) : Optional.empty();
-    if (ofKafka.isPresent()) {
-      mistakes.add(ofKafka.get());
-      return;
-    }
     Optional<List<HostPort>> controllers = values.value(NodeKeys.CONTROLLER_ADDRESS);
     if (values.isController()) {
       boolean others =
@@ -114,6 +111,18 @@ final class ClusterRules {
               + key.name()
               + ", which is "
               + Durations.format(values.value(key).orElseThrow()));
+    }
+  }
+
+  private void checkSameDataDir() {
+    Path dataDir = values.dataDir();
+    if (values
+        .kafka(NodeValues.METADATA_LOG_DIR)
+        .filter(it -> !Path.of(it).equals(dataDir))
+        .isPresent()) {
+      add(
+          NodeConfigReader.KAFKA + NodeValues.METADATA_LOG_DIR,
+          "the same as server.data_dir, which is " + dataDir);
     }
   }
 

@@ -108,7 +108,8 @@ final class ClusterSecurityKeys {
             set ->
                 new TlsSettings(
                     name -> Optional.ofNullable(ssl.get(name)),
-                    name -> keys.containsKey(name) ? keys.get(name).name() : name));
+                    name -> keys.containsKey(name) ? keys.get(name).name() : name))
+        .or(() -> NodePortProtection.of(values).flatMap(NodePortProtection::tls));
   }
 
   private static List<String> secrets(String text) {
@@ -121,33 +122,43 @@ final class ClusterSecurityKeys {
   }
 
   static ClusterSecret secret(NodeValues values) {
+    if (!values.isSet(SECRET.name())) {
+      return NodePortProtection.of(values)
+          .map(NodePortProtection::secret)
+          .orElse(ClusterSecret.NONE);
+    }
     return new ClusterSecret(
-        values.value(SECRET).orElse(List.of()), values.value(SECRET_REQUIRED).orElse(true));
+        values.value(SECRET).orElseThrow(), values.value(SECRET_REQUIRED).orElse(true));
   }
 
   /** For the log, when the user has protected something else, and the port for nodes is open. */
   static Optional<String> note(NodeValues values) {
     ClusterSecret secret = secret(values);
-    if (!values.opensNodePort() || secret.required() || values.isSet(KEYSTORE.name())) {
+    if (!values.opensNodePort() || secret.required() || tls(values).isPresent()) {
       return Optional.empty();
     }
     String open = "Everybody who can connect to server.port is accepted as a node, ";
     if (secret.isSet()) {
       return Optional.of(open + "until server.cluster.secret_required: false is removed.");
     }
-    boolean protectsClients =
-        values.kafka().entrySet().stream()
-            .anyMatch(it -> FOR_CLIENTS.matcher(it.getKey()).matches() && !it.getValue().isBlank());
-    return protectsClients && !values.address().isLoopback()
+    return protectsClients(values) && !values.address().isLoopback()
         ? Optional.of(
             open
                 + "whatever protects the Kafka listeners: set server.cluster.secret or server.cluster.tls.")
         : Optional.empty();
   }
 
+  /** Whether there are logins, certificates or permissions for Kafka's clients. */
+  static boolean protectsClients(NodeValues values) {
+    return values.kafka().entrySet().stream()
+            .anyMatch(it -> FOR_CLIENTS.matcher(it.getKey()).matches() && !it.getValue().isBlank())
+        || !LoginKeys.settings(values.all()).firstUsers().isEmpty();
+  }
+
   /** Settings that promise a protection which the others don't give. */
   static List<Mistake> check(NodeValues values) {
     List<Mistake> mistakes = new ArrayList<>();
+    NodePortProtection.of(values).ifPresent(derived -> mistakes.addAll(derived.check()));
     if (values.value(SECRET_REQUIRED).orElse(false) && !values.isSet(SECRET.name())) {
       mistakes.add(
           Mistake.badValue(

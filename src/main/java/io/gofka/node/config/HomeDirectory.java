@@ -19,6 +19,7 @@ public final class HomeDirectory {
           NodeKeys.DATA_DIR.name(),
           ClusterSecurityKeys.KEYSTORE.name(),
           ClusterSecurityKeys.TRUSTSTORE.name(),
+          NodeConfigReader.KAFKA + NodeValues.METADATA_LOG_DIR,
           NodeConfigReader.KAFKA + "log.dir",
           NodeConfigReader.KAFKA + "log.dirs");
 

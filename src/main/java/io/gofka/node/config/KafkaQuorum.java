@@ -1,6 +1,7 @@
 package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
+import io.gofka.common.Role;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.Listener;
 import java.util.ArrayList;
@@ -12,18 +13,31 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Checks Kafka's settings about the quorum of controllers. If they contain only the node itself,
- * nothing has to be done. Otherwise they are refused, with a message that says which settings to
- * use instead, because Gofka's controllers connect to {@code server.port} and not to a Kafka
- * listener. When {@code server.cluster.peers}, {@code server.cluster.discovery} or {@code
- * broker.controller_address} is set, Kafka's settings are accepted without effect.
+ * Works out Gofka's settings about the cluster from Kafka's list of controllers. Nodes connect to
+ * {@code server.port} and not to a Kafka listener, so only the hosts of the list are used: each
+ * node derives the same ports from it. When {@code server.cluster.peers}, {@code
+ * server.cluster.discovery} or {@code broker.controller_address} is set, Kafka's list has no
+ * effect.
  */
 final class KafkaQuorum {
   static final String ROLES = "process.roles";
   static final String VOTERS = "controller.quorum.voters";
   static final String BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
+
+  private static final int FIRST_PORT = Integer.parseInt(NodeKeys.PORT.defaultText().orElseThrow());
+
+  /** A broker on the machine of a controller has this port plus the last three digits of its id. */
+  private static final int FIRST_BROKER_PORT = 43_000;
+
+  private static final List<String> ABOUT_LISTENERS =
+      List.of(
+          "listeners",
+          "advertised.listeners",
+          "controller.listener.names",
+          "inter.broker.listener.name");
 
   /** A controller in Kafka's form: {@code 1@host:9093}. */
   private record Voter(Optional<Integer> id, HostPort address) {}
@@ -31,11 +45,14 @@ final class KafkaQuorum {
   private final NodeValues values;
   private final Setting setting;
   private final List<Voter> voters;
+  private final List<Mistake> mistakes;
+  private final List<Setting> derived = new ArrayList<>();
 
-  private KafkaQuorum(NodeValues values, Setting setting) {
+  private KafkaQuorum(NodeValues values, Setting setting, List<Mistake> mistakes) {
     this.values = values;
     this.setting = setting;
     this.voters = voters(setting.value());
+    this.mistakes = mistakes;
   }
 
   /** Checks the form of one of these settings. */
@@ -47,140 +64,184 @@ final class KafkaQuorum {
     }
     boolean withIds = name.equals(VOTERS);
     try {
-      if (voters(setting.value()).stream().allMatch(voter -> voter.id.isPresent() == withIds)) {
+      List<Voter> voters = voters(setting.value());
+      long ids = voters.stream().flatMap(voter -> voter.id.stream()).distinct().count();
+      if (ids == (withIds ? voters.size() : 0)) {
         return Optional.empty();
       }
     } catch (IllegalArgumentException malformed) {
       // Reported below.
     }
-    String form = withIds ? "id@host:port" : "host:port";
+    String form = withIds ? "id@host:port, each id once" : "host:port";
     return Optional.of(Mistake.badValue(setting, "a list of " + form + ", separated by commas"));
   }
 
+  /** In an order that doesn't depend on that of the text. */
   private static List<Voter> voters(String text) {
-    List<Voter> voters = new ArrayList<>();
-    for (String entry : text.split(",", -1)) {
-      int at = entry.indexOf('@');
-      voters.add(
-          new Voter(
-              at < 0
-                  ? Optional.empty()
-                  : Optional.of(Integer.valueOf(entry.substring(0, at).trim())),
-              HostPort.parse(entry.substring(at + 1))));
-    }
-    return voters;
+    return Stream.of(text.split(",", -1))
+        .filter(entry -> !entry.isBlank())
+        .map(KafkaQuorum::voter)
+        .distinct()
+        .sorted(
+            (a, b) ->
+                a.id.isPresent() && b.id.isPresent()
+                    ? a.id.get().compareTo(b.id.get())
+                    : a.address.toString().compareTo(b.address.toString()))
+        .toList();
+  }
+
+  /** Kafka skips the name of a listener, and connects to this machine when there is no host. */
+  private static Voter voter(String entry) {
+    int at = entry.indexOf('@');
+    HostPort address =
+        HostPort.parse(
+            entry
+                .substring(at + 1)
+                .trim()
+                .replaceFirst("^[\\w.-]*://", "")
+                .replaceFirst("^(0\\.0\\.0\\.0|\\[::])?:", "localhost:"));
+    var unused = NodeKeyForms.host(address.host());
+    return new Voter(
+        at < 0 ? Optional.empty() : Optional.of(Integer.valueOf(entry.substring(0, at).trim())),
+        address);
   }
 
   /** Whether Gofka's own settings say where the controllers are. */
   static boolean isReplaced(NodeValues values) {
-    return values.isSet(NodeKeys.PEERS.name())
-        || values.isSet(NodeKeys.DISCOVERY.name())
-        || (!values.isController() && values.isSet(NodeKeys.CONTROLLER_ADDRESS.name()));
+    return values.isWritten(NodeKeys.PEERS)
+        || values.isWritten(NodeKeys.DISCOVERY)
+        || (!values.isController() && values.isWritten(NodeKeys.CONTROLLER_ADDRESS));
   }
 
-  /** Refuses these settings with those that must replace them; empty when they can stay. */
-  static Optional<Mistake> check(NodeValues values) {
-    boolean voters = values.kafka(VOTERS).isPresent();
-    if (isReplaced(values) || (!voters && values.kafka(BOOTSTRAP_SERVERS).isEmpty())) {
-      return Optional.empty();
-    }
-    String name = NodeConfigReader.KAFKA + (voters ? VOTERS : BOOTSTRAP_SERVERS);
-    KafkaQuorum quorum = new KafkaQuorum(values, values.setting(name));
-    return values.isController() ? quorum.ofController() : quorum.ofBroker();
+  /** Kafka's list of controllers, if it has an effect. */
+  static Optional<Setting> list(NodeValues values) {
+    return Stream.of(VOTERS, BOOTSTRAP_SERVERS)
+        .map(name -> values.setting(NodeConfigReader.KAFKA + name))
+        .filter(list -> !isReplaced(values) && !voters(list.value()).isEmpty())
+        .findFirst();
   }
 
-  private Optional<Mistake> ofController() {
-    Voter first = voters.get(0);
-    if (voters.size() == 1 && isSelf(first)) {
-      return Optional.empty();
+  /**
+   * The settings that follow from Kafka's list, apart from those that the user has made.
+   *
+   * @param mistakes receives what keeps the list from being followed
+   */
+  static List<Setting> settings(NodeValues values, List<Mistake> mistakes) {
+    Optional<Setting> list = list(values);
+    if (list.isEmpty()) {
+      return List.of();
     }
-    if (voters.size() == 1 && first.id.isPresent()) {
-      return Optional.of(
-          Mistake.badValue(
-              setting,
-              "a list that contains this controller's node.id, which is "
-                  + values.id().map(String::valueOf).orElse("not set")));
+    KafkaQuorum quorum = new KafkaQuorum(values, list.get(), mistakes);
+    if (values.isController()) {
+      quorum.ofController();
+    } else {
+      quorum.ofBroker();
     }
-    Map<String, HostPort> peers = new LinkedHashMap<>();
-    Optional<HostPort> own = Optional.empty();
+    return quorum.derived;
+  }
+
+  private void ofController() {
+    List<Voter> own = voters.stream().filter(this::isSelf).toList();
+    if (own.size() != 1) {
+      mistakes.add(Mistake.badValue(setting, listWithThisNode()));
+    } else if (voters.size() > 1) {
+      ofOneAmongSeveral(own.get(0));
+    } else if (!own.get(0).address.isLoopback() && acceptsBrokers()) {
+      derive(NodeKeys.ADDRESS, own.get(0).address.host());
+    }
+  }
+
+  private String listWithThisNode() {
+    return voters.get(0).id.isPresent()
+        ? "a list that contains this controller's node.id, which is "
+            + values.id().map(String::valueOf).orElse("not set")
+        : "a list that contains this controller once, with the port of its controller listener and"
+            + " a name of this machine. Remove it for a single controller; to add this one to a"
+            + " running cluster, set server.cluster.peers instead";
+  }
+
+  /**
+   * Nothing tells the only controller whether there are other brokers. If it protects its clients,
+   * it doesn't open another port for a mere possibility.
+   */
+  private boolean acceptsBrokers() {
+    return !values.roles().contains(Role.BROKER)
+        || !ClusterSecurityKeys.protectsClients(values)
+        || values.kafka().entrySet().stream()
+            .filter(entry -> entry.getKey().endsWith(".replication.factor"))
+            .anyMatch(entry -> Integer.parseInt(entry.getValue().trim()) > 1);
+  }
+
+  private void ofOneAmongSeveral(Voter own) {
+    Map<Voter, HostPort> addresses = nodeAddresses();
+    derive(NodeKeys.PEERS, join(voters.stream().map(it -> name(it) + "=" + addresses.get(it))));
+    require(NodeKeys.NODE_ID, name(own));
+    require(NodeKeys.ADDRESS, addresses.get(own).host());
+    require(NodeKeys.PORT, Integer.toString(addresses.get(own).port()));
+  }
+
+  /** Without ids, the address is all that controllers know of each other. */
+  private static String name(Voter voter) {
+    return voter
+        .id
+        .map(id -> "gofka-" + id)
+        .orElseGet(() -> voter.address.toString().replaceAll("[^\\w.-]", "-"));
+  }
+
+  private void ofBroker() {
+    derive(
+        NodeKeys.CONTROLLER_ADDRESS,
+        join(nodeAddresses().values().stream().map(HostPort::toString)));
+    HostPort own = new HostPort(brokerHost(), FIRST_PORT);
+    derive(NodeKeys.ADDRESS, own.host());
+    if (voters.stream().anyMatch(voter -> isOneMachine(voter.address, own))) {
+      derive(NodeKeys.PORT, Integer.toString(FIRST_BROKER_PORT + values.id().orElse(0) % 1_000));
+    }
+  }
+
+  /** Controllers on one machine get one port after the other. */
+  private Map<Voter, HostPort> nodeAddresses() {
+    Map<Voter, HostPort> addresses = new LinkedHashMap<>();
     for (Voter voter : voters) {
-      HostPort address = freeAddress(voter.address.host(), peers);
-      if (isSelf(voter)) {
-        own = Optional.of(address);
-        peers.put(values.nodeId(), address);
-      } else {
-        String id = voter.id.map(String::valueOf).orElse("ID" + (peers.size() + 1));
-        peers.put("gofka-" + id, address);
-      }
+      long before =
+          addresses.values().stream().filter(other -> isOneMachine(other, voter.address)).count();
+      addresses.put(voter, voter.address.withPort(FIRST_PORT + (int) before));
     }
-    String list =
-        peers.entrySet().stream()
-            .map(peer -> peer.getKey() + "=" + peer.getValue())
-            .collect(Collectors.joining(","));
-    String ids = first.id.isPresent() ? "" : " (replace ID1, ID2 … with their node.id)";
-    String alone =
-        voters.size() > 1
-            ? ""
-            : "it is not one of this node's controller listeners. Remove it for a single"
-                + " controller; for several, ";
-    return Optional.of(
-        refused(
-            alone,
-            assignment(NodeKeys.PEERS, list) + ids + " on each controller",
-            own.orElseGet(() -> ownAddress(peers))));
+    return addresses;
   }
 
-  private Optional<Mistake> ofBroker() {
-    Map<String, HostPort> controllers = new LinkedHashMap<>();
-    voters.forEach(
-        voter ->
-            controllers.put(
-                voter.address.toString(), freeAddress(voter.address.host(), controllers)));
-    String list =
-        controllers.values().stream().map(HostPort::toString).collect(Collectors.joining(","));
-    return Optional.of(
-        refused("", assignment(NodeKeys.CONTROLLER_ADDRESS, list), ownAddress(controllers)));
+  private static boolean isOneMachine(HostPort one, HostPort other) {
+    return one.host().equalsIgnoreCase(other.host()) || (one.isLoopback() && other.isLoopback());
   }
 
-  private Mistake refused(String reason, String controllers, HostPort own) {
-    String port =
-        own.port() == values.address().port()
-            ? ""
-            : " and " + assignment(NodeKeys.PORT, Integer.toString(own.port()));
-    return Mistake.unsupported(
-        setting,
-        reason
-            + "nodes connect to each other at server.port, not at a Kafka listener. Set instead "
-            + controllers
-            + ", and on this node "
-            + assignment(NodeKeys.ADDRESS, own.host())
-            + port);
-  }
-
-  /** The address at which other nodes can probably reach this one; different from all of theirs. */
-  private HostPort ownAddress(Map<String, HostPort> others) {
-    String host =
-        values.isSet(NodeKeys.ADDRESS.name())
-            ? values.address().host()
-            : listenersOnly().advertisedListeners().stream()
-                .flatMap(List::stream)
-                .map(Listener::host)
-                .findFirst()
-                .orElse("HOST");
-    return freeAddress(host, others);
-  }
-
-  private String assignment(NodeKey<?> key, String value) {
-    return setting.form().assignment(key.name(), value);
-  }
-
-  /** Nodes on the same host need different ports. */
-  private static HostPort freeAddress(String host, Map<String, HostPort> taken) {
-    int port = Integer.parseInt(NodeKeys.PORT.defaultText().orElseThrow());
-    while (taken.containsValue(new HostPort(host, port))) {
-      port++;
+  /**
+   * The host at which Kafka's brokers would reach this one. If that is another machine, it forwards
+   * the port of the listener only, so the nodes need this machine's own address.
+   */
+  private String brokerHost() {
+    if (values.isSet(NodeKeys.ADDRESS.name())) {
+      return values.address().host();
     }
-    return new HostPort(host, port);
+    BrokerConfig config = listenersOnly();
+    List<Listener> named =
+        Stream.concat(
+                config.advertisedListeners().orElse(List.of()).stream(),
+                config.listeners().stream())
+            .filter(listener -> !listener.anyInterface())
+            .toList();
+    Optional<String> host =
+        named.stream()
+            .filter(listener -> listener.name().equals(config.interBrokerListenerName()))
+            .findFirst()
+            .or(() -> named.stream().findFirst())
+            .map(Listener::host);
+    if (voters.stream().allMatch(voter -> voter.address.isLoopback())) {
+      return "localhost";
+    }
+    return host.filter(name -> !new HostPort(name, 0).isLoopback() && !ThisMachine.isOther(name))
+        .or(ThisMachine::address)
+        .or(() -> host)
+        .orElse("localhost");
   }
 
   /**
@@ -196,17 +257,39 @@ final class KafkaQuorum {
     Set<String> hosts = new HashSet<>(Set.of("localhost", "127.0.0.1", "::1"));
     config.listeners().forEach(listener -> hosts.add(listener.host()));
     config.advertisedListeners().ifPresent(all -> all.forEach(place -> hosts.add(place.host())));
-    return hosts.contains(voter.address.host())
-        && config.listeners().stream()
+    return config.listeners().stream()
             .filter(listener -> config.controllerListenerNames().contains(listener.name()))
-            .anyMatch(listener -> listener.port() == voter.address.port());
+            .anyMatch(listener -> listener.port() == voter.address.port())
+        && (hosts.contains(voter.address.host())
+            || (!voter.address.isLoopback() && ThisMachine.is(voter.address.host())));
   }
 
   private BrokerConfig listenersOnly() {
     Map<String, String> kafka = new HashMap<>();
-    for (String name : List.of("listeners", "advertised.listeners", "controller.listener.names")) {
-      values.kafka(name).ifPresent(value -> kafka.put(name, value));
-    }
+    ABOUT_LISTENERS.forEach(name -> values.kafka(name).ifPresent(value -> kafka.put(name, value)));
     return BrokerConfig.of(kafka);
+  }
+
+  private void derive(NodeKey<?> key, String value) {
+    if (!values.isSet(key.name())) {
+      derived.add(new Setting(key.name(), value, setting.where(), setting.form()));
+    }
+  }
+
+  /** For what the other controllers derive about this one. */
+  private void require(NodeKey<?> key, String value) {
+    Setting written = values.setting(key.name());
+    if (values.isSet(key.name()) && !written.value().trim().equals(value)) {
+      mistakes.add(
+          Mistake.badValue(
+              written,
+              "%s, which the other controllers take from %s. For other names and addresses, list all controllers in server.cluster.peers"
+                  .formatted(value, setting.name())));
+    }
+    derive(key, value);
+  }
+
+  private static String join(Stream<String> entries) {
+    return entries.collect(Collectors.joining(","));
   }
 }

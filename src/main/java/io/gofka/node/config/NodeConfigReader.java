@@ -4,6 +4,7 @@ import io.gofka.config.BrokerConfig;
 import io.gofka.config.BrokerConfigs;
 import io.gofka.config.ConfigError;
 import io.gofka.config.JaasConfig;
+import io.gofka.node.directory.FileVolumes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -104,7 +105,7 @@ public final class NodeConfigReader {
         notUnderstood.add(written.key());
       }
     }
-    NodeValues values = new NodeValues(understood);
+    NodeValues values = withDerived(new NodeValues(understood));
     for (Mistake conflict : conflicts(values)) {
       if (notUnderstood.stream().noneMatch(key -> compares(conflict, key))) {
         mistakes.add(conflict);
@@ -130,6 +131,13 @@ public final class NodeConfigReader {
       AddressOnly.note(values).ifPresent(notes::add);
     }
     return values.config(broker, notes, interpretations());
+  }
+
+  private NodeValues withDerived(NodeValues written) {
+    NodeValues values =
+        written.with(DataPlace.settings(written, FileVolumes::mountPoints, mistakes, notes));
+    values = values.with(PeerName.settings(values, notes));
+    return values.with(KafkaQuorum.settings(values, mistakes));
   }
 
   /** The line in the file; mistakes in environment variables come last. */
@@ -215,7 +223,7 @@ public final class NodeConfigReader {
     if (!NodeValues.KAFKA_NODE_SETTINGS.contains(name)) {
       return BrokerConfigs.noEffect(name);
     }
-    return name.equals(KafkaQuorum.ROLES) || !KafkaQuorum.isReplaced(values)
+    return !name.startsWith("controller.quorum.") || !KafkaQuorum.isReplaced(values)
         ? Optional.empty()
         : Optional.of("Gofka's own settings say where the controllers are");
   }

@@ -2,13 +2,12 @@ package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.common.Uuids;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 
 /** The definitions of the node's own settings: names, defaults, units and meanings. */
@@ -86,6 +85,17 @@ public final class NodeKeys {
               + " elsewhere. It is created if it doesn't exist. Default when kafka.log.dirs is set:"
               + " the first directory listed there.");
 
+  static final NodeKey<List<Path>> VOLUMES =
+      key(
+          "server.volumes",
+          null,
+          "a list of paths",
+          text ->
+              Arrays.stream(text.split(",", -1)).map(it -> NodeKeyForms.path(it.trim())).toList(),
+          "For images of containers: the directories among which the node chooses when neither"
+              + " server.data_dir nor kafka.log.dirs is set. It takes the one that has its data,"
+              + " else one of the others if a volume is mounted there, else the first.");
+
   static final NodeKey<Integer> MAX_RECONNECTION_RETRIES =
       key(
           "server.max_reconnection_retries",
@@ -112,12 +122,12 @@ public final class NodeKeys {
               + " quorum once a majority of them is running. Default: this controller is a quorum"
               + " of one. As an environment variable: gofka-1=host:port,gofka-2=host:port.");
 
-  static final NodeKey<UUID> CLUSTER_ID =
+  static final NodeKey<String> CLUSTER_ID =
       key(
           "server.cluster.id",
           null,
-          "an id as Kafka writes it, 22 letters, digits, dashes and underscores",
-          Uuids::fromBase64,
+          "up to 249 letters, digits and signs of ASCII, without spaces",
+          NodeKeyForms::clusterId,
           "Id for a new cluster, given when its first controller starts; an existing cluster keeps"
               + " its id. Default: a random id. The variable CLUSTER_ID, which Kafka's image reads,"
               + " is understood too.");
@@ -318,6 +328,7 @@ public final class NodeKeys {
           ID,
           ROLES,
           DATA_DIR,
+          VOLUMES,
           ADDRESS,
           BIND_ADDRESS,
           PORT,

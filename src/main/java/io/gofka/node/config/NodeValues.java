@@ -6,7 +6,10 @@ import io.gofka.config.BrokerConfig;
 import io.gofka.config.BrokerConfigs;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +24,8 @@ import java.util.stream.Collectors;
  * have a name of Gofka and one of Kafka; either may be used.
  */
 final class NodeValues {
+  static final String METADATA_LOG_DIR = "metadata.log.dir";
+
   /** Gofka's keys for settings that also have a name in Kafka. */
   private static final Map<String, NodeKey<?>> ALIASES =
       Map.of(
@@ -35,17 +40,42 @@ final class NodeValues {
   /** Kafka's names for settings of Gofka whose values have the same form. */
   private static final Map<String, String> KAFKA_NAMES =
       Map.of(
+          NodeKeys.DATA_DIR.name(), METADATA_LOG_DIR,
           NodeKeys.HEARTBEAT_INTERVAL.name(), "broker.heartbeat.interval.ms",
           NodeKeys.KRAFT_TIMEOUT.name(), "broker.session.timeout.ms");
 
   /** Kafka's settings about the node itself, which its broker doesn't use. */
   static final Set<String> KAFKA_NODE_SETTINGS =
-      Set.of(KafkaQuorum.ROLES, KafkaQuorum.VOTERS, KafkaQuorum.BOOTSTRAP_SERVERS);
+      Set.of(
+          KafkaQuorum.ROLES, KafkaQuorum.VOTERS, KafkaQuorum.BOOTSTRAP_SERVERS, METADATA_LOG_DIR);
 
   private final Map<String, Setting> settings;
 
+  /** The keys of those that follow from other settings. */
+  private final Set<String> derived;
+
   NodeValues(Map<String, Setting> settings) {
+    this(settings, Set.of());
+  }
+
+  private NodeValues(Map<String, Setting> settings, Set<String> derived) {
     this.settings = settings;
+    this.derived = derived;
+  }
+
+  /** The same with settings that follow from these. */
+  NodeValues with(List<Setting> more) {
+    NodeValues all = new NodeValues(new LinkedHashMap<>(settings), new HashSet<>(derived));
+    for (Setting setting : more) {
+      all.settings.put(setting.key(), setting);
+      all.derived.add(setting.key());
+    }
+    return all;
+  }
+
+  /** Whether the user has made this setting itself. */
+  boolean isWritten(NodeKey<?> key) {
+    return isSet(key.name()) && !derived.contains(key.name());
   }
 
   /** The setting with this name; for messages about a missing one, an empty setting. */
@@ -59,6 +89,10 @@ final class NodeValues {
     NodeKey<?> alias = ALIASES.getOrDefault(kafkaName, LoginKeys.BY_KAFKA_NAME.get(kafkaName));
     boolean byAlias = alias != null && isSet(alias.name()) && kafka(kafkaName).isEmpty();
     return setting(byAlias ? alias.name() : NodeConfigReader.KAFKA + kafkaName);
+  }
+
+  Collection<Setting> all() {
+    return settings.values();
   }
 
   boolean isSet(String key) {
@@ -149,9 +183,12 @@ final class NodeValues {
             value(HazelcastKeys.GROUP).orElseThrow()));
   }
 
+  boolean isOnlyController() {
+    return isController() && peers().keySet().equals(Set.of(nodeId()));
+  }
+
   boolean opensNodePort() {
-    boolean alone = isController() && peers().keySet().equals(Set.of(nodeId()));
-    return !alone
+    return !isOnlyController()
         || isSet(NodeKeys.DISCOVERY.name())
         || !roles().contains(Role.BROKER) // A separate controller needs brokers that connect to it.
         || isSet(NodeKeys.VISUALIZER_ADDRESS.name()) // It will connect to this node.
@@ -162,7 +199,7 @@ final class NodeValues {
   /** Directory for the metadata and the node's own files. */
   Path dataDir() {
     return setLogDirs()
-        .filter(directories -> !isSet(NodeKeys.DATA_DIR.name()))
+        .filter(directories -> !isSet(nameUsed(NodeKeys.DATA_DIR)))
         .map(directories -> directories.get(0))
         .orElseGet(() -> value(NodeKeys.DATA_DIR).orElseThrow());
   }
@@ -170,6 +207,10 @@ final class NodeValues {
   /** Directories for partitions. */
   List<Path> logDirs() {
     return setLogDirs().orElseGet(() -> List.of(dataDir()));
+  }
+
+  boolean hasLogDirs() {
+    return setLogDirs().isPresent();
   }
 
   private Optional<List<Path>> setLogDirs() {

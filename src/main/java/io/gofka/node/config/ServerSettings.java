@@ -12,7 +12,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.UUID;
 
 /**
  * Identity, roles and directories of a node: the keys below {@code server.}, explained in {@link
@@ -43,7 +42,7 @@ public record ServerSettings(
     int maxReconnectionRetries,
     long initialBackoffMs,
     SortedMap<String, HostPort> peers,
-    Optional<UUID> newClusterId,
+    Optional<String> newClusterId,
     Optional<DiscoverySettings> discovery,
     ClusterSecret secret,
     Optional<TlsSettings> tls) {

@@ -142,6 +142,9 @@ final class SettingCheck {
   }
 
   private static Optional<Mistake> checkKafka(Setting setting, String name) {
+    if (name.equals(NodeValues.METADATA_LOG_DIR)) {
+      return check(setting, NodeKeys.DATA_DIR);
+    }
     if (NodeValues.KAFKA_NODE_SETTINGS.contains(name)) {
       return KafkaQuorum.check(setting, name);
     }

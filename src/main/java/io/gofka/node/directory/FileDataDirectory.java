@@ -19,6 +19,9 @@ import java.util.List;
 
 /** The data directory of a node, locked for one process. */
 public final class FileDataDirectory implements AutoCloseable {
+  /** Folder of the metadata log. */
+  public static final String METADATA = "metadata";
+
   /** Contains the name of the node that used the directory first. */
   static final String NODE_ID_FILE = "node-id";
 
@@ -139,7 +142,8 @@ public final class FileDataDirectory implements AutoCloseable {
           disk.read(NODE_ID_FILE, MAX_NODE_ID_BYTES)
               .map(content -> new String(content, StandardCharsets.UTF_8).strip())
               .orElse("");
-      if (owner.isEmpty()) { // First start, or one that was interrupted here.
+      // First start, or one that was interrupted here, or that never came to join a cluster.
+      if (owner.isEmpty() || (isSpeltOtherwise(owner, nodeId) && isUnused())) {
         disk.write(NODE_ID_FILE, (nodeId + "\n").getBytes(StandardCharsets.UTF_8));
       } else if (!owner.equals(nodeId)) {
         throw new StartException(
@@ -149,6 +153,16 @@ public final class FileDataDirectory implements AutoCloseable {
     } catch (IOException failure) {
       throw new StartException("The data directory " + path + " " + reason(path, failure) + ".");
     }
+  }
+
+  /** Whether two names differ in case and separators only. */
+  public static boolean isSpeltOtherwise(String one, String other) {
+    return !one.equals(other)
+        && one.replaceAll("[._-]", "").equalsIgnoreCase(other.replaceAll("[._-]", ""));
+  }
+
+  private boolean isUnused() {
+    return !FileVolumes.hasMetadataLog(path) && !disk.isFolder(LogDirs.FOLDER);
   }
 
   /** Reserved space for what must be written when the disk is full. */

@@ -70,6 +70,22 @@ public final class FileLogDirs implements AutoCloseable {
     }
   }
 
+  /** The first of these directories that has partitions; none that can't be read. */
+  public static Optional<Path> withPartitions(Disks disks, List<Path> paths) {
+    for (Path path : paths) {
+      Path logs = path.toAbsolutePath().normalize().resolve(LogDirs.FOLDER);
+      try {
+        if (disks.disk(logs.toString(), FileReserve.none()).list(Disk.ROOT).stream()
+            .anyMatch(name -> name.matches(".+-\\d+"))) {
+          return Optional.of(logs);
+        }
+      } catch (IOException unreadable) {
+        // Reported when it is opened.
+      }
+    }
+    return Optional.empty();
+  }
+
   public LogDirs dirs() {
     return dirs;
   }

@@ -21,8 +21,9 @@ public record NodeListeners(List<Listener> brokers, List<Listener> controllers) 
   public static NodeListeners of(BrokerConfig kafka, Set<Role> roles) {
     Set<String> names = kafka.controllerListenerNames();
     if (!roles.contains(Role.BROKER)) {
-      return new NodeListeners(
-          List.of(), roles.contains(Role.CONTROLLER) ? kafka.listeners() : List.of());
+      // The default has the port of brokers.
+      boolean listens = roles.contains(Role.CONTROLLER) && kafka.setsListeners();
+      return new NodeListeners(List.of(), listens ? kafka.listeners() : List.of());
     }
     List<Listener> controllers =
         roles.contains(Role.CONTROLLER)

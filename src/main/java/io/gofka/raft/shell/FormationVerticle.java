@@ -58,6 +58,7 @@ public final class FormationVerticle extends VerticleBase {
    * @param address where other nodes reach it
    * @param peers the configured controllers, by node id
    * @param controllers their number, if discovery has to find them; then {@code peers} are ignored
+   * @param whyNotToForm present when the node may only join a cluster that exists
    */
   public record Start(
       String nodeId,
@@ -65,7 +66,8 @@ public final class FormationVerticle extends VerticleBase {
       Set<Role> roles,
       HostPort address,
       SortedMap<String, HostPort> peers,
-      OptionalInt controllers) {
+      OptionalInt controllers,
+      Optional<String> whyNotToForm) {
     /** For a node that is configured with the addresses of the others. */
     public Start(
         String nodeId,
@@ -73,7 +75,7 @@ public final class FormationVerticle extends VerticleBase {
         Set<Role> roles,
         HostPort address,
         SortedMap<String, HostPort> peers) {
-      this(nodeId, incarnationId, roles, address, peers, OptionalInt.empty());
+      this(nodeId, incarnationId, roles, address, peers, OptionalInt.empty(), Optional.empty());
     }
 
     public Start {
@@ -220,7 +222,9 @@ public final class FormationVerticle extends VerticleBase {
   }
 
   private void onDecision(FormationEffect decision) {
-    if (decision instanceof Form form) {
+    if (decision instanceof Form && self.whyNotToForm().isPresent()) {
+      settled.tryFail(new IllegalStateException(self.whyNotToForm().get()));
+    } else if (decision instanceof Form form) {
       LOG.info(
           "{} forms the quorum of {}, together with {}",
           self.nodeId(),

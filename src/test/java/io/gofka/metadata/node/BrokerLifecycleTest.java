@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class BrokerLifecycleTest {
   private static final long HEARTBEAT_MS = 250;
@@ -278,6 +280,18 @@ class BrokerLifecycleTest {
     assertEquals(
         List.of(new StateChanged(State.FAILED), new Refused(refusal)),
         broker.onRegistrationFailed(refusal, nowMs));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"NOT_CONTROLLER", "REQUEST_TIMED_OUT", "COORDINATOR_NOT_AVAILABLE"})
+  void controllersWithoutALeaderAreWaitedForWithoutALimit(ErrorCode code) {
+    for (int minute = 0; minute < 60; minute++, nowMs += 60_000) {
+      assertEquals(List.of(new Register()), broker.onTick(nowMs));
+      assertEquals(List.of(), broker.onRegistrationFailed(refusal(code), nowMs));
+    }
+    broker.onTick(nowMs);
+    ApiException earlierProcess = refusal(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
+    assertEquals(List.of(), broker.onRegistrationFailed(earlierProcess, nowMs));
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Role;
-import io.gofka.common.Uuids;
 import io.gofka.config.Listener;
 import io.gofka.node.listener.NodeListeners;
 import java.nio.charset.StandardCharsets;
@@ -229,43 +228,6 @@ class KafkaPropertiesTest {
     assertEquals(List.of(), config.notes());
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          broker,controller | voters=1@a:9093,2@b:9093            | server.cluster.peers=gofka-1=a:42069,gofka-2=b:42069 on each controller, and on this node server.address=b
-          controller        | voters=1@a:9093,2@a:9094            | server.cluster.peers=gofka-1=a:42069,gofka-2=a:42070 on each controller, and on this node server.address=a and server.port=42070
-          broker,controller | voters=1@a:9093                     | but must be a list that contains this controller's node.id, which is 2
-          broker,controller | bootstrap.servers=a:9093            | server.cluster.peers=gofka-ID1=a:42069 (replace ID1, ID2 … with their node.id) on each controller, and on this node server.address=me.example
-          broker,controller | bootstrap.servers=localhost:9099    | Remove it for a single controller
-          broker            | voters=1@a:9093,3@c:9093            | broker.controller_address=a:42069,c:42069, and on this node server.address=me.example
-          broker            | bootstrap.servers=me.example:9093   | broker.controller_address=me.example:42069, and on this node server.address=me.example and server.port=42070
-          broker,controller | voters=a:9093                       | but must be a list of id@host:port
-          broker,controller | bootstrap.servers=1@a:9093          | but must be a list of host:port
-          broker,controller | voters=x@a:9093                     | but must be a list of id@host:port
-          """)
-  void quorumOfSeveralIsRefusedWithWhatTakesItsPlace(String roles, String quorum, String told) {
-    List<String> mistakes =
-        files()
-            .mistakes(
-                "server.properties",
-                """
-                process.roles=%s
-                node.id=2
-                listeners=PLAINTEXT://:9092,CONTROLLER://:9093
-                advertised.listeners=PLAINTEXT://me.example:9092
-                controller.listener.names=CONTROLLER
-                controller.quorum.%s
-                """
-                    .formatted(roles, quorum));
-    assertEquals(1, mistakes.size(), mistakes::toString);
-    assertTrue(
-        mistakes.get(0).startsWith("server.properties:6: controller.quorum."), mistakes.get(0));
-    assertTrue(mistakes.get(0).contains(told), mistakes.get(0));
-  }
-
   @Test
   void kafkasQuorumMayStayOnceThePeersAreNamed() {
     NodeConfig config =
@@ -378,8 +340,7 @@ class KafkaPropertiesTest {
     assertEquals(
         List.of("PLAINTEXT", "PLAINTEXT_HOST"),
         listeners.brokers().stream().map(Listener::name).toList());
-    assertEquals(
-        Optional.of("ciWo7IWazngRchmPES6q5A"), config.server().newClusterId().map(Uuids::toBase64));
+    assertEquals(Optional.of("ciWo7IWazngRchmPES6q5A=="), config.server().newClusterId());
     assertEquals(
         Optional.empty(),
         NodeConfigReader.read(Optional.empty(), Map.of("CLUSTER_ID", "anybody's"))
@@ -428,25 +389,5 @@ class KafkaPropertiesTest {
     assertEquals(
         List.of(),
         files().read("a.properties", "advertised.listeners=PLAINTEXT://localhost:9092").notes());
-  }
-
-  @Test
-  void variablesForSeveralNodesAreRefusedWithThoseThatTakeTheirPlace() {
-    List<String> mistakes =
-        files()
-            .mistakes(
-                Optional.empty(),
-                Map.of(
-                    "KAFKA_NODE_ID", "1",
-                    "KAFKA_PROCESS_ROLES", "broker,controller",
-                    "KAFKA_CONTROLLER_QUORUM_VOTERS", "1@kafka-1:9093,2@kafka-2:9093"));
-    assertEquals(
-        List.of(
-            "environment variable KAFKA_CONTROLLER_QUORUM_VOTERS: kafka.controller.quorum.voters is"
-                + " \"1@kafka-1:9093,2@kafka-2:9093\", which is not accepted: nodes connect to each"
-                + " other at server.port, not at a Kafka listener. Set instead"
-                + " SERVER_CLUSTER_PEERS=gofka-1=kafka-1:42069,gofka-2=kafka-2:42069 on each"
-                + " controller, and on this node SERVER_ADDRESS=kafka-1"),
-        mistakes);
   }
 }

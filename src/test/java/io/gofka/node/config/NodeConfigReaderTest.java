@@ -475,11 +475,11 @@ class NodeConfigReaderTest {
   @Test
   void whatKafkaHasAndThisReleaseRefusesIsRefusedInTheEnvironmentToo() {
     List<String> mistakes =
-        mistakes(write(""), Map.of("KAFKA_METADATA_LOG_DIR", "/m", "KAFKA_SASL_X", "s"));
+        mistakes(write(""), Map.of("KAFKA_CORDONED_LOG_DIRS", "/m", "KAFKA_SASL_X", "s"));
     assertEquals(
         List.of(
-            "environment variable KAFKA_METADATA_LOG_DIR: kafka.metadata.log.dir is not accepted:"
-                + " the metadata log lies in server.data_dir",
+            "environment variable KAFKA_CORDONED_LOG_DIRS: kafka.cordoned.log.dirs is not accepted:"
+                + " log directories can't be cordoned in this release",
             "environment variable KAFKA_SASL_X: kafka.sasl.x is not accepted: there is no such"
                 + " security setting"),
         mistakes);

@@ -59,6 +59,7 @@ class NodeSettingsInUseTest {
   /** Passed on under a name of Kafka, or checked when the configuration is read. */
   private static final Set<String> DONE_BY_THE_READER =
       Set.of(
+          "server.volumes",
           "server.cluster.secret_required",
           "server.cluster.tls.truststore",
           "server.cluster.tls.password",

@@ -86,7 +86,8 @@ class DiscoveredFormationVerticleTest {
                   Set.of(Role.CONTROLLER),
                   place,
                   new TreeMap<>(Map.of(name, place)),
-                  OptionalInt.of(3)),
+                  OptionalInt.of(3),
+                  Optional.empty()),
               metadata.identity());
       formation.init(vertx, loop);
       onLoop(

@@ -1,0 +1,104 @@
+package io.gofka.node.config;
+
+import io.gofka.common.ClusterSecret;
+import io.gofka.config.BrokerConfig;
+import io.gofka.config.JaasText;
+import io.gofka.config.ListenerConfig;
+import io.gofka.config.SecurityProtocol;
+import io.gofka.security.tls.TlsSettings;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Protects {@code server.port} as Kafka's settings protect the controller listener, in a cluster
+ * that only those settings describe: its TLS becomes that between nodes, and the password with
+ * which nodes log in there becomes their secret. Gofka's own settings take precedence.
+ */
+final class NodePortProtection {
+  private static final String NAMES = "controller.listener.names";
+  private static final String MECHANISM = "sasl.mechanism.controller.protocol";
+
+  private final NodeValues values;
+  private final ListenerConfig listener;
+  private final SecurityProtocol protocol;
+  private final boolean authorizes;
+
+  private NodePortProtection(NodeValues values, BrokerConfig kafka, String listener) {
+    this.values = values;
+    this.listener = kafka.listener(listener);
+    this.protocol =
+        kafka.securityProtocolOf(this.listener.name()).orElse(SecurityProtocol.PLAINTEXT);
+    this.authorizes = !kafka.authorizerClassName().isEmpty();
+  }
+
+  /** Empty when the port isn't open, or Gofka's own settings say how nodes connect. */
+  static Optional<NodePortProtection> of(NodeValues values) {
+    boolean ownWay = values.isWritten(NodeKeys.ADDRESS) && values.isOnlyController();
+    if (KafkaQuorum.list(values).isEmpty() || !values.opensNodePort() || ownWay) {
+      return Optional.empty();
+    }
+    return values
+        .kafka(NAMES)
+        .map(names -> names.split(",", -1)[0].trim())
+        .map(first -> new NodePortProtection(values, BrokerConfig.of(values.kafka()), first));
+  }
+
+  Optional<TlsSettings> tls() {
+    return protocol.tls()
+        ? Optional.of(new TlsSettings(listener::text, listener::source))
+        : Optional.empty();
+  }
+
+  ClusterSecret secret() {
+    return new ClusterSecret(password().stream().toList(), true);
+  }
+
+  private Optional<String> password() {
+    return values
+        .kafka(MECHANISM)
+        .filter(mechanism -> protocol.sasl())
+        .flatMap(mechanism -> listener.ofMechanism(mechanism).text("sasl.jaas.config"))
+        .stream()
+        .flatMap(text -> JaasText.modules(text).stream())
+        .flatMap(module -> Stream.ofNullable(module.options().get("password")))
+        .filter(password -> !password.isEmpty())
+        .findFirst();
+  }
+
+  /** Where somebody could act as a node whom Kafka wouldn't let. */
+  List<Mistake> check() {
+    boolean ownSecret = values.isSet(ClusterSecurityKeys.SECRET.name());
+    boolean ownTls = values.isSet(ClusterSecurityKeys.KEYSTORE.name());
+    if (!ownTls && tls().filter(tls -> !tls.hasKey() || !tls.hasTrust()).isPresent()) {
+      return refused(
+          "nodes show each other the certificate of this listener, so it needs"
+              + " ssl.keystore.location and ssl.truststore.location on every node");
+    }
+    if (ownSecret || ownTls) {
+      return List.of();
+    }
+    if (protocol.sasl() && password().isEmpty()) {
+      return needsSecret("has a login, but its sasl.jaas.config for " + MECHANISM + " no password");
+    }
+    return protocol == SecurityProtocol.SSL && authorizes
+        ? needsSecret("tells nodes from other owners of a certificate by ACLs")
+        : List.of();
+  }
+
+  private List<Mistake> needsSecret(String because) {
+    String setting =
+        names().form().assignment(ClusterSecurityKeys.SECRET.name(), "<16 characters or more>");
+    return refused(
+        "this listener %s. To keep others away from server.port, where Gofka's nodes connect, set %s, the same on all nodes"
+            .formatted(because, setting));
+  }
+
+  private List<Mistake> refused(String reason) {
+    return List.of(Mistake.unsupported(names(), reason));
+  }
+
+  private Setting names() {
+    return values.setting(NodeConfigReader.KAFKA + NAMES);
+  }
+}

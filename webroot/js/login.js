@@ -1,6 +1,8 @@
 // The login form. The node sends it in place of any page, which comes when the address is loaded again.
 import { logIn, readSession } from './session.js';
 
+const LOOK_AGAIN_MS = 2000;
+
 const form = document.querySelector('form');
 const refused = document.getElementById('refused');
 
@@ -9,6 +11,8 @@ function say(text) {
   refused.hidden = !text;
 }
 
+const leave = () => location.pathname === '/login.html' ? location.replace('/') : location.reload();
+
 form.addEventListener('submit', async event => {
   event.preventDefault();
   const button = form.querySelector('button');
@@ -16,8 +20,7 @@ form.addEventListener('submit', async event => {
   try {
     await logIn(form.elements.user.value.trim(), form.elements.password.value);
     if (!(await readSession()).user) throw new Error('The browser did not keep the login. Allow cookies for this page.');
-    if (location.pathname === '/login.html') location.replace('/');
-    else location.reload();
+    leave();
   } catch (cause) {
     say(cause.message);
     form.elements.password.select();
@@ -26,4 +29,17 @@ form.addEventListener('submit', async event => {
 });
 
 document.getElementById('plain').hidden = isSecureContext;
-readSession().then(({ obstacle }) => obstacle && say(obstacle), () => {});
+
+// The form is shown only when the node takes a password, so that the browser sends none that would be refused.
+async function look() {
+  const { required, obstacle } = await readSession().catch(() => ({ required: true, obstacle: 'The node does not answer.' }));
+  if (!required) return leave();
+  const note = document.getElementById('obstacle');
+  if (note.textContent !== (obstacle ?? '')) note.textContent = obstacle ?? '';
+  note.hidden = !obstacle;
+  form.hidden = Boolean(obstacle);
+  if (obstacle) setTimeout(look, LOOK_AGAIN_MS);
+  else form.elements.user.focus();
+}
+
+look();

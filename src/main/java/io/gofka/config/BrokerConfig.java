@@ -125,6 +125,20 @@ public final class BrokerConfig extends BrokerValues {
         : Optional.empty();
   }
 
+  /** Whether the listener of this name admits only clients with SASL or a certificate. */
+  public boolean needsLogin(String listener) {
+    return securityProtocolOf(listener)
+        .filter(
+            protocol ->
+                protocol.sasl()
+                    || (protocol.tls()
+                        && listener(listener)
+                            .text("ssl.client.auth")
+                            .filter("required"::equalsIgnoreCase)
+                            .isPresent()))
+        .isPresent();
+  }
+
   /** Empty when there is no authorizer. */
   public String authorizerClassName() {
     return stringValue(BrokerAclKeys.AUTHORIZER);

@@ -97,10 +97,16 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private LoginsShell logins() {
     if (logins == null) {
       LoginRule rule =
-          new LoginRule(security.kafka(), settings.selfNodeId(), security.always(), memory::image);
+          new LoginRule(
+              security.kafka(),
+              settings.selfNodeId(),
+              security.isBroker(),
+              security.login(),
+              memory::image);
       logins =
           new LoginsShell(
               rule,
+              security.behindProxy(),
               new Permissions(
                   rule.restrict(security.authorizer()),
                   () -> memory.image().acls(),

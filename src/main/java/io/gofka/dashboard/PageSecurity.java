@@ -4,18 +4,22 @@ import io.gofka.common.Principal;
 import io.gofka.config.BrokerConfig;
 import io.gofka.security.Authorizer;
 import io.gofka.security.audit.AuditLog;
+import java.util.Optional;
 import java.util.Set;
 
 /**
  * What a node's configuration says about logins at its HTTP server.
  *
  * @param kafka the node's Kafka settings, without the dynamic ones
- * @param always whether a login is needed whatever these settings are
+ * @param login true if one is needed whatever these settings are; empty when that isn't set
+ * @param behindProxy whether passwords are taken over plain HTTP from other machines
  * @param chaosUsers who may cause faults
  */
 public record PageSecurity(
     BrokerConfig kafka,
-    boolean always,
+    boolean isBroker,
+    Optional<Boolean> login,
+    boolean behindProxy,
     Set<Principal> chaosUsers,
     Authorizer authorizer,
     AuditLog audit) {

@@ -125,6 +125,7 @@ public record DemoPlan(int httpPort, int nodePort, List<DemoNode> nodes) {
     http:
       address: %s
       port: %s
+      login: false
     chaos.enabled: true
     """
         .formatted(

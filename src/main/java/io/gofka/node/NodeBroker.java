@@ -12,6 +12,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.shard.LogCleanerVerticle;
 import io.gofka.log.shard.LogShardVerticle;
+import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.InternalTopicGrowthVerticle;
@@ -93,7 +94,8 @@ final class NodeBroker {
                   .map(registration::asStartException)
                   .onSuccess(refusal -> node.broken().tryComplete(refusal.getMessage()));
               return startParts(brokerId, broker.registration().brokerEpoch())
-                  .compose(opened -> broker.serve(registration.endpoints(opened)));
+                  .compose(
+                      opened -> broker.serve(registration.endpoints(opened), security(opened)));
             });
   }
 
@@ -113,12 +115,16 @@ final class NodeBroker {
   /** Registers the listeners that clients can use from now on. */
   private void announce(List<Listener> opened) {
     if (lifecycle.isPresent()) {
-      lifecycle.get().announce(registration.endpoints(opened));
+      lifecycle.get().announce(registration.endpoints(opened), security(opened));
     } else {
       registration
           .registerOnlyBroker(opened)
           .onFailure(cause -> LOG.error("The new listeners could not be registered", cause));
     }
+  }
+
+  private BrokerSecurity security(List<Listener> opened) {
+    return NodeRegistration.security(opened, clients.settings());
   }
 
   /** Runs in the background: the start doesn't depend on it. */

@@ -45,6 +45,7 @@ final class NodeClients {
   private final AtomicBoolean quotasStarted = new AtomicBoolean();
   private final NodePortWarning portWarning;
   private volatile KafkaListeners ofBroker;
+  private volatile BrokerListeners altering;
 
   NodeClients(NodeContext node, NodeTraffic traffic, NodeRegistration registration) {
     this.node = node;
@@ -64,6 +65,11 @@ final class NodeClients {
   /** Those of the broker that are open now. */
   List<Listener> ofBrokers() {
     return ofBroker.actual();
+  }
+
+  /** Those of the broker, with the dynamic ones. Known once it listens. */
+  BrokerConfig settings() {
+    return altering.config();
   }
 
   List<String> bootstrapAddresses() {
@@ -92,6 +98,7 @@ final class NodeClients {
                       kafka,
                       prepared,
                       announce.andThen(changed -> warn(brokerId, changed)));
+              altering = opening;
               return node.stages()
                   .loops()
                   .callOnControlLoop(opening::open)

@@ -178,6 +178,9 @@ final class NodeHttp {
 
   private Future<Optional<URI>> serve(Server server, Optional<InitialSync> sync) {
     stages.begin().add(server.deployed); // So it stops first.
+    if (config.visualizer().enabled() || http.protection().metricsLogin()) {
+      warnOfRefusedLogins();
+    }
     int count = config.server().isBroker() ? shards.count() : 0;
     Optional<Dashboard> page = Optional.of(dashboard).filter(all -> config.visualizer().enabled());
     return server
@@ -186,21 +189,43 @@ final class NodeHttp {
         .map(serving -> page.map(enabled -> page(server.verticle.actualPort())));
   }
 
-  private boolean alwaysNeedsLogin() {
-    return http.protection().login() || http.protection().metricsLogin();
+  private Optional<Boolean> loginSetting() {
+    return http.protection().metricsLogin() ? Optional.of(true) : http.protection().login();
+  }
+
+  /** As far as the configuration tells. */
+  private boolean needsLogin() {
+    return loginSetting().orElse(false) || LoginRule.isRequiredBy(config.kafka());
+  }
+
+  private void warnOfRefusedLogins() {
+    HttpEndpoint.Protection protection = http.protection();
+    if (needsLogin() && !http.isLoopback() && !protection.tls() && !protection.behindProxy()) {
+      LOG.warn(
+          "{} a login, which is refused over plain HTTP from other machines. Set http.tls, or"
+              + " http.behind_proxy if a proxy does TLS (docs/security.md)",
+          protection.metricsLogin()
+              ? "Dashboard, metrics and health checks need"
+              : "The dashboard needs");
+    }
   }
 
   /** With a login, each user's permissions decide, unless the setting says no. */
   private boolean allowsCommands() {
-    return http.allowsCommands()
-        || (http.commands().isEmpty()
-            && (alwaysNeedsLogin() || LoginRule.isRequiredBy(config.kafka())));
+    return http.allowsCommands() || (http.commands().isEmpty() && needsLogin());
   }
 
   private PageSecurity security() {
     Set<Principal> chaosUsers = new HashSet<>(config.kafka().superUsers());
     config.chaos().users().forEach(name -> chaosUsers.add(new Principal("User", name)));
-    return new PageSecurity(config.kafka(), alwaysNeedsLogin(), chaosUsers, authorizer, audit);
+    return new PageSecurity(
+        config.kafka(),
+        config.server().isBroker(),
+        loginSetting(),
+        http.protection().behindProxy(),
+        chaosUsers,
+        authorizer,
+        audit);
   }
 
   private DashboardSettings settings() {

@@ -4,6 +4,7 @@ import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Principal;
+import io.gofka.config.BrokerConfig;
 import io.gofka.config.Listener;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
@@ -11,6 +12,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
@@ -22,6 +24,7 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -111,7 +114,7 @@ final class NodeRegistration {
             config.kafka().brokerRack(),
             logDirs,
             cleanEpoch,
-            Features.supported());
+            security(listeners, config.kafka()).addedTo(Features.supported()));
     return new BrokerLifecycleVerticle(
         bus,
         command,
@@ -176,6 +179,18 @@ final class NodeRegistration {
                     .findFirst()
                     .orElseGet(() -> unadvertised(listener)))
         .toList();
+  }
+
+  /**
+   * @param kafka with the dynamic settings, which may name the protocol of an added listener
+   */
+  static BrokerSecurity security(List<Listener> listeners, BrokerConfig kafka) {
+    return new BrokerSecurity(
+        !kafka.authorizerClassName().isEmpty(),
+        listeners.stream()
+            .map(Listener::name)
+            .filter(kafka::needsLogin)
+            .collect(Collectors.toSet()));
   }
 
   private static Endpoint unadvertised(Listener listener) {

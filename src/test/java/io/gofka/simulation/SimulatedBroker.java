@@ -11,6 +11,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
+import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.MetadataFollowerVerticle;
@@ -33,6 +34,8 @@ import java.util.UUID;
  * simulated.
  */
 final class SimulatedBroker extends SimulatedProcess {
+  private static final BrokerSecurity SECURITY = new BrokerSecurity(false, Set.of());
+
   /** Entries that a controller gives a broker at once, at most. */
   private static final long MAX_FED = 20;
 
@@ -129,7 +132,7 @@ final class SimulatedBroker extends SimulatedProcess {
             Optional.of("r" + index() % 2),
             List.of(logDir),
             previousEpoch,
-            Features.supported());
+            SECURITY.addedTo(Features.supported()));
     previousEpoch = OptionalLong.empty();
     lifecycle =
         new BrokerLifecycleVerticle(
@@ -144,7 +147,7 @@ final class SimulatedBroker extends SimulatedProcess {
                     this,
                     () ->
                         lifecycle
-                            .serve(command.endpoints())
+                            .serve(command.endpoints(), SECURITY)
                             .onFailure(cause -> onFailed(life, cause))),
             cause -> onFailed(life, cause));
     follow();

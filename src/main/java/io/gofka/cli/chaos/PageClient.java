@@ -31,6 +31,7 @@ final class PageClient {
   private final URI page;
   private final HttpClient http;
   private final Optional<Login> login;
+  private volatile boolean takesLogins;
 
   PageClient(URI page, ClientSecurity security) {
     this.page = page;
@@ -91,7 +92,23 @@ final class PageClient {
     return send("POST", path, HttpRequest.BodyPublishers.ofString(body.encode()));
   }
 
+  /** Over plain HTTP, a password that the node would refuse is not sent. */
   private JsonObject send(String method, String path, HttpRequest.BodyPublisher body)
+      throws Failure {
+    if (login.isPresent() && !takesLogins && "http".equalsIgnoreCase(page.getScheme())) {
+      String obstacle =
+          send("GET", "/session", HttpRequest.BodyPublishers.noBody(), Optional.empty())
+              .getString("obstacle");
+      if (obstacle != null) {
+        throw new Failure("NOT_LOGGED_IN", obstacle);
+      }
+      takesLogins = true;
+    }
+    return send(method, path, body, login);
+  }
+
+  private JsonObject send(
+      String method, String path, HttpRequest.BodyPublisher body, Optional<Login> sender)
       throws Failure {
     HttpRequest.Builder request =
         HttpRequest.newBuilder(page.resolve("/api/v1" + path))
@@ -100,7 +117,7 @@ final class PageClient {
     if (method.equals("POST")) {
       request.header("Content-Type", "application/json");
     }
-    login
+    sender
         .map(given -> (given.user() + ':' + given.password()).getBytes(StandardCharsets.UTF_8))
         .ifPresent(
             both ->

@@ -5,6 +5,7 @@ import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.config.SaslConfig;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.security.Authorizer;
@@ -13,100 +14,141 @@ import io.gofka.security.ResourceType;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Whether the HTTP server needs a login, and who could log in. Follows the metadata, because
- * listeners can be added while a node runs. Confined to one thread.
+ * Whether the HTTP server needs a login, and who could log in. Follows the metadata, where the
+ * brokers record what they demand of clients. Confined to one thread.
  */
 public final class LoginRule {
+  private static final String NO_AUTHORIZER =
+      "The brokers check permissions, but this node has no authorizer, so its page shows nothing."
+          + " Set kafka.authorizer.class.name and kafka.super.users as on the brokers and restart"
+          + " it, or use the page of a broker.";
+
   private final BrokerConfig configured;
   private final String selfNodeId;
-  private final boolean always;
+  private final boolean isBroker;
+  private final Optional<Boolean> setting;
   private final Supplier<ClusterImage> images;
   private List<Map<String, String>> overrides = List.of(Map.of(), Map.of());
   private BrokerConfig config;
 
   /**
-   * @param always whether a login is needed whatever the listeners are
+   * @param setting true if a login is needed whatever the listeners are; false if none is needed
+   *     for brokers that record nothing
    */
   public LoginRule(
-      BrokerConfig configured, String selfNodeId, boolean always, Supplier<ClusterImage> images) {
+      BrokerConfig configured,
+      String selfNodeId,
+      boolean isBroker,
+      Optional<Boolean> setting,
+      Supplier<ClusterImage> images) {
     this.configured = configured;
     this.config = configured;
     this.selfNodeId = selfNodeId;
-    this.always = always;
+    this.isBroker = isBroker;
+    this.setting = setting;
     this.images = images;
   }
 
   /** Whether these settings alone ask for a login. */
   public static boolean isRequiredBy(BrokerConfig config) {
     return hasAuthorizer(config)
-        || config.listeners().stream().anyMatch(each -> authenticates(config, each.name()));
+        || config.listeners().stream().anyMatch(each -> config.needsLogin(each.name()));
   }
 
   private static boolean hasAuthorizer(BrokerConfig config) {
     return !config.authorizerClassName().isEmpty();
   }
 
-  private static boolean authenticates(BrokerConfig config, String listener) {
-    return config
-        .securityProtocolOf(listener)
-        .filter(
-            protocol ->
-                protocol.sasl()
-                    || (protocol.tls()
-                        && config
-                            .listener(listener)
-                            .text("ssl.client.auth")
-                            .filter("required"::equalsIgnoreCase)
-                            .isPresent()))
-        .isPresent();
-  }
-
-  /**
-   * The listeners of other brokers count too, so that a controller's page is no way around them.
-   */
+  /** What other brokers demand counts too, so that a controller's page is no way around them. */
   public boolean isRequired() {
-    BrokerConfig now = config();
-    return always
+    return setting.orElse(false)
         || isRequiredBy(configured)
-        || isRequiredBy(now)
-        || listeners().anyMatch(name -> authenticates(now, name))
+        || isRequiredBy(config())
+        || brokers()
+            .anyMatch(broker -> listeners(broker).anyMatch(name -> needsLogin(broker, name)))
         || lacksAuthorizer()
-        // The metadata has only the names of listeners; users are a sign that they need a login.
-        || (listeners().anyMatch(name -> now.securityProtocolOf(name).isEmpty())
-            && !ScramCredentialImage.users(images.get()).isEmpty());
+        || uncertainty().isPresent();
+  }
+
+  /** For a broker that records nothing, the name of the listener is all that is known. */
+  private boolean needsLogin(BrokerImage broker, String listener) {
+    return BrokerSecurity.of(broker)
+        .map(security -> security.loginListeners().contains(listener))
+        .orElseGet(() -> config().needsLogin(listener));
+  }
+
+  /** Why the page shows nothing to anybody; empty when it does. */
+  Optional<String> closure() {
+    return lacksAuthorizer()
+        ? Optional.of(NO_AUTHORIZER)
+        : uncertainty()
+            .map(
+                why ->
+                    "This page is closed as long as the node doesn't know whether the brokers need a"
+                        + " login: "
+                        + why
+                        + ". Use the page of a broker, or set http.login on this node to true or"
+                        + " false.");
+  }
+
+  /** Why this node doesn't know whether a login is needed. A broker knows its own listeners. */
+  Optional<String> uncertainty() {
+    if (isBroker || setting.isPresent() || isRequiredBy(configured)) {
+      return Optional.empty();
+    }
+    ClusterImage image = images.get();
+    if (image.clusterId().isEmpty()) {
+      return Optional.of("it has no metadata from a controller yet");
+    }
+    if (image.brokers().isEmpty()) {
+      // Without brokers and users there is nothing to protect.
+      return ScramCredentialImage.users(image).isEmpty()
+          ? Optional.empty()
+          : Optional.of("no broker is registered");
+    }
+    return brokers()
+        .filter(broker -> BrokerSecurity.of(broker).isEmpty())
+        .findFirst()
+        .map(broker -> "broker " + broker.id() + " runs an earlier release, which doesn't say");
   }
 
   /**
-   * Whether the cluster has ACLs that this node can't apply, although the brokers may. A broker
-   * without an authorizer allows everything at its listeners, and so at its page.
+   * Whether the brokers may apply ACLs, and this node can't. A broker without an authorizer allows
+   * everything at its listeners, and so at its page.
    */
-  boolean lacksAuthorizer() {
-    ClusterImage image = images.get();
-    return !image.acls().isEmpty()
-        && !hasAuthorizer()
-        && image.brokers().values().stream()
-            .noneMatch(broker -> broker.nodeId().equals(selfNodeId));
+  private boolean lacksAuthorizer() {
+    if (isBroker || hasAuthorizer()) {
+      return false;
+    }
+    boolean hasAcls = !images.get().acls().isEmpty();
+    return images.get().brokers().isEmpty()
+        ? hasAcls
+        : brokers()
+            .anyMatch(
+                broker ->
+                    BrokerSecurity.of(broker).map(BrokerSecurity::authorizer).orElse(hasAcls));
   }
 
-  /** The node's authorizer, which allows nothing while this node {@link #lacksAuthorizer}. */
+  /** The node's authorizer, which allows nothing while there is a {@link #closure}. */
   public Authorizer restrict(Authorizer own) {
     return new Authorizer() {
       @Override
       public boolean may(
           Principal user, InetAddress host, Operation operation, ResourceType type, String name) {
-        return !lacksAuthorizer() && own.may(user, host, operation, type, name);
+        return closure().isEmpty() && own.may(user, host, operation, type, name);
       }
 
       @Override
       public boolean maySomewhere(
           Principal user, InetAddress host, Operation operation, ResourceType type) {
-        return !lacksAuthorizer() && own.maySomewhere(user, host, operation, type);
+        return closure().isEmpty() && own.maySomewhere(user, host, operation, type);
       }
     };
   }
@@ -117,15 +159,19 @@ public final class LoginRule {
 
   /** The listeners of the brokers that admit clients without authentication. */
   public List<String> openListeners() {
-    BrokerConfig now = config();
-    return listeners().filter(name -> !authenticates(now, name)).sorted().toList();
+    return brokers()
+        .flatMap(broker -> listeners(broker).filter(name -> !needsLogin(broker, name)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
-  private Stream<String> listeners() {
-    return images.get().brokers().values().stream()
-        .flatMap(broker -> broker.endpoints().stream())
-        .map(BrokerImage.Endpoint::listener)
-        .distinct();
+  private Stream<BrokerImage> brokers() {
+    return images.get().brokers().values().stream();
+  }
+
+  private static Stream<String> listeners(BrokerImage broker) {
+    return broker.endpoints().stream().map(BrokerImage.Endpoint::listener);
   }
 
   /** The Kafka settings of this node, with the dynamic ones. */

@@ -41,12 +41,14 @@ public final class LoginsShell {
       "This node needs a login, but no user has a password. Add one below login.users in the"
           + " configuration of a node and restart it, or create one with 'gofka users'.";
 
-  private static final String NO_AUTHORIZER =
-      "The cluster has ACLs, but this node has no authorizer, so its page shows nothing. Set"
-          + " kafka.authorizer.class.name and kafka.super.users as on the brokers and restart it,"
-          + " or use the page of a broker.";
+  private static final String NOT_ENCRYPTED =
+      "This node needs a login, and takes no password over plain HTTP from another machine or from"
+          + " outside its container. Set http.tls: true (HTTP_TLS=true). If a proxy in front of the"
+          + " node does TLS, or only your own machine reaches the port, set http.behind_proxy: true"
+          + " (HTTP_BEHIND_PROXY=true).";
 
   private final LoginRule rule;
+  private final boolean behindProxy;
   private final Permissions permissions;
   private final Function<PasswordCheck, Future<LoginResult>> passwords;
   private final AuditLog audit;
@@ -59,13 +61,18 @@ public final class LoginsShell {
   /** Created for the first session, so that a node without logins starts no slower. */
   private SecureRandom random;
 
+  /**
+   * @param behindProxy whether passwords are taken over plain HTTP from other machines
+   */
   public LoginsShell(
       LoginRule rule,
+      boolean behindProxy,
       Permissions permissions,
       Function<PasswordCheck, Future<LoginResult>> passwords,
       AuditLog audit,
       Clock clock) {
     this.rule = rule;
+    this.behindProxy = behindProxy;
     this.permissions = permissions;
     this.passwords = passwords;
     this.audit = audit;
@@ -85,17 +92,38 @@ public final class LoginsShell {
     return audit;
   }
 
-  /** What to do when nobody can log in; empty when somebody can. */
-  public Optional<String> obstacle() {
-    if (rule.lacksAuthorizer()) {
-      return Optional.of(NO_AUTHORIZER);
+  /** What to do when nobody can log in over this connection; empty when somebody can. */
+  public Optional<String> obstacle(HttpServerRequest request) {
+    return refusalOfAll(request).map(Refused::getMessage).or(this::obstacle);
+  }
+
+  private Optional<String> obstacle() {
+    return rule.closure()
+        .or(
+            () ->
+                rule.passwordUsers().findAny().isPresent()
+                    ? Optional.empty()
+                    : Optional.of(NO_USERS));
+  }
+
+  /** Never NOT_LOGGED_IN: that status makes clients send their password. */
+  private Optional<Refused> refusalOfAll(HttpServerRequest request) {
+    if (rule.uncertainty().isPresent()) {
+      return rule.closure().map(Refused::unavailable);
     }
-    return rule.passwordUsers().findAny().isPresent() ? Optional.empty() : Optional.of(NO_USERS);
+    return isPrivate(request)
+        ? Optional.empty()
+        : Optional.of(new Refused(Refused.Kind.FORBIDDEN, NOT_ENCRYPTED));
+  }
+
+  private boolean isPrivate(HttpServerRequest request) {
+    return behindProxy || request.isSSL() || host(request).isLoopbackAddress();
   }
 
   /** The session whose cookie a request has, if it still lasts. */
   public Optional<Session> session(HttpServerRequest request) {
     return Optional.ofNullable(request.getCookie(cookieName(request)))
+        .filter(cookie -> isPrivate(request))
         .flatMap(cookie -> sessions.use(digest(cookie.getValue()), clock.nowMs()));
   }
 
@@ -112,11 +140,16 @@ public final class LoginsShell {
   public Future<Caller> basic(HttpServerRequest request) {
     return basicPassword(String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION)))
         .map(given -> check(given, request))
-        .orElseGet(() -> Future.failedFuture(missing()));
+        .orElseGet(() -> Future.failedFuture(missing(request)));
   }
 
   /** The refusal of a request without a login. */
-  public Refused missing() {
+  public Refused missing(HttpServerRequest request) {
+    return refusalOfAll(request).orElseGet(this::notLoggedIn);
+  }
+
+  /** The same over a connection on which a login is possible. */
+  public Refused notLoggedIn() {
     return new Refused(
         Refused.Kind.NOT_LOGGED_IN,
         obstacle()
@@ -143,8 +176,8 @@ public final class LoginsShell {
 
   /** Begins a session, and puts its cookie into the response. */
   public Future<Session> logIn(HttpServerRequest request, PasswordCheck given) {
-    if (rule.lacksAuthorizer()) {
-      return Future.failedFuture(missing());
+    if (rule.closure().isPresent()) {
+      return Future.failedFuture(missing(request));
     }
     // Read before the check, so that a change of the password meanwhile ends the session.
     List<ScramCredentialImage> credentials = rule.credentials(given.user());
@@ -170,6 +203,10 @@ public final class LoginsShell {
   }
 
   private Future<Caller> check(PasswordCheck given, HttpServerRequest request) {
+    Optional<Refused> ofAll = refusalOfAll(request);
+    if (ofAll.isPresent()) {
+      return Future.failedFuture(ofAll.get());
+    }
     if (given.user().isEmpty()
         || given.user().length() > MAX_USER_CHARS
         || given.password().isEmpty()) {

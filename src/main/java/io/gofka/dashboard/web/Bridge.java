@@ -239,7 +239,7 @@ final class Bridge {
 
   private void requireAdmitted(Viewer viewer) {
     if (!isAdmitted(viewer)) {
-      throw logins.missing();
+      throw logins.notLoggedIn();
     }
   }
 

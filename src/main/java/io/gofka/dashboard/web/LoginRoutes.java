@@ -56,7 +56,7 @@ final class LoginRoutes {
     if (identify(context)) {
       context.next();
     } else {
-      Answers.refuse(context, logins.missing());
+      Answers.refuse(context, logins.missing(context.request()));
     }
   }
 
@@ -136,7 +136,10 @@ final class LoginRoutes {
             answer
                 .put("user", logins.caller(found, context.request()).principal().name())
                 .put("csrf", found.csrfToken()));
-    logins.obstacle().filter(any -> required).ifPresent(why -> answer.put("obstacle", why));
+    logins
+        .obstacle(context.request())
+        .filter(any -> required)
+        .ifPresent(why -> answer.put("obstacle", why));
     Answers.json(context, 200, answer);
   }
 

@@ -14,7 +14,9 @@ import io.gofka.metadata.controller.LostLogs;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
+import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle.Beat;
 import io.gofka.metadata.node.BrokerLifecycle.Effect;
 import io.gofka.metadata.node.BrokerLifecycle.Refused;
@@ -27,6 +29,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -130,13 +133,12 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
    * Announces that the broker serves clients at these endpoints; completes when the controller has
    * unfenced it. Called after the start.
    */
-  public Future<Void> serve(List<Endpoint> endpoints) {
+  public Future<Void> serve(List<Endpoint> endpoints, BrokerSecurity security) {
     return onLoop(
         () -> {
           // Whoever has started since the registration would take the broker for a lone one.
           bus.announce(Addresses.BROKER_LEASE, announcedLease);
-          if (!command.endpoints().equals(endpoints)) {
-            command = with(command, endpoints, command.previousBrokerEpoch());
+          if (change(endpoints, security)) {
             perform(lifecycle.onChanged(nowMs()));
           }
           perform(lifecycle.onReady(nowMs()));
@@ -148,19 +150,26 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
    * Changes the endpoints of the running broker. It keeps its epoch and its leaderships. Until a
    * controller accepts the change, clients get the previous endpoints.
    */
-  public void announce(List<Endpoint> endpoints) {
+  public void announce(List<Endpoint> endpoints, BrokerSecurity security) {
     context.runOnContext(
         v -> {
-          if (over || command.endpoints().equals(endpoints)) {
+          if (over || !change(endpoints, security)) {
             return;
           }
-          command = with(command, endpoints, command.previousBrokerEpoch());
           if (lifecycle.state() == State.FENCED || lifecycle.state() == State.ACTIVE) {
             tellEndpoints();
           } else {
             perform(lifecycle.onChanged(nowMs())); // The pending one is outdated.
           }
         });
+  }
+
+  /** Returns whether the registration has changed. */
+  private boolean change(List<Endpoint> endpoints, BrokerSecurity security) {
+    RegisterBroker former = command;
+    command =
+        with(former, endpoints, security.addedTo(former.features()), former.previousBrokerEpoch());
+    return !command.equals(former);
   }
 
   private void tellEndpoints() {
@@ -315,6 +324,7 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
                           with(
                               command,
                               command.endpoints(),
+                              command.features(),
                               OptionalLong.of(registration.brokerEpoch()));
                       silence = "";
                       perform(lifecycle.onRegistered(registration, nowMs()));
@@ -398,7 +408,10 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
   }
 
   private static RegisterBroker with(
-      RegisterBroker command, List<Endpoint> endpoints, OptionalLong previousBrokerEpoch) {
+      RegisterBroker command,
+      List<Endpoint> endpoints,
+      Map<String, VersionRange> features,
+      OptionalLong previousBrokerEpoch) {
     return new RegisterBroker(
         command.nodeId(),
         command.brokerId(),
@@ -408,7 +421,7 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
         command.rack(),
         command.logDirs(),
         previousBrokerEpoch,
-        command.features());
+        features);
   }
 
   private void armTimer() {

@@ -20,8 +20,14 @@ public record HttpEndpoint(
     Optional<Boolean> commands,
     List<String> hosts,
     Protection protection) {
-  /** The settings {@code http.login}, {@code http.metrics_login} and {@code http.tls}. */
-  public record Protection(boolean login, boolean metricsLogin, boolean tls) {}
+  /**
+   * The settings {@code http.login}, {@code http.metrics_login}, {@code http.tls} and {@code
+   * http.behind_proxy}.
+   *
+   * @param login empty when it isn't set
+   */
+  public record Protection(
+      Optional<Boolean> login, boolean metricsLogin, boolean tls, boolean behindProxy) {}
 
   private static final int DEFAULT_PORT = 8080;
 
@@ -50,7 +56,12 @@ public record HttpEndpoint(
 
   /** Whether the dashboard may show records and carry out commands. */
   public boolean allowsCommands() {
-    return commands.orElseGet(() -> address.matches("localhost|127\\.[0-9.]+|[0:]*:0*1"));
+    return commands.orElseGet(this::isLoopback);
+  }
+
+  /** Whether only this machine can reach it. */
+  public boolean isLoopback() {
+    return address.matches("localhost|127\\.[0-9.]+|[0:]*:0*1");
   }
 
   public StartException asStartException(int tried, Throwable cause) {

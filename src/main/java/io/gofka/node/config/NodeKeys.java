@@ -261,11 +261,13 @@ public final class NodeKeys {
   static final NodeKey<Boolean> HTTP_LOGIN =
       key(
           "http.login",
-          "false",
+          null,
           "true or false",
           NodeKeyForms::bool,
           "Whether the dashboard and its HTTP API need a login in any case. They always need one when"
-              + " a Kafka listener demands SASL or client certificates, or an authorizer is set.");
+              + " a Kafka listener demands SASL or client certificates, or an authorizer is set."
+              + " Without this setting, the page of a controller or visualizer is closed as long as the"
+              + " metadata doesn't say what the brokers demand.");
 
   static final NodeKey<Boolean> HTTP_METRICS_LOGIN =
       key(
@@ -284,6 +286,15 @@ public final class NodeKeys {
           NodeKeyForms::bool,
           "Whether the HTTP server speaks HTTPS, with the key and the certificate of"
               + " kafka.ssl.keystore.location. They are read again when the file changes.");
+
+  static final NodeKey<Boolean> HTTP_BEHIND_PROXY =
+      key(
+          "http.behind_proxy",
+          "false",
+          "true or false",
+          NodeKeyForms::bool,
+          "Whether logins are taken over plain HTTP from other machines, because a proxy in front of"
+              + " the node does TLS. Otherwise they need http.tls, or a loopback address.");
 
   static final NodeKey<Boolean> VISUALIZER_ENABLED =
       key(
@@ -369,6 +380,7 @@ public final class NodeKeys {
           HTTP_LOGIN,
           HTTP_METRICS_LOGIN,
           HTTP_TLS,
+          HTTP_BEHIND_PROXY,
           VISUALIZER_ENABLED,
           VISUALIZER_ADDRESS,
           CHAOS_ENABLED,

@@ -304,9 +304,10 @@ final class NodeValues {
             value(NodeKeys.HTTP_COMMANDS),
             value(NodeKeys.HTTP_HOSTS).orElse(List.of()),
             new HttpEndpoint.Protection(
-                value(NodeKeys.HTTP_LOGIN).orElseThrow(),
+                value(NodeKeys.HTTP_LOGIN),
                 value(NodeKeys.HTTP_METRICS_LOGIN).orElseThrow(),
-                value(NodeKeys.HTTP_TLS).orElseThrow())),
+                value(NodeKeys.HTTP_TLS).orElseThrow(),
+                value(NodeKeys.HTTP_BEHIND_PROXY).orElseThrow())),
         new VisualizerSettings(
             value(NodeKeys.VISUALIZER_ENABLED).orElseThrow(), value(NodeKeys.VISUALIZER_ADDRESS)),
         new ChaosSettings(

@@ -52,7 +52,7 @@ public final class BrokerListeners {
   private final BrokerConfig configured;
   private final KafkaListeners listeners;
   private final Consumer<List<Listener>> onChanged;
-  private ClusterImage image = ClusterImage.EMPTY;
+  private volatile ClusterImage image = ClusterImage.EMPTY;
   private Future<Void> lastChange = Future.succeededFuture();
   private boolean open;
 
@@ -115,7 +115,8 @@ public final class BrokerListeners {
     return ConfigResource.ALL_BROKERS;
   }
 
-  private BrokerConfig config() {
+  /** The broker's settings, with the dynamic ones. From any thread. */
+  public BrokerConfig config() {
     return config(image.overrides(own()), image.overrides(all()));
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.login;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,6 +8,7 @@ import io.gofka.common.Principal;
 import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.record.Images;
@@ -16,7 +18,10 @@ import io.gofka.security.Operation;
 import io.gofka.security.ResourceType;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -31,14 +36,41 @@ class LoginRuleOfOtherNodesTest {
           new AclImage(
               new UUID(1, 1), (byte) 2, "t", (byte) 3, "User:ann", "*", (byte) 3, (byte) 3));
 
-  private static LoginRule rule(String node, String listener, MetadataRecord... records) {
-    List<Endpoint> endpoints = List.of(new Endpoint(listener, Optional.of("host"), 9092));
-    ClusterImage brokers =
-        Images.apply(
-            Images.cluster(),
-            new MetadataRecord.BrokerRegistered(1, "broker", endpoints, Optional.empty(), false));
-    ClusterImage image = Images.apply(brokers, records);
-    return new LoginRule(BrokerConfig.DEFAULTS, node, false, () -> image);
+  private static final BrokerSecurity OPEN = new BrokerSecurity(false, Set.of());
+  private static final BrokerSecurity LOGIN = new BrokerSecurity(false, Set.of("PLAINTEXT"));
+  private static final BrokerSecurity AUTHORIZER = new BrokerSecurity(true, Set.of());
+  private static final MetadataRecord EARLIER_RELEASE = Images.broker(2, Optional.empty(), false);
+
+  /** Its listener's name says nothing about its protocol. */
+  private static MetadataRecord broker(BrokerSecurity security) {
+    return new MetadataRecord.BrokerRegistered(
+        1,
+        "broker",
+        1,
+        new UUID(1, 1),
+        List.of(new Endpoint("PLAINTEXT", Optional.of("host"), 9092)),
+        Optional.empty(),
+        Optional.empty(),
+        false,
+        false,
+        List.of(),
+        new TreeMap<>(security.addedTo(Map.of())));
+  }
+
+  private static LoginRule rule(
+      boolean isBroker, Optional<Boolean> setting, MetadataRecord... records) {
+    ClusterImage image = Images.apply(Images.cluster(), records);
+    return new LoginRule(BrokerConfig.DEFAULTS, "self", isBroker, setting, () -> image);
+  }
+
+  private static LoginRule visualizer(MetadataRecord... records) {
+    return rule(false, Optional.empty(), records);
+  }
+
+  private static void assertClosed(String why, LoginRule rule) {
+    assertTrue(rule.isRequired());
+    assertFalse(showsPayroll(rule));
+    assertTrue(rule.closure().orElseThrow().contains(why), rule.closure()::toString);
   }
 
   private static boolean showsPayroll(LoginRule rule) {
@@ -52,24 +84,45 @@ class LoginRuleOfOtherNodesTest {
   }
 
   @Test
-  void listenerOfUnknownProtocolNeedsALoginOnceThereAreUsers() {
-    assertTrue(rule("visualizer", "EXTERNAL", USER).isRequired());
-    assertFalse(rule("visualizer", "EXTERNAL").isRequired());
-    assertFalse(rule("visualizer", "PLAINTEXT", USER).isRequired());
+  void loginIsNeededWhenABrokerHasRecordedThatWhateverItsListenerIsCalled() {
+    assertTrue(visualizer(broker(LOGIN)).isRequired());
+    assertTrue(showsPayroll(visualizer(broker(LOGIN), USER)));
+    assertEquals(List.of(), visualizer(broker(LOGIN)).openListeners());
+    assertTrue(rule(false, Optional.of(false), broker(LOGIN)).isRequired());
+
+    assertFalse(visualizer(broker(OPEN), USER, ACL).isRequired());
+    assertEquals(List.of("PLAINTEXT"), visualizer(broker(OPEN)).openListeners());
   }
 
   @Test
-  void nodeThatCannotApplyTheAclsShowsNothing() {
-    LoginRule rule = rule("visualizer", "PLAINTEXT", USER, ACL);
-
-    assertTrue(rule.isRequired());
-    assertFalse(showsPayroll(rule));
+  void nodeThatCannotCheckPermissionsShowsNothing() {
+    assertClosed("no authorizer", visualizer(broker(AUTHORIZER), USER));
+    assertClosed("no authorizer", rule(false, Optional.of(false), EARLIER_RELEASE, USER, ACL));
+    assertClosed("no authorizer", visualizer(ACL));
   }
 
   @Test
-  void withoutAclsOrOnABrokerWithoutAnAuthorizerEverythingIsAllowed() {
-    assertTrue(showsPayroll(rule("visualizer", "SASL_SSL", USER)));
-    assertTrue(showsPayroll(rule("broker", "PLAINTEXT", ACL)));
-    assertFalse(rule("broker", "PLAINTEXT", ACL).isRequired());
+  void pageIsClosedWhileTheNodeDoesNotKnow() {
+    assertClosed("broker 2 runs an earlier release", visualizer(broker(OPEN), EARLIER_RELEASE));
+    assertClosed("no broker is registered", visualizer(USER));
+    assertClosed(
+        "no metadata",
+        new LoginRule(
+            BrokerConfig.DEFAULTS, "self", false, Optional.empty(), () -> ClusterImage.EMPTY));
+    assertFalse(visualizer().isRequired(), "controllers alone have nothing to protect");
+  }
+
+  @Test
+  void settingSaysWhatABrokerOfAnEarlierReleaseDoesNot() {
+    assertFalse(rule(false, Optional.of(false), EARLIER_RELEASE).isRequired());
+    assertTrue(rule(false, Optional.of(true), EARLIER_RELEASE).isRequired());
+    assertTrue(showsPayroll(rule(false, Optional.of(true), EARLIER_RELEASE)));
+  }
+
+  @Test
+  void onABrokerWithoutAnAuthorizerEverythingIsAllowed() {
+    LoginRule rule = rule(true, Optional.empty(), EARLIER_RELEASE, ACL);
+    assertTrue(showsPayroll(rule));
+    assertFalse(rule.isRequired());
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.dashboard.call.Permissions;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.security.audit.AuditLog;
 import io.vertx.core.Future;
+import java.util.Optional;
 
 /** Logins for tests without a node. */
 public final class TestLogins {
@@ -14,7 +15,9 @@ public final class TestLogins {
   /** Those of a node without security settings. */
   public static LoginsShell none() {
     return new LoginsShell(
-        new LoginRule(BrokerConfig.DEFAULTS, "node", false, () -> ClusterImage.EMPTY),
+        new LoginRule(
+            BrokerConfig.DEFAULTS, "node", true, Optional.empty(), () -> ClusterImage.EMPTY),
+        false,
         Permissions.ALL,
         check -> Future.failedFuture("no password is checked"),
         new AuditLog((delayMs, action) -> {}),

@@ -169,6 +169,29 @@ class PageProtectionTest {
     }
   }
 
+  @Test
+  void pageOfAControllerNeedsALoginOnceABrokerDoes() throws IOException {
+    String port = "" + freePort();
+    String controller =
+        "server: {node_id: c, roles: controller, address: 127.0.0.1, port: " + port + "}\n";
+    String broker =
+        """
+        server: {node_id: b, roles: broker, address: 127.0.0.1, port: %d}
+        broker.controller_address: 127.0.0.1:%s
+        kafka.listeners: CLIENT://127.0.0.1:0
+        kafka.listener.security.protocol.map: CLIENT:SASL_PLAINTEXT
+        kafka.inter.broker.listener.name: CLIENT
+        """
+            .formatted(freePort(), port);
+    try (SecuredNode page = new SecuredNode(folder.resolve("c"), controller)) {
+      assertEquals(200, page.send("GET", "/api/v1/topics", "").statusCode());
+      try (SecuredNode locked = new SecuredNode(folder.resolve("b"), broker)) {
+        assertEquals(401, locked.send("GET", "/api/v1/topics", "").statusCode());
+        eventually(401, () -> page.send("GET", "/api/v1/topics", "").statusCode());
+      }
+    }
+  }
+
   private static int freePort() throws IOException {
     try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return socket.getLocalPort();

@@ -22,6 +22,7 @@ import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
+import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.raft.NodeStatus;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Context;
@@ -54,6 +55,8 @@ class BrokerLifecycleVerticleTest {
       List.of(new Endpoint("PLAINTEXT", Optional.empty(), 0));
   private static final List<Endpoint> OPEN =
       List.of(new Endpoint("PLAINTEXT", Optional.empty(), 19092));
+
+  private static final BrokerSecurity NO_LOGIN = new BrokerSecurity(false, Set.of());
 
   private volatile String clusterId = "";
   private final Vertx vertx = Vertx.vertx();
@@ -102,7 +105,7 @@ class BrokerLifecycleVerticleTest {
             Optional.empty(),
             List.of(),
             OptionalLong.empty(),
-            Map.of());
+            NO_LOGIN.addedTo(Map.of()));
     return new BrokerLifecycleVerticle(
         bus, command, new BrokerLifecycle.Settings(20, sessionTimeoutMs, 20_000, 20_000));
   }
@@ -139,7 +142,7 @@ class BrokerLifecycleVerticleTest {
     await(vertx.deployVerticle(broker));
     assertEquals(new Registration(3, "c", 101), broker.registration());
     assertTrue(heartbeats.take().wantFence());
-    await(broker.serve(CONFIGURED));
+    await(broker.serve(CONFIGURED, NO_LOGIN));
     assertEquals(OptionalLong.of(101), await(broker.shutDown()));
     assertEquals(1, registrations.size());
   }
@@ -153,7 +156,7 @@ class BrokerLifecycleVerticleTest {
     serve(Addresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
-    await(broker.serve(CONFIGURED));
+    await(broker.serve(CONFIGURED, NO_LOGIN));
   }
 
   @Test
@@ -182,7 +185,7 @@ class BrokerLifecycleVerticleTest {
     try {
       BrokerLifecycleVerticle broker = broker(500);
       await(vertx.deployVerticle(broker));
-      await(broker.serve(CONFIGURED));
+      await(broker.serve(CONFIGURED, NO_LOGIN));
       gone.set(true);
       assertEquals(
           "No active controller has answered in time (nobody leads); broker 3 (n3) continues to"
@@ -204,7 +207,7 @@ class BrokerLifecycleVerticleTest {
     await(vertx.deployVerticle(broker));
     BlockingQueue<BrokerLease> leases = new LinkedBlockingQueue<>();
     new TestLoop(vertx).run(() -> bus.listen(Addresses.BROKER_LEASE, leases::add));
-    broker.serve(CONFIGURED);
+    broker.serve(CONFIGURED, NO_LOGIN);
     assertEquals(BrokerLease.NONE, leases.poll(10, TimeUnit.SECONDS));
   }
 
@@ -214,7 +217,7 @@ class BrokerLifecycleVerticleTest {
     serve(Addresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
-    await(broker.serve(OPEN));
+    await(broker.serve(OPEN, NO_LOGIN));
     RegisterBroker first = registrations.take();
     RegisterBroker second = registrations.take();
     assertEquals(CONFIGURED, first.endpoints());
@@ -236,8 +239,9 @@ class BrokerLifecycleVerticleTest {
     serve(Addresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
-    await(broker.serve(CONFIGURED));
-    broker.announce(OPEN);
+    await(broker.serve(CONFIGURED, NO_LOGIN));
+    var locked = new BrokerSecurity(false, Set.of("PLAINTEXT"));
+    broker.announce(OPEN, locked);
     while (registrations.size() < 3) {
       assertEquals(BrokerLifecycle.State.ACTIVE, broker.state());
       assertTrue(heartbeats.poll(20, TimeUnit.SECONDS) != null, "heartbeats go on");
@@ -246,6 +250,7 @@ class BrokerLifecycleVerticleTest {
     assertEquals(OPEN, registrations.take().endpoints());
     RegisterBroker last = registrations.take();
     assertEquals(OPEN, last.endpoints());
+    assertEquals(locked.addedTo(Map.of()), last.features());
     assertEquals(OptionalLong.of(101), last.previousBrokerEpoch());
   }
 
@@ -278,7 +283,7 @@ class BrokerLifecycleVerticleTest {
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
     clusterId = "former";
-    Future<Void> serving = broker.serve(OPEN);
+    Future<Void> serving = broker.serve(OPEN, NO_LOGIN);
     assertEquals(ErrorCode.INCONSISTENT_CLUSTER_ID, await(broker.refused()).errorCode());
     assertThrows(ApiException.class, () -> await(serving));
   }

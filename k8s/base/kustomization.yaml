@@ -6,6 +6,7 @@ resources:
   - statefulset.yaml
   - services.yaml
   - disruption-budget.yaml
+  - network-policy.yaml
 
 images:
   - name: gofka

@@ -2,9 +2,6 @@
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 
-resources:
-  - network-policy.yaml
-
 configMapGenerator:
   - name: gofka-settings
     behavior: merge

@@ -1,5 +1,6 @@
 # Clients outside of Kubernetes connect to a load balancer for each pod, by a name in your domain:
 # gofka-0.kafka.example.com must lead to the address of the service gofka-0, and so on.
+# The listener has neither TLS nor a login, so the load balancers serve private networks only.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 
@@ -13,6 +14,23 @@ configMapGenerator:
       - EXTERNAL_DOMAIN=kafka.example.com
 
 patches:
+  - target:
+      kind: Service
+      name: gofka-[0-9]+
+    patch: |
+      apiVersion: v1
+      kind: Service
+      metadata:
+        name: each
+        annotations:
+          service.beta.kubernetes.io/aws-load-balancer-scheme: internal
+          service.beta.kubernetes.io/aws-load-balancer-internal: "true"
+          service.beta.kubernetes.io/azure-load-balancer-internal: "true"
+          networking.gke.io/load-balancer-type: Internal
+          service.beta.kubernetes.io/oci-load-balancer-internal: "true"
+          service.beta.kubernetes.io/openstack-internal-load-balancer: "true"
+      spec:
+        loadBalancerSourceRanges: [10.0.0.0/8, 172.16.0.0/12, 192.168.0.0/16]
   - patch: |
       apiVersion: apps/v1
       kind: StatefulSet

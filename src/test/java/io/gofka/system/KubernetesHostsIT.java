@@ -175,7 +175,7 @@ class KubernetesHostsIT {
 
   @Test
   void podsFindEachOtherByNameAlsoOnAnotherMachine() throws Exception {
-    findEachOther(Manifests.of(Manifests.FOLDER.resolve("base")).pods());
+    findEachOther(Manifests.with("cluster-secret").pods());
   }
 
   @Test
@@ -204,6 +204,9 @@ class KubernetesHostsIT {
       assertEquals(200, status(moved, "/health/before-stop?seconds=60"));
       containers.get(moved).terminate();
       assertEquals(143, containers.get(moved).await(LIMIT).exitCode());
+      String log = containers.get(moved).out();
+      assertTrue(
+          log.contains("This node may stop now"), "it takes its permit at the signal: " + log);
       int left = hostOf.get(moved);
       place(moved, free);
       free = left;

@@ -99,6 +99,10 @@ public final class Manifests {
 
   /** The base with one component, as a user combines them. */
   public static Manifests with(String component) {
+    return with("base", component);
+  }
+
+  static Manifests with(String base, String component) {
     Path folder = TestFolders.create("kustomize");
     String yaml =
         """
@@ -106,7 +110,7 @@ public final class Manifests {
         components: [%s]
         """
             .formatted(
-                folder.relativize(FOLDER.resolve("base")),
+                folder.relativize(FOLDER.resolve(base)),
                 folder.relativize(FOLDER.resolve("components").resolve(component)));
     try {
       Files.writeString(folder.resolve("kustomization.yaml"), yaml);

@@ -1,6 +1,7 @@
 package io.gofka.system.kubernetes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -30,6 +31,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manifests fit together, and every pod gets settings that a node accepts. */
@@ -80,26 +82,65 @@ class ManifestsTest {
     }
   }
 
-  @Test
-  void onlyNodesReachThePortOfDiscovery() {
-    Manifests manifests = Manifests.with("discovery");
+  @ParameterizedTest
+  @CsvSource({"base, external-node-port", "separate-roles, discovery"})
+  void onlyNodesReachThePortsForNodes(String base, String component) {
+    Manifests manifests = Manifests.with(base, component);
+    assertEquals(1, manifests.all(NetworkPolicy.class).size(), "policies add up");
     NetworkPolicySpec policy = manifests.all(NetworkPolicy.class).get(0).getSpec();
+    assertEquals(2, policy.getIngress().size());
     NetworkPolicyIngressRule nodes = policy.getIngress().get(0);
     assertEquals(List.of(), nodes.getPorts(), "all ports");
     assertEquals(policy.getPodSelector(), nodes.getFrom().get(0).getPodSelector());
     NetworkPolicyIngressRule everybody = policy.getIngress().get(1);
     assertEquals(List.of(), everybody.getFrom());
-    Set<String> open =
-        everybody.getPorts().stream()
-            .map(port -> port.getPort().getStrVal())
-            .collect(Collectors.toSet());
     for (Pod pod : manifests.pods()) {
       String name = pod.labels().get("app.kubernetes.io/name");
       assertTrue(
           policy.getPodSelector().getMatchExpressions().get(0).getValues().contains(name), name);
       for (ContainerPort port : pod.container().getPorts()) {
-        assertEquals(!port.getName().equals("discovery"), open.contains(port.getName()));
+        boolean forClients = !Set.of("nodes", "discovery").contains(port.getName());
+        assertEquals(forClients, opensByName(everybody, port.getName()), port::getName);
+        assertEquals(forClients, opensByNumber(everybody, port.getContainerPort()), port::getName);
       }
+      assertFalse(opensByNumber(everybody, config(pod).server().port()));
+    }
+  }
+
+  private static boolean opensByName(NetworkPolicyIngressRule rule, String name) {
+    return rule.getPorts().stream().anyMatch(port -> name.equals(port.getPort().getStrVal()));
+  }
+
+  private static boolean opensByNumber(NetworkPolicyIngressRule rule, int number) {
+    return rule.getPorts().stream()
+        .filter(range -> range.getPort().getIntVal() != null)
+        .anyMatch(range -> range.getPort().getIntVal() <= number && number <= range.getEndPort());
+  }
+
+  @Test
+  void loadBalancersAreInternal() {
+    List<Service> balancers =
+        Manifests.with("external-load-balancer").all(Service.class).stream()
+            .filter(service -> "LoadBalancer".equals(service.getSpec().getType()))
+            .toList();
+    assertEquals(3, balancers.size());
+    for (Service service : balancers) {
+      assertEquals(
+          "Internal",
+          service.getMetadata().getAnnotations().get("networking.gke.io/load-balancer-type"));
+      assertEquals(
+          List.of("10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"),
+          service.getSpec().getLoadBalancerSourceRanges());
+    }
+  }
+
+  @Test
+  void brokersAndControllersGetTheSameSecret() {
+    Manifests manifests = Manifests.with("separate-roles", "cluster-secret");
+    check(manifests);
+    for (Pod pod : manifests.pods()) {
+      assertTrue(config(pod).server().secret().required(), pod::name);
+      assertEquals("value-of-gofka-cluster-secret", pod.environment().get("SERVER_CLUSTER_SECRET"));
     }
   }
 

@@ -3,6 +3,8 @@ package io.gofka.system.kubernetes;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
+import io.fabric8.kubernetes.api.model.EnvVarSource;
+import io.fabric8.kubernetes.api.model.SecretKeySelector;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import java.util.HashMap;
 import java.util.List;
@@ -54,9 +56,17 @@ public record Pod(StatefulSet set, int ordinal, List<ConfigMap> configMaps) {
           variable.getName(),
           variable.getValueFrom() == null
               ? resolved(variable, environment)
-              : field(variable.getValueFrom().getFieldRef().getFieldPath()));
+              : value(variable.getValueFrom()));
     }
     return environment;
+  }
+
+  /** Users create Secrets themselves; the value here tells which one is used. */
+  private String value(EnvVarSource source) {
+    SecretKeySelector secret = source.getSecretKeyRef();
+    return secret == null
+        ? field(source.getFieldRef().getFieldPath())
+        : "value-of-" + secret.getName() + "-" + secret.getKey();
   }
 
   private Map<String, String> configMap(String name) {

@@ -31,19 +31,19 @@
     <vertx.version>5.2.3</vertx.version>
     <protobuf.version>4.32.1</protobuf.version>
     <jackson.version>2.22.1</jackson.version>
-    <logback.version>1.5.32</logback.version>
+    <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <mutiny.version>3.3.2</mutiny.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.19</slf4j.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit.version>3.3.2</lit.version>
     <sockjs.version>1.6.1</sockjs.version>
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
-    <lz4.version>1.10.1</lz4.version>
+    <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.8</snappy.version>
-    <zstd.version>1.5.7-6</zstd.version>
+    <zstd.version>1.6.0-2</zstd.version>
     <errorprone.version>2.42.0</errorprone.version>
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->

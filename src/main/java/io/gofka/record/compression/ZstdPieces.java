@@ -11,8 +11,10 @@ import java.nio.ByteBuffer;
  * highest compression level uses, and so do Kafka's own clients.
  */
 final class ZstdPieces implements InflatedPieces {
+  // No reference to close: older versions, which the jar for tests may find, declare that method in
+  // a class that isn't public.
   private static final IdlePool<ZstdDecompressCtx> CONTEXTS =
-      new IdlePool<>(ZstdDecompressCtx::new, ZstdDecompressCtx::close);
+      new IdlePool<>(ZstdDecompressCtx::new, context -> context.close());
 
   /** The maximum inflated size of a block. */
   private static final int PIECE_BYTES = 128 * 1024;

@@ -314,6 +314,11 @@ public final class BrokerConfig extends BrokerValues {
     return intValue("default.replication.factor");
   }
 
+  /** Whether somebody has given the setting a value, be it the default one. */
+  public boolean isSet(String name) {
+    return setText(name).isPresent();
+  }
+
   public boolean autoCreateTopicsEnable() {
     return booleanValue("auto.create.topics.enable");
   }

@@ -10,6 +10,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.group.streams.topology.Status;
 import io.gofka.group.streams.topology.Topology.InternalTopic;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
@@ -29,8 +30,6 @@ final class InternalTopicCreation {
    * heartbeats create the rest.
    */
   private static final int MAX_PARTITIONS = 5_000;
-
-  private static final short DEFAULT_REPLICATION_FACTOR = -1;
 
   private final BrokerContext broker;
   private final Clock clock;
@@ -71,12 +70,14 @@ final class InternalTopicCreation {
         : Optional.of("creation failed for " + Status.summary(failures));
   }
 
-  private static CreatableTopic creatable(InternalTopic topic) {
+  private CreatableTopic creatable(InternalTopic topic) {
     return new CreatableTopic()
         .name(topic.name())
         .numPartitions(topic.partitions())
         .replicationFactor(
-            topic.replicationFactor() == 0 ? DEFAULT_REPLICATION_FACTOR : topic.replicationFactor())
+            topic.replicationFactor() == 0
+                ? InternalTopics.replicationFactor(broker.config().get())
+                : topic.replicationFactor())
         .configs(
             topic.configs().entrySet().stream()
                 .map(

@@ -11,13 +11,16 @@ import java.util.Map;
 /**
  * The properties of topics that are created automatically, from the settings of the broker that
  * needs them. The broker sends the request to the active controller ({@link
- * io.gofka.metadata.command.Commands#CREATE_TOPICS}).
+ * io.gofka.metadata.command.Commands#CREATE_TOPICS}). Where the broker doesn't set num.partitions
+ * or default.replication.factor, the controller's value counts.
  *
  * <p>Kafka creates an internal topic only when there are as many brokers as its replication factor.
  * Here, it gets at most as many replicas as there are brokers, so that a single node works with
  * default settings.
  */
 public final class InternalTopics {
+  private static final short CONTROLLERS_DEFAULT = -1;
+
   private InternalTopics() {}
 
   /**
@@ -75,16 +78,27 @@ public final class InternalTopics {
               "min.insync.replicas",
               Integer.toString(Math.min(brokers, config.shareCoordinatorStateTopicMinIsr()))));
     }
-    return topic(name, config.numPartitions(), config.defaultReplicationFactor(), Map.of());
+    return topic(name, numPartitions(config), replicationFactor(config), Map.of());
   }
 
-  /** A topic with the broker's defaults to which share groups may write dead letters. */
+  /** A topic with the default size to which share groups may write dead letters. */
   public static CreatableTopic deadLetterTopic(String name, BrokerConfig config) {
     return topic(
         name,
-        config.numPartitions(),
-        config.defaultReplicationFactor(),
+        numPartitions(config),
+        replicationFactor(config),
         Map.of(DeadLetterKeys.TOPIC_ENABLE, "true"));
+  }
+
+  private static int numPartitions(BrokerConfig config) {
+    return config.isSet("num.partitions") ? config.numPartitions() : CONTROLLERS_DEFAULT;
+  }
+
+  /** What the broker asks for when it creates a topic that has no replication factor of its own. */
+  public static short replicationFactor(BrokerConfig config) {
+    return config.isSet("default.replication.factor")
+        ? (short) Math.min(config.defaultReplicationFactor(), Short.MAX_VALUE)
+        : CONTROLLERS_DEFAULT;
   }
 
   private static CreatableTopic topic(

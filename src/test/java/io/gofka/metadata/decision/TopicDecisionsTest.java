@@ -64,6 +64,32 @@ class TopicDecisionsTest {
     return topic(name, 1, 1, configs);
   }
 
+  @Test
+  void automaticTopicsHaveTheBrokersDefaultsWhereItSetsThemOtherwiseTheControllers() {
+    assertEquals(List.of(4, 3), sizeOfAutomaticTopics(Map.of()));
+    assertEquals(List.of(1, 3), sizeOfAutomaticTopics(Map.of("num.partitions", "1")));
+    assertEquals(List.of(4, 1), sizeOfAutomaticTopics(Map.of("default.replication.factor", "1")));
+  }
+
+  /** Partitions and replicas, which are the same for a dead-letter topic. */
+  private List<Integer> sizeOfAutomaticTopics(Map<String, String> ofBroker) {
+    BrokerConfig broker = BrokerConfig.of(ofBroker);
+    List<List<Integer>> sizes =
+        decisions(Map.of("num.partitions", "4", "default.replication.factor", "3"))
+            .create(
+                CLUSTER,
+                Requests.create(
+                    InternalTopics.newTopic("wanted", broker, CLUSTER),
+                    InternalTopics.deadLetterTopic("dead", broker)))
+            .reply()
+            .topics()
+            .stream()
+            .map(topic -> List.of(topic.numPartitions(), (int) topic.replicationFactor()))
+            .toList();
+    assertEquals(sizes.get(0), sizes.get(1));
+    return sizes.get(0);
+  }
+
   static Stream<Arguments> refusedTopics() {
     return Stream.of(
         // Names.

@@ -86,7 +86,7 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     this.offsets = new GroupOffsets(settings, changes);
     this.groups = new GroupTable(cluster, changes, offsets, store);
     this.deadlines = groups.deadlines();
-    this.commits = new OffsetCommits(offsets, groups::get);
+    this.commits = new OffsetCommits(offsets, groups);
     this.stories = groups.stories();
     this.classic = new ClassicMembership(settings, deadlines, memberIds, changes, stories);
     this.migration = new Migration(groups, settings, classic);

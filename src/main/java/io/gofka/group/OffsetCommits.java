@@ -10,13 +10,12 @@ import io.gofka.group.message.CommitOffsets;
 import io.gofka.group.table.Group;
 import io.gofka.group.table.GroupRecord;
 import io.gofka.group.table.GroupRecord.OffsetRecord;
-import io.gofka.group.table.SimpleGroup;
+import io.gofka.group.table.GroupTable;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * Commits of offsets, within transactions or not, and the markers that end transactions: from the
@@ -24,13 +23,10 @@ import java.util.function.Function;
  */
 final class OffsetCommits {
   private final GroupOffsets offsets;
-  private final Function<String, Group> groups;
+  private final GroupTable groups;
   private final Verifications verifications = new Verifications();
 
-  /**
-   * @param groups returns the group with an id; a {@link SimpleGroup} if there is none
-   */
-  OffsetCommits(GroupOffsets offsets, Function<String, Group> groups) {
+  OffsetCommits(GroupOffsets offsets, GroupTable groups) {
     this.offsets = offsets;
     this.groups = groups;
   }
@@ -38,7 +34,12 @@ final class OffsetCommits {
   void commit(Step<GroupRecord> step, long requestId, CommitOffsets commit) {
     try {
       checkRequest(step, commit);
-      groups.apply(commit.groupId()).onCommit(step, commit);
+      // A commit without a generation begins a group that has only offsets.
+      Group group =
+          commit.generationId() < 0
+              ? groups.get(commit.groupId())
+              : groups.existing(commit.groupId());
+      group.onCommit(step, commit);
     } catch (ApiException refused) {
       step.answer(requestId, sameForAll(commit, refused.errorCode()));
       return;
@@ -102,7 +103,7 @@ final class OffsetCommits {
   private void append(
       Step<GroupRecord> step, long requestId, ProducerIdAndEpoch producer, CommitOffsets commit) {
     try {
-      groups.apply(commit.groupId()).checkCommitInTransaction(commit);
+      groups.get(commit.groupId()).checkCommitInTransaction(commit);
     } catch (ApiException refused) {
       step.answerUnlessLate(requestId, sameForAll(commit, refused.errorCode()));
       return;

@@ -100,7 +100,9 @@ class GroupOffsetsTest {
   }
 
   @Test
-  void generationOfAGroupThatDoesNotExistIsIllegal() {
+  void generationNeedsAGroupWithMembers() {
+    assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, world.commit("t", 5, 3, "m"));
+    assertEquals(ErrorCode.NONE, world.commit("t", 5, -1, ""));
     assertEquals(ErrorCode.ILLEGAL_GENERATION, world.commit("t", 5, 3, "m"));
   }
 

@@ -209,7 +209,7 @@ final class SimulatedMember {
 
   private void onError(ErrorCode error) {
     switch (error) {
-      case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION -> {
+      case UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION, GROUP_ID_NOT_FOUND -> {
         stable = false;
         owned.clear();
         memberId = "";

@@ -230,7 +230,9 @@ final class GroupMember {
   }
 
   private void onError(ErrorCode error) {
-    if (error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.ILLEGAL_GENERATION) {
+    if (error == ErrorCode.UNKNOWN_MEMBER_ID
+        || error == ErrorCode.ILLEGAL_GENERATION
+        || error == ErrorCode.GROUP_ID_NOT_FOUND) {
       forget();
       memberId = "";
       after(pauseMicros(), this::join);

@@ -29,7 +29,8 @@ import java.util.OptionalLong;
 /**
  * OffsetCommit, key 8, versions 2 to 10. v2 to v4 the client may say how long to keep the offsets;
  * v6 leader epoch; v7 static members (KIP-345); v8 flexible; v9 member epoch of the newer group
- * protocol (KIP-848); v10 topic ids instead of names.
+ * protocol (KIP-848), and GROUP_ID_NOT_FOUND instead of ILLEGAL_GENERATION for a member of an
+ * unknown group; v10 topic ids instead of names.
  *
  * <p>Offsets are kept with the id of their topic in all versions, so that a topic created again
  * under the same name begins without them.
@@ -99,16 +100,23 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         .map(
             codes -> {
               for (int i = 0; i < codes.size(); i++) {
-                awaiting.get(i).errorCode(forVersion(codes.get(i), context).code());
+                awaiting.get(i).errorCode(forVersion(codes.get(i), commit, context).code());
               }
               return Reply.of(response);
             });
   }
 
-  private static ErrorCode forVersion(ErrorCode error, RequestContext context) {
-    return error == ErrorCode.STALE_MEMBER_EPOCH && context.apiVersion() < FIRST_WITH_MEMBER_EPOCH
-        ? ErrorCode.UNSUPPORTED_VERSION
-        : error;
+  private static ErrorCode forVersion(
+      ErrorCode error, CommitOffsets commit, RequestContext context) {
+    if (context.apiVersion() >= FIRST_WITH_MEMBER_EPOCH) {
+      return error;
+    }
+    return switch (error) {
+      case STALE_MEMBER_EPOCH -> ErrorCode.UNSUPPORTED_VERSION;
+      // Without a generation, the error says that the group is of a kind that takes no commits.
+      case GROUP_ID_NOT_FOUND -> commit.generationId() < 0 ? error : ErrorCode.ILLEGAL_GENERATION;
+      default -> error;
+    };
   }
 
   private static CommitOffsets.Offset offset(

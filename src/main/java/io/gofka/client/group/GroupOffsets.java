@@ -287,6 +287,7 @@ final class GroupOffsets {
   static boolean concernsMember(ErrorCode error) {
     return switch (error) {
       case UNKNOWN_MEMBER_ID,
+          GROUP_ID_NOT_FOUND,
           ILLEGAL_GENERATION,
           STALE_MEMBER_EPOCH,
           REBALANCE_IN_PROGRESS,

@@ -235,7 +235,9 @@ final class MemberCore implements ProtocolCore {
   @Override
   public List<MemberEffect> onCommitRefused(Identity committer, ErrorCode error, long now) {
     boolean current = state != State.JOINING && committer().equals(Optional.of(committer));
-    return current ? step(now, () -> refused(error)) : List.of();
+    // A group that has expired or was deleted has no members.
+    ErrorCode cause = error == ErrorCode.GROUP_ID_NOT_FOUND ? ErrorCode.UNKNOWN_MEMBER_ID : error;
+    return current ? step(now, () -> refused(cause)) : List.of();
   }
 
   /** The group has offsets for the topics of {@link Begin}. */

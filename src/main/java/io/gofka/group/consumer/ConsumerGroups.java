@@ -89,7 +89,7 @@ public final class ConsumerGroups {
                         member.memberId(),
                         member.epoch(),
                         member.profile(),
-                        member.current().assigned().keySet(),
+                        member.current().held(),
                         member.target()))
             .toList();
     step.answer(

@@ -32,6 +32,9 @@ public record DescribeConsumerGroups(List<String> groupIds) {
     }
   }
 
+  /**
+   * @param assigned including the partitions that it was told to give up and hasn't yet
+   */
   public record DescribedMember(
       String memberId,
       int memberEpoch,

@@ -2,7 +2,9 @@ package io.gofka.group.epoch;
 
 import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 /**
  * What a member has now, as far as the coordinator knows.
@@ -60,6 +62,13 @@ public record Current<U>(
   /** Whether the member may be using this unit. */
   public boolean holds(U unit) {
     return assigned.containsKey(unit) || revoking.containsKey(unit);
+  }
+
+  /** All units that the member may be using. */
+  public Set<U> held() {
+    Set<U> held = new TreeSet<>(assigned.keySet());
+    held.addAll(revoking.keySet());
+    return held;
   }
 
   /** The same units in another epoch, for a process that uses none of them now. */

@@ -3,6 +3,7 @@ package io.gofka.group.migration;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
+import io.gofka.config.GroupConfig.MigrationPolicy;
 import io.gofka.coordinator.Step;
 import io.gofka.group.classic.ClassicMembership;
 import io.gofka.group.consumer.ConsumerGroup;
@@ -52,6 +53,13 @@ final class ClassicMembers {
 
   /** Answered with {@link JoinGroupResult}. */
   void join(Step<GroupRecord> step, ConsumerGroup group, long requestId, JoinGroup join) {
+    if (group.config().migrationPolicy() == MigrationPolicy.DISABLED) {
+      throw new ApiException(
+          ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
+          "group "
+              + group.groupId()
+              + " uses the consumer protocol, and group.consumer.migration.policy is disabled");
+    }
     step.checkRoom();
     checkProtocols(group, join);
     var subscription = ClassicFormat.subscription(join.protocols(), group.table().image());

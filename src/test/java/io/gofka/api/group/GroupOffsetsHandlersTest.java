@@ -9,6 +9,10 @@ import io.gofka.protocol.message.DeleteGroupsRequest;
 import io.gofka.protocol.message.DeleteGroupsResponse;
 import io.gofka.protocol.message.DescribeGroupsRequest;
 import io.gofka.protocol.message.ListGroupsRequest;
+import io.gofka.protocol.message.OffsetCommitRequest;
+import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.gofka.protocol.message.OffsetCommitResponse;
 import io.gofka.protocol.message.OffsetDeleteRequest;
 import io.gofka.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
 import io.gofka.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestTopic;
@@ -46,6 +50,27 @@ class GroupOffsetsHandlersTest extends GroupBroker {
       assertEquals(1, topic.partitions().get(0).partitionIndex());
       assertEquals(version, topic.partitions().get(0).committedOffset());
       assertEquals("", topic.partitions().get(0).metadata());
+    }
+  }
+
+  @Test
+  void memberOfAnUnknownGroupIsToldSoFromVersionNineOn() throws Exception {
+    for (int version = 2; version <= 10; version++) {
+      OffsetCommitRequestTopic topic =
+          version >= 10
+              ? new OffsetCommitRequestTopic().topicId(topicId)
+              : new OffsetCommitRequestTopic().name("topic");
+      topic.partitions().add(new OffsetCommitRequestPartition());
+      OffsetCommitRequest request =
+          new OffsetCommitRequest()
+              .groupId("unknown")
+              .memberId("m")
+              .generationIdOrMemberEpoch(3)
+              .topics(List.of(topic));
+      assertEquals(
+          version >= 9 ? ErrorCode.GROUP_ID_NOT_FOUND : ErrorCode.ILLEGAL_GENERATION,
+          ErrorCode.of(
+              code(ask(OffsetCommitHandler::new, request, version, OffsetCommitResponse::read))));
     }
   }
 

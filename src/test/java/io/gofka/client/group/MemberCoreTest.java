@@ -304,6 +304,16 @@ class MemberCoreTest {
   }
 
   @Test
+  void memberWhoseCommitFindsNoGroupStartsOver() {
+    owning(5, 0, 1);
+    effects =
+        core.onCommitRefused(core.committer().orElseThrow(), ErrorCode.GROUP_ID_NOT_FOUND, nowMs);
+    assertEquals(orders(0, 1), the(Lose.class).partitions());
+    tick(1_000);
+    assertEquals("", the(Join.class).memberId());
+  }
+
+  @Test
   void memberWhoseInstanceIdIsTakenEnds() {
     owning(5, 0);
     heartbeatRefused(ErrorCode.FENCED_INSTANCE_ID);

@@ -213,7 +213,7 @@ class ConsumerGroupModelTest {
           .anyMatch(
               told ->
                   told.memberId().equals(member.memberId)
-                      && !told.assigned().containsAll(member.owned))) {
+                      && !told.target().containsAll(member.owned))) {
         askedToRevoke.add(member);
       }
     }

@@ -57,6 +57,19 @@ class ConsumerGroupTest {
   }
 
   @Test
+  void memberIsDescribedWithThePartitionsThatItHasNotGivenUpYet() {
+    a.follow();
+    b.follow();
+    assertEquals(2, a.listen().assigned.size());
+    assertEquals(a.owned, describe(world).members().get(0).assigned());
+    assertEquals(a.assigned, describe(world).members().get(0).target());
+
+    a.owned = a.assigned;
+    a.follow();
+    assertEquals(a.assigned, describe(world).members().get(0).assigned());
+  }
+
+  @Test
   void partitionMovesOnlyAfterItsOwnerHasConfirmedTheRevocation() {
     int firstEpoch = a.follow().epoch;
     assertEquals(Set.of(), b.follow().assigned);

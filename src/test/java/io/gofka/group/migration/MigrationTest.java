@@ -250,6 +250,20 @@ class MigrationTest {
     assertUpgradeRefused("bytes");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"disabled", "upgrade", "downgrade"})
+  void onlyTheDisabledPolicyKeepsClassicMembersOutOfAConsumerGroup(String policy) {
+    world = world(POLICY, policy);
+    settle(modern());
+    var classic = cooperative();
+    classic.exchange();
+    assertEquals(
+        policy.equals("disabled")
+            ? ErrorCode.INCONSISTENT_GROUP_PROTOCOL
+            : ErrorCode.MEMBER_ID_REQUIRED,
+        classic.error);
+  }
+
   @Test
   void policyCanForbidTheDowngrade() {
     world = world(POLICY, "upgrade");

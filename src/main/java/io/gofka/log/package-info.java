@@ -45,6 +45,9 @@
  *   <tr><td>{@code cleaner-offset}</td>
  *       <td>two decimals, with a stamp: below the first, each key occurs at most once; segments that
  *           begin below the second may have gaps, see {@code CleanerCheckpoint}</td></tr>
+ *   <tr><td>{@code cleaner-removals}</td>
+ *       <td>below which offsets tombstones may have expired, and records may have replaced others,
+ *           see {@code Removals}</td></tr>
  *   <tr><td>{@code *.cleaned}, {@code <base offset>.swap}</td>
  *       <td>a segment with its index that compaction has written, and the list of segments that it
  *           replaces: see below</td></tr>

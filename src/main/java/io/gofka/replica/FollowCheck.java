@@ -60,6 +60,32 @@ final class FollowCheck {
     return Optional.empty();
   }
 
+  /**
+   * Where the follower's log has to end at least, so that continuing it gives each key the value
+   * that it has here: after the tombstones that this log lacks, and after the records because of
+   * which the follower's log lacks others. What was copied from this leader needs only the
+   * tombstones that have expired since.
+   */
+  long continuableFrom(Follow follow, FollowerProgress follower) {
+    // A log that compaction has left without records is not new: it may lack some values.
+    if (follow.fetchOffset() == follow.logStartOffset()) {
+      return 0;
+    }
+    return follower.continuableFrom() != FollowerProgress.UNKNOWN
+        ? follower.continuableFrom()
+        : Math.max(log.expiredEndOffset(), follow.replacingEndOffset());
+  }
+
+  /** The follower has to delete its log. */
+  LeaderMessage copyAgain(Follow follow) {
+    return new LeaderMessage.Diverged(
+        topicId,
+        partition,
+        leaderEpoch,
+        follow.session(),
+        LeaderMessage.Diverged.NOTHING_IN_COMMON);
+  }
+
   /** The sender has no session with this leader. */
   LeaderMessage refused(FollowerMessage message, ErrorCode error) {
     return refused(message, error, -1);

@@ -15,6 +15,7 @@ public sealed interface FollowerMessage extends ReplicaMessage {
    * @param fetchOffset the follower's log has everything below it, as durable as the topic requires
    * @param lastFetchedEpoch leader epoch of the follower's last record, -1 when it has none
    * @param logStartOffset of the follower's log
+   * @param replacingEndOffset of the follower's log, see {@link ReplicaLog#replacingEndOffset}
    */
   record Follow(
       UUID topicId,
@@ -23,7 +24,8 @@ public sealed interface FollowerMessage extends ReplicaMessage {
       long session,
       long fetchOffset,
       int lastFetchedEpoch,
-      long logStartOffset)
+      long logStartOffset,
+      long replacingEndOffset)
       implements FollowerMessage {}
 
   /**

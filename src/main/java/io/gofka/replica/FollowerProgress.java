@@ -28,6 +28,7 @@ final class FollowerProgress {
   private long caughtUpAtMs = NEVER_MS;
   private long markedEndOffset = Long.MAX_VALUE;
   private long markedAtMs;
+  private long continuableFrom = UNKNOWN;
 
   FollowerProgress(int brokerId) {
     this.brokerId = brokerId;
@@ -58,6 +59,18 @@ final class FollowerProgress {
 
   long logStartOffset() {
     return logStartOffset;
+  }
+
+  /**
+   * The follower's log lacks no tombstone if it is continued at or after this offset. {@link
+   * #UNKNOWN} before its first session; a restart changes nothing, as its log can only get shorter.
+   */
+  long continuableFrom() {
+    return continuableFrom;
+  }
+
+  void continuableFrom(long offset) {
+    continuableFrom = offset;
   }
 
   /** Counts the follower as caught up now, without a message from it. */

@@ -29,7 +29,8 @@ import java.util.function.LongSupplier;
  *
  * <ul>
  *   <li>The log is truncated only by leader epochs, never to the high watermark (KIP-101, KIP-279),
- *       and only after an answer of the leader in the current session.
+ *       and only after an answer of the leader in the current session. It is deleted as a whole
+ *       when the leader finds that compaction has made the two logs incompatible.
  *   <li>The leader's high watermark is used only after the leader has confirmed that this log is a
  *       prefix of its own, and only up to this log's end (KAFKA-14704).
  *   <li>An offset is acknowledged only when the records below it are part of the log under this
@@ -79,6 +80,12 @@ public final class FollowerReplica {
 
   /** Delete the whole log and let it begin at {@code offset}, then call {@link #onTruncated}. */
   public record TruncateFullyAndStartAt(long offset) implements Effect {}
+
+  /**
+   * Delete the whole log, because with the leader's further records it might not give the same
+   * value for each key as the leader's log; then call {@link #onTruncated}.
+   */
+  public record CopyAgain() implements Effect {}
 
   /** Records below are committed. */
   public record HighWatermarkAdvanced(long highWatermark) implements Effect {}
@@ -342,7 +349,8 @@ public final class FollowerReplica {
                 session,
                 nextOffset,
                 log.lastRecordEpoch(),
-                log.logStartOffset())));
+                log.logStartOffset(),
+                log.replacingEndOffset())));
   }
 
   private void accepted(long nowMs) {
@@ -361,6 +369,10 @@ public final class FollowerReplica {
       return; // A leader doesn't take back within a session that the logs match.
     }
     becomeTruncating();
+    if (diverged.end().equals(Diverged.NOTHING_IN_COMMON)) {
+      effects.add(new CopyAgain());
+      return;
+    }
     long offset = cutAt(diverged.end());
     effects.add(new TruncateTo(offset, offset < log.highWatermark()));
   }

@@ -53,10 +53,13 @@ public sealed interface LeaderMessage extends ReplicaMessage {
    * its log to the common part and begins another session. Source: KIP-595 (diverging epoch).
    *
    * @param end the leader's largest epoch not above the follower's last one, and the offset after
-   *     its last record
+   *     its last record; or {@link #NOTHING_IN_COMMON}
    */
   record Diverged(UUID topicId, int partition, int leaderEpoch, long session, OffsetAndEpoch end)
-      implements LeaderMessage {}
+      implements LeaderMessage {
+    /** The follower has to delete its whole log, and copy the leader's again. */
+    public static final OffsetAndEpoch NOTHING_IN_COMMON = new OffsetAndEpoch(0, -1);
+  }
 
   /**
    * The leader doesn't accept the session, or has ended it.

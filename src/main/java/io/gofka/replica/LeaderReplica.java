@@ -42,6 +42,10 @@ import java.util.UUID;
  *       then (KIP-966) are so because they have all committed records.
  *   <li>A follower's offset counts only after the follower's log was found to be a prefix of this
  *       one, never on its own (KAFKA-13141).
+ *   <li>A follower that may have missed a tombstone or marker which compaction has removed copies
+ *       the whole log again. So does one whose own compaction relied on records that it doesn't
+ *       have. A replica that can be elected cleanly has all committed records, and is never asked
+ *       to.
  *   <li>A follower joins the ISR when it has all committed records and all that the log had when
  *       this epoch began, if the following process is the registered one and is neither fenced nor
  *       in controlled shutdown (KIP-841, KIP-903). It leaves the ISR when it was not caught up for
@@ -248,6 +252,23 @@ public final class LeaderReplica {
   }
 
   /**
+   * Compaction is about to remove tombstones or markers below this offset: followers that are not
+   * beyond it can't continue their logs.
+   */
+  public List<Effect> onExpiring(long endOffset) {
+    List<Effect> effects = new ArrayList<>(0);
+    for (FollowerProgress follower : followers.values()) {
+      if (follower.continuableFrom() != FollowerProgress.UNKNOWN) {
+        follower.continuableFrom(Math.max(follower.continuableFrom(), endOffset));
+      }
+      if (follower.endOffset() < endOffset) {
+        end(follower, effects);
+      }
+    }
+    return effects;
+  }
+
+  /**
    * The image has changed within this leader epoch: partition epoch, brokers and
    * min.insync.replicas are taken over together.
    *
@@ -327,6 +348,14 @@ public final class LeaderReplica {
    */
   public boolean isHighWatermarkKnown() {
     return highWatermark >= epochStartOffset;
+  }
+
+  /**
+   * Whether a follower on a broker that is not fenced is still copying records below the offset.
+   */
+  public boolean isCopiedBelow(long offset) {
+    return followers.values().stream()
+        .anyMatch(each -> each.isLive() && isEligible(each) && each.endOffset() < offset);
   }
 
   /** The committed ISR. */
@@ -435,11 +464,14 @@ public final class LeaderReplica {
     end(follower, effects);
     follower.asked(follow.session());
     int id = follower.brokerId();
-    Optional<LeaderMessage> rejection = followCheck.check(follow);
+    long continuableFrom = followCheck.continuableFrom(follow, follower);
+    Optional<LeaderMessage> rejection =
+        followCheck.check(follow).or(() -> checkCompaction(follower, follow, continuableFrom));
     if (rejection.isPresent()) {
       effects.add(new Send(id, rejection.get()));
       return;
     }
+    follower.continuableFrom(Math.min(continuableFrom, follow.fetchOffset()));
     follower.began(follow.fetchOffset(), follow.logStartOffset(), log.logEndOffset(), nowMs);
     effects.add(
         new Send(
@@ -452,6 +484,28 @@ public final class LeaderReplica {
                 highWatermark,
                 log.logStartOffset())));
     effects.add(new SessionBegun(id, follow.session(), follow.fetchOffset()));
+  }
+
+  /** Why compaction forbids to continue a log that is a prefix of this one; empty if it doesn't. */
+  private Optional<LeaderMessage> checkCompaction(
+      FollowerProgress follower, Follow follow, long continuableFrom) {
+    Optional<LeaderMessage> later =
+        Optional.of(followCheck.refused(follow, ErrorCode.REPLICA_NOT_AVAILABLE));
+    if (log.isReplacingSegments() && follow.fetchOffset() < log.expiredEndOffset()) {
+      return later; // It might get a value from the old segment, and its tombstone from neither.
+    }
+    if (follow.fetchOffset() >= continuableFrom) {
+      return Optional.empty();
+    }
+    int id = follower.brokerId();
+    if (!agreement.electable().contains(id)) {
+      return Optional.of(followCheck.copyAgain(follow));
+    }
+    // It must not be elected with an empty log. Either the offsets of compaction are too cautious,
+    // or it has lost records in a crash, and this broker's image doesn't show that yet.
+    boolean isWhole =
+        isRegistered(follower) && (isr().contains(id) || agreement.agreed().elr().contains(id));
+    return isWhole ? Optional.empty() : later;
   }
 
   private void onAcked(FollowerProgress follower, Acked acked, long nowMs, List<Effect> effects) {
@@ -567,8 +621,12 @@ public final class LeaderReplica {
 
   /** Whether the following process is the registered one, and may be in an ISR. */
   private boolean isEligible(FollowerProgress follower) {
+    return isRegistered(follower) && cluster.brokers().get(follower.brokerId()).isActive();
+  }
+
+  private boolean isRegistered(FollowerProgress follower) {
     BrokerImage broker = cluster.brokers().get(follower.brokerId());
-    return broker != null && broker.isActive() && broker.epoch() == follower.brokerEpoch();
+    return broker != null && broker.epoch() == follower.brokerEpoch();
   }
 
   // ---- the high watermark

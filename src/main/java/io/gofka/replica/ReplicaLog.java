@@ -21,6 +21,18 @@ public interface ReplicaLog {
 
   long highWatermark();
 
+  /** Compaction may have removed tombstones and transaction markers below this offset. */
+  long expiredEndOffset();
+
+  /** Compaction may have removed records because later ones below this offset replace them. */
+  long replacingEndOffset();
+
+  /**
+   * Whether compaction is putting a segment in place: records that can be read now may be gone in a
+   * moment. The two offsets above include them already.
+   */
+  boolean isReplacingSegments();
+
   /** Leader epoch of the last record, -1 when the log has none. */
   int lastRecordEpoch();
 

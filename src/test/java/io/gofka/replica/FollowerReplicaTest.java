@@ -376,7 +376,7 @@ class FollowerReplicaTest {
   }
 
   private static Send follow(long session, long offset, int epoch, long logStartOffset) {
-    return new Send(new Follow(TOPIC, 3, EPOCH, session, offset, epoch, logStartOffset));
+    return new Send(new Follow(TOPIC, 3, EPOCH, session, offset, epoch, logStartOffset, 0));
   }
 
   private static Send acked(long session, long endOffset) {

@@ -62,7 +62,7 @@ class LeaderIsrTest extends LedPartition {
     followFrom(10, 2, 3);
     append(5);
     acked(3, 15);
-    Follow again = new Follow(TOPIC, 0, EPOCH, 1, 9, 3, 0);
+    Follow again = new Follow(TOPIC, 0, EPOCH, 1, 9, 3, 0, 0);
     leader.onFollower(3, brokerEpoch(3) + 1, again, 0);
     acked(2, 15);
     assertEquals(10, leader.highWatermark());

@@ -84,11 +84,11 @@ class LeaderSessionsTest extends LedPartition {
   @Test
   void followersOfOtherEpochsAreRefusedAndTheirAcknowledgementsDoNotCount() {
     followFrom(10, 2);
-    Follow older = new Follow(TOPIC, 0, EPOCH - 1, 1, 10, 3, 0);
+    Follow older = new Follow(TOPIC, 0, EPOCH - 1, 1, 10, 3, 0, 0);
     assertEquals(
         List.of(refusal(3, EPOCH - 1, 1, ErrorCode.FENCED_LEADER_EPOCH)),
         leader.onFollower(3, brokerEpoch(3), older, 0));
-    Follow newer = new Follow(TOPIC, 0, EPOCH + 1, 2, 10, 3, 0);
+    Follow newer = new Follow(TOPIC, 0, EPOCH + 1, 2, 10, 3, 0, 0);
     assertEquals(
         List.of(refusal(3, EPOCH + 1, 2, ErrorCode.UNKNOWN_LEADER_EPOCH)),
         leader.onFollower(3, brokerEpoch(3), newer, 0));
@@ -99,7 +99,7 @@ class LeaderSessionsTest extends LedPartition {
 
   @Test
   void brokerWithoutAReplicaIsRefused() {
-    Follow foreign = new Follow(TOPIC, 0, EPOCH, 1, 10, 3, 0);
+    Follow foreign = new Follow(TOPIC, 0, EPOCH, 1, 10, 3, 0, 0);
     assertEquals(
         List.of(refusal(9, EPOCH, 1, ErrorCode.NOT_LEADER_OR_FOLLOWER)),
         leader.onFollower(9, 1, foreign, 0));

@@ -88,7 +88,7 @@ abstract class LedPartition {
 
   List<Effect> followEffects(
       int follower, long brokerEpoch, long session, long offset, int epoch, long nowMs) {
-    Follow follow = new Follow(TOPIC, 0, EPOCH, session, offset, epoch, 0);
+    Follow follow = new Follow(TOPIC, 0, EPOCH, session, offset, epoch, 0, 0);
     return leader.onFollower(follower, brokerEpoch, follow, nowMs);
   }
 

@@ -17,6 +17,8 @@ public final class MemoryLog implements ReplicaLog {
   private long logStartOffset;
   private long highWatermark;
   private long unsynced;
+  private long expiredEndOffset;
+  private boolean replacingSegments;
 
   /** Appends records of an epoch, with values that say where they are. */
   public MemoryLog with(int leaderEpoch, int count) {
@@ -35,6 +37,29 @@ public final class MemoryLog implements ReplicaLog {
   MemoryLog withHighWatermark(long offset) {
     highWatermark = offset;
     return this;
+  }
+
+  void expireBelow(long offset) {
+    expiredEndOffset = offset;
+  }
+
+  void replacingSegments(boolean now) {
+    replacingSegments = now;
+  }
+
+  @Override
+  public long expiredEndOffset() {
+    return expiredEndOffset;
+  }
+
+  @Override
+  public long replacingEndOffset() {
+    return expiredEndOffset;
+  }
+
+  @Override
+  public boolean isReplacingSegments() {
+    return replacingSegments;
   }
 
   public void append(Entry entry) {

@@ -16,7 +16,7 @@ public final class ReplicaMessages {
   private ReplicaMessages() {}
 
   public static Follow follow(int partition, long session, long offset) {
-    return new Follow(TOPIC, partition, 3, session, offset, 2, 0);
+    return new Follow(TOPIC, partition, 3, session, offset, 2, 0, 0);
   }
 
   public static Acked acked(int partition, long session, long offset) {

@@ -52,7 +52,11 @@ final class AgreedMetadata {
       for (int i = 0; i < topic.partitions().size(); i++) {
         PartitionImage now = topic.partitions().get(i);
         if (old != null && i < old.partitions().size() && !now.equals(old.partitions().get(i))) {
-          checkChange(topic.name() + "-" + i, old.partitions().get(i), now);
+          checkChange(
+              topic.name() + "-" + i,
+              old.partitions().get(i),
+              now,
+              allowsUncleanElections(change.image(), topic));
           checkGone(change.image(), topic.name(), old.partitions().get(i), now);
         }
         checkState(topic.name() + "-" + i, now);
@@ -86,8 +90,14 @@ final class AgreedMetadata {
     }
   }
 
+  private static boolean allowsUncleanElections(ClusterImage image, TopicImage topic) {
+    return Boolean.parseBoolean(
+        image.overrides(ConfigResource.topic(topic.name())).get("unclean.leader.election.enable"));
+  }
+
   /** KIP-497, KIP-101: epochs tell one state from the next. */
-  private static void checkChange(String partition, PartitionImage old, PartitionImage now) {
+  private static void checkChange(
+      String partition, PartitionImage old, PartitionImage now, boolean mayBeUnclean) {
     boolean changed = !old.equals(now);
     boolean otherLeader = old.leader() != now.leader();
     if (now.leaderEpoch() < old.leaderEpoch()
@@ -95,7 +105,7 @@ final class AgreedMetadata {
         || (otherLeader && now.leaderEpoch() == old.leaderEpoch())) {
       throw new Violation("epochs grow", partition + ": " + old + " becomes " + now);
     }
-    // An unclean election is off: who leads next was in sync, or eligible, or the last known of
+    // Without unclean elections, who leads next was in sync, or eligible, or the last known of
     // those that were and nobody else is left (KIP-966).
     boolean nobodyLeft = old.isr().isEmpty() && now.elr().isEmpty();
     boolean eligible =
@@ -105,7 +115,7 @@ final class AgreedMetadata {
             // Whom the leader has let in last, which was all that a move waited for.
             || (old.isReassigning() && !now.isReassigning() && now.isr().contains(now.leader()))
             || (nobodyLeft && old.lastKnownElr().equals(List.of(now.leader())));
-    if (!eligible) {
+    if (!eligible && !mayBeUnclean) {
       throw new Violation("leaders have everything", partition + ": " + old + " becomes " + now);
     }
   }

@@ -58,6 +58,7 @@ final class MutationProof {
   private static List<Mutant> ofClusters() {
     return Stream.of(
             ReplicationMutants.all(),
+            CompactionMutants.all(),
             GroupMutants.all(),
             TransactionMutants.all(),
             AllGroupsMutants.all())
@@ -93,6 +94,9 @@ final class MutationProof {
     if (TransactionMutants.all().contains(mutant)) {
       return "SimulateTransactions";
     }
+    if (CompactionMutants.all().contains(mutant)) {
+      return "CompactionSimulation";
+    }
     if (AllGroupsMutants.all().contains(mutant)) {
       return "AllGroupsSimulation";
     }
@@ -108,6 +112,7 @@ final class MutationProof {
     Map<String, List<Mutant>> named =
         Map.of(
             "replication", ReplicationMutants.all(),
+            "compaction", CompactionMutants.all(),
             "groups", GroupMutants.all(),
             "all-groups", AllGroupsMutants.all(),
             "transactions", TransactionMutants.all(),

@@ -32,7 +32,8 @@ class MutationTest {
     List<Mutant> hunted =
         all
             ? MutationProof.all()
-            : Stream.of(ReplicationMutants.COMMITTING, FormationMutants.all())
+            : Stream.of(
+                    ReplicationMutants.COMMITTING, CompactionMutants.all(), FormationMutants.all())
                 .flatMap(mutants -> mutants.stream().limit(SAMPLE))
                 .toList();
     List<MutationProof.Outcome> outcomes = MutationProof.hunt(hunted);

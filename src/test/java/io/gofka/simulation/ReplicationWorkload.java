@@ -3,6 +3,7 @@ package io.gofka.simulation;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.disk.MemoryDisk;
 import io.gofka.group.table.GroupSettings;
+import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -220,12 +221,17 @@ class ReplicationWorkload extends MetadataWorkload {
     if (here == null || !broker.isUp()) {
       return;
     }
-    for (Watched each : watched()) {
-      each.records().look(broker, here.shard(), each.id(), each.leaderEpoch());
-    }
+    checkLogs(broker, here.shard());
     if (unclean.contains(broker) && isBack(broker)) {
       unclean.remove(broker);
       lossy = lossy.filter(each -> each != broker);
+    }
+  }
+
+  /** Checks what must hold of a broker's logs at every moment. */
+  void checkLogs(SimulatedBroker broker, SimulatedShard shard) {
+    for (Watched each : watched()) {
+      each.records().look(broker, shard, each.id(), each.leaderEpoch());
     }
   }
 
@@ -441,7 +447,7 @@ class ReplicationWorkload extends MetadataWorkload {
     cut(broker, other, micros, world.chance(0.5));
   }
 
-  private void cut(SimulatedBroker one, SimulatedBroker other, long micros, boolean both) {
+  final void cut(SimulatedBroker one, SimulatedBroker other, long micros, boolean both) {
     if (one == other) {
       return;
     }

@@ -10,6 +10,7 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -262,16 +264,55 @@ class CompactionIT {
         var toBoth = Optional.of(new NewPartitionReassignment(List.of(1, 2)));
         KafkaClients.get(admin.alterPartitionReassignments(Map.of(partition, toBoth)).all());
 
-        Await.until(
-            "the new replica is in sync",
-            LIMIT,
-            () -> {
-              var topics = admin.describeTopics(List.of(partition.topic())).allTopicNames();
-              var state = KafkaClients.get(topics).get(partition.topic()).partitions().get(0);
-              return state.isr().size() == 2;
-            });
+        Await.until("the new replica is in sync", LIMIT, () -> inSync(admin, partition) == 2);
       }
     }
+  }
+
+  /** The topic is created automatically, with the replicas that only the controller asks for. */
+  @Test
+  void keyThatWasDeletedWhileAReplicaWasAwayStaysDeletedWhenItLeads() throws Exception {
+    BrokerSettings settings =
+        BrokerSettings.ofCluster("deleted-keys", "256m").with("log.cleaner.backoff.ms", "100");
+    TopicPartition partition = new TopicPartition("table", 0);
+    try (Cluster cluster =
+        Cluster.separate(1, 2, settings, CompactionIT::replicatingIfController)) {
+      cluster.start();
+      Broker stays = cluster.node(Cluster.FIRST_BROKER_ID);
+      Broker away = cluster.node(Cluster.FIRST_BROKER_ID + 1);
+      try (var admin = KafkaClients.admin(stays.bootstrap());
+          var producer = KafkaClients.producer(stays.bootstrap(), Map.of())) {
+        send(producer, partition, "deleted", "old");
+        send(producer, partition, "kept", "old");
+        assertEquals(2, inSync(admin, partition));
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, partition.topic());
+        List<AlterConfigOp> compacted =
+            TOPIC.entrySet().stream()
+                .map(each -> new ConfigEntry(each.getKey(), each.getValue()))
+                .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+                .toList();
+        KafkaClients.get(admin.incrementalAlterConfigs(Map.of(resource, compacted)).all());
+        away.stop();
+
+        send(producer, partition, "deleted", null);
+        assertEquals("kept", awaitCompacted(stays, partition, 1).get(0).key());
+        away.start();
+        Await.until("the replica is in sync again", LIMIT, () -> inSync(admin, partition) == 2);
+      }
+      stays.stop();
+      assertEquals(Map.of("kept", "old"), latest(read(away, partition)));
+    }
+  }
+
+  private static Broker replicatingIfController(BrokerSettings settings) {
+    boolean isController = settings.place().orElseThrow().roles().contains("controller");
+    return new GofkaProcess(
+        isController ? settings.with("default.replication.factor", "2") : settings);
+  }
+
+  private static int inSync(Admin admin, TopicPartition partition) throws Exception {
+    var topics = admin.describeTopics(List.of(partition.topic())).allTopicNames();
+    return KafkaClients.get(topics).get(partition.topic()).partitions().get(0).isr().size();
   }
 
   private static void commit(

@@ -14,10 +14,10 @@ import java.util.Map;
  * <p>Of each key, the last record known to the round stays, as do all records after the round's
  * end. A tombstone stays until its batch's delete horizon, which is set by the first round that
  * keeps it. Records of aborted transactions are removed. A marker stays until all records of its
- * transaction are removed, and then until the horizon that the next round sets (but see {@link
- * UnneededMarkers}). Of each active producer, the batch with its latest epoch and sequence number
- * stays, without records if necessary, and so does the last batch of the round, which stores its
- * end offset. Source: KIP-98, KIP-354, KIP-534, and the behaviour of Kafka 4.3.
+ * transaction are removed, and then until the horizon that the next round sets. Both may stay
+ * longer, see {@link Expiry}. Of each active producer, the batch with its latest epoch and sequence
+ * number stays, without records if necessary, and so does the last batch of the round, which stores
+ * its end offset. Source: KIP-98, KIP-354, KIP-534, and the behaviour of Kafka 4.3.
  *
  * <p>One thread; batches have to be passed in the order of the log, beginning with its first.
  */
@@ -25,12 +25,12 @@ public final class BatchFilter {
   private final OffsetMap lastOffsets;
   private final TransactionOutcomes outcomes;
   private final Map<Long, LastRecord> producers;
-  private final UnneededMarkers markers;
+  private final Expiry expiry;
   private final long endOffset;
   private final long newHorizonMs;
   private final long nowMs;
-  private final BatchThinning thinning;
   private boolean isBehindUnreadable;
+  private long expiredEndOffset;
 
   /**
    * @param lastOffsets of the keys below {@code endOffset} that the round has read
@@ -38,25 +38,22 @@ public final class BatchFilter {
    * @param endOffset end of the round: everything after it stays
    * @param deleteRetentionMs time from now until a new delete horizon
    * @param nowMs wall clock
-   * @param thinning the caller releases it
    */
   public BatchFilter(
       OffsetMap lastOffsets,
       TransactionOutcomes outcomes,
       Map<Long, LastRecord> producers,
-      UnneededMarkers markers,
+      Expiry expiry,
       long endOffset,
       long deleteRetentionMs,
-      long nowMs,
-      BatchThinning thinning) {
+      long nowMs) {
     this.lastOffsets = lastOffsets;
     this.outcomes = outcomes;
     this.producers = producers;
-    this.markers = markers;
+    this.expiry = expiry;
     this.endOffset = endOffset;
     this.newHorizonMs = saturatedSum(nowMs, deleteRetentionMs);
     this.nowMs = nowMs;
-    this.thinning = thinning;
   }
 
   private static long saturatedSum(long nowMs, long durationMs) {
@@ -68,8 +65,9 @@ public final class BatchFilter {
    *
    * @return whether the batch stays unchanged
    */
-  public boolean filter(RecordBatch batch, ByteBuf out) {
-    Outcome outcome = batch.isControl() ? control(batch, out) : data(batch, out);
+  public boolean filter(RecordBatch batch, BatchThinning thinning, ByteBuf out) {
+    Outcome outcome =
+        batch.isControl() ? control(batch, thinning, out) : data(batch, thinning, out);
     if (outcome == Outcome.EMPTY && staysWithoutRecords(batch)) {
       int from = out.writerIndex();
       thinning.writeEmpty(batch, out);
@@ -78,22 +76,33 @@ public final class BatchFilter {
     return outcome == Outcome.UNCHANGED || outcome == Outcome.UNREADABLE;
   }
 
-  private Outcome control(RecordBatch batch, ByteBuf out) {
+  /**
+   * The offset after the last tombstone or marker that has expired since the previous call; 0 when
+   * none has.
+   */
+  public long takeExpiredEndOffset() {
+    long taken = expiredEndOffset;
+    expiredEndOffset = 0;
+    return taken;
+  }
+
+  private Outcome control(RecordBatch batch, BatchThinning thinning, ByteBuf out) {
     boolean unneeded = outcomes.isUnneeded(batch);
-    if (unneeded && markers == UnneededMarkers.EXPIRE && isPastHorizon(batch)) {
+    if (unneeded && mayExpire(batch)) {
+      expiredEndOffset = batch.nextOffset();
       return Outcome.EMPTY;
     }
     Horizon horizon = unneeded ? Horizon.ALWAYS : Horizon.NEVER;
     return thinning.thin(batch, marker -> true, horizon, newHorizonMs, out);
   }
 
-  private Outcome data(RecordBatch batch, ByteBuf out) {
+  private Outcome data(RecordBatch batch, BatchThinning thinning, ByteBuf out) {
     if (outcomes.isAborted(batch)) {
       return Outcome.EMPTY;
     }
     // An unreadable batch stays with all its records, some of which consumers may see. So the
     // tombstones that delete them have to stay, too.
-    boolean tombstonesGo = isPastHorizon(batch) && !isBehindUnreadable;
+    boolean tombstonesGo = mayExpire(batch) && !isBehindUnreadable;
     // After the round's end, the records that a tombstone deletes may still exist: its horizon is
     // set by a later round.
     Horizon horizon = batch.nextOffset() <= endOffset ? Horizon.WITH_TOMBSTONES : Horizon.NEVER;
@@ -103,8 +112,8 @@ public final class BatchFilter {
     return outcome;
   }
 
-  private boolean isPastHorizon(RecordBatch batch) {
-    return batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs;
+  private boolean mayExpire(RecordBatch batch) {
+    return expiry == Expiry.ALLOWED && batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= nowMs;
   }
 
   private boolean stays(RawRecords each, boolean tombstonesGo) {
@@ -114,8 +123,14 @@ public final class BatchFilter {
     if (!each.hasKey()) {
       return false; // From before the topic was compacted: no later record could ever replace it.
     }
-    return each.offset() >= lastOffsets.get(each.bytes(), each.keyAt(), each.keyLength())
-        && (each.hasValue() || !tombstonesGo);
+    if (each.offset() < lastOffsets.get(each.bytes(), each.keyAt(), each.keyLength())) {
+      return false;
+    }
+    if (!each.hasValue() && tombstonesGo) {
+      expiredEndOffset = each.offset() + 1;
+      return false;
+    }
+    return true;
   }
 
   private boolean staysWithoutRecords(RecordBatch batch) {

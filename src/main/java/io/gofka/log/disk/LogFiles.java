@@ -24,6 +24,7 @@ public final class LogFiles {
   public static final String SWAP = ".swap";
   public static final String LEADER_EPOCHS = "leader-epoch-checkpoint";
   public static final String CLEANER_OFFSET = "cleaner-offset";
+  public static final String CLEANER_REMOVALS = "cleaner-removals";
   public static final String LOG_START = "log-start-offset";
   public static final String SYNCED_OFFSET = "synced-offset";
   public static final String MOVES = "directory-moves";

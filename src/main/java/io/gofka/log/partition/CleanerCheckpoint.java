@@ -17,8 +17,9 @@ import java.util.Optional;
  *     durable up to there, since only durable records are compacted
  * @param gapsEndOffset segments that begin below it may have gaps because of compaction; stored
  *     durably before compaction removes the first record. In all other segments a gap means a loss.
+ * @param removals stored in a file of their own, which is written first
  */
-public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset) {
+public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset, Removals removals) {
   static final CleanerCheckpoint NEVER_CLEANED = new CleanerCheckpoint(0, 0);
 
   /** Used when the file can't be read: any gap may be caused by compaction. */
@@ -33,15 +34,27 @@ public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset) {
     }
   }
 
+  /** A checkpoint without knowledge of what was removed. */
+  CleanerCheckpoint(long cleanOffset, long gapsEndOffset) {
+    this(cleanOffset, gapsEndOffset, Removals.assumed(cleanOffset, gapsEndOffset));
+  }
+
   public static CleanerCheckpoint read(Disk disk, String folder, TopicIdPartition partition)
       throws IOException {
     Optional<byte[]> file = disk.readStart(LogFiles.in(folder, LogFiles.CLEANER_OFFSET), MAX_BYTES);
     if (file.isEmpty()) {
       return NEVER_CLEANED;
     }
-    return Stamp.fromText(partition, LogFiles.CLEANER_OFFSET, file.get())
-        .flatMap(CleanerCheckpoint::decode)
-        .orElse(UNKNOWN);
+    Optional<CleanerCheckpoint> stored =
+        Stamp.fromText(partition, LogFiles.CLEANER_OFFSET, file.get())
+            .flatMap(CleanerCheckpoint::decode);
+    if (stored.isEmpty()) {
+      return UNKNOWN;
+    }
+    long clean = stored.get().cleanOffset();
+    long gapsEnd = stored.get().gapsEndOffset();
+    return new CleanerCheckpoint(
+        clean, gapsEnd, Removals.read(disk, folder, partition, clean, gapsEnd));
   }
 
   private static Optional<CleanerCheckpoint> decode(byte[] text) {
@@ -56,8 +69,9 @@ public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset) {
     }
   }
 
-  /** Writes the file durably; for a worker. */
+  /** Writes both files durably; for a worker. */
   void write(Disk disk, String folder, TopicIdPartition partition) throws IOException {
+    removals.write(disk, folder, partition, gapsEndOffset);
     byte[] lines = (cleanOffset + "\n" + gapsEndOffset + "\n").getBytes(StandardCharsets.UTF_8);
     disk.replace(
         LogFiles.in(folder, LogFiles.CLEANER_OFFSET),
@@ -65,7 +79,7 @@ public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset) {
   }
 
   /**
-   * The checkpoint after a truncation.
+   * The checkpoint after a truncation, which brings back nothing that was removed.
    *
    * @param endOffset the new end of the log
    * @param lastBaseOffset base offset of the new last segment
@@ -74,7 +88,12 @@ public record CleanerCheckpoint(long cleanOffset, long gapsEndOffset) {
   CleanerCheckpoint truncatedTo(long endOffset, long lastBaseOffset, long coveredEndOffset) {
     long gapsEnd = Math.max(Math.max(endOffset, coveredEndOffset), lastBaseOffset + 1);
     return new CleanerCheckpoint(
-        Math.min(cleanOffset, endOffset), Math.min(gapsEndOffset, gapsEnd));
+        Math.min(cleanOffset, endOffset), Math.min(gapsEndOffset, gapsEnd), removals);
+  }
+
+  /** The same, without the claim that any part of the log is clean and durable. */
+  CleanerCheckpoint allDirty() {
+    return new CleanerCheckpoint(0, gapsEndOffset, removals);
   }
 
   /** Whether compaction may have removed records from the segment with this base offset. */

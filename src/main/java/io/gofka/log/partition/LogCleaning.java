@@ -7,12 +7,12 @@ import io.gofka.disk.DiskFile;
 import io.gofka.log.compact.Aborted;
 import io.gofka.log.compact.BatchFilter;
 import io.gofka.log.compact.CleaningScope;
+import io.gofka.log.compact.Expiry;
 import io.gofka.log.compact.LastRecord;
 import io.gofka.log.compact.OffsetMap;
 import io.gofka.log.compact.SegmentGroups;
 import io.gofka.log.compact.SegmentShape;
 import io.gofka.log.compact.TransactionOutcomes;
-import io.gofka.log.compact.UnneededMarkers;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.CleanerLimits;
@@ -37,7 +37,7 @@ import java.util.function.LongConsumer;
 
 /**
  * One round of compaction of one log. Called on worker threads, one method at a time: {@link
- * #readKeys}, then {@link #clean} for each group of segments in order, then {@link #release}.
+ * #readKeys}, then {@link #clean} for each group of segments in order.
  *
  * <p>It reads segments that are not written, renamed or removed meanwhile, and writes files that
  * are not part of the log; the log's owner puts them in place. {@link #abort} may be called on any
@@ -56,7 +56,6 @@ public final class LogCleaning {
   private final CleanerLimits limits;
   private final Clock clock;
   private final LongConsumer pause;
-  private final BatchThinning thinning;
   private final UUID hashKey;
   private Map<Long, List<AbortedTransaction>> abortedBySegment = Map.of();
   private OffsetMap lastOffsets;
@@ -81,7 +80,7 @@ public final class LogCleaning {
       CleaningScope scope,
       LogConfig config,
       Map<Long, LastRecord> producers,
-      UnneededMarkers markers,
+      Expiry expiry,
       AbortedLoad aborted,
       long timestampMs) {}
 
@@ -107,6 +106,7 @@ public final class LogCleaning {
       List<Replaced> replaced,
       Indexed indexed,
       List<AbortedTransaction> aborted,
+      Removals removals,
       boolean changed) {
     public void release() {
       replaced.forEach(each -> each.file().release());
@@ -128,10 +128,6 @@ public final class LogCleaning {
     this.clock = clock;
     this.pause = pause;
     this.hashKey = hashKey;
-    this.thinning =
-        new BatchThinning(
-            PooledByteBufAllocator.DEFAULT.directBuffer(),
-            PooledByteBufAllocator.DEFAULT.directBuffer());
   }
 
   /** Ends the cleaning soon, with an {@link AbortedException}. */
@@ -141,10 +137,6 @@ public final class LogCleaning {
 
   public boolean isAborted() {
     return isAborted;
-  }
-
-  public void release() {
-    thinning.release();
   }
 
   /**
@@ -210,11 +202,10 @@ public final class LogCleaning {
             lastOffsets,
             outcomes,
             plan.producers(),
-            plan.markers(),
+            plan.expiry(),
             endOffset,
             plan.config().cleaning().deleteRetentionMs(),
-            plan.timestampMs(),
-            thinning);
+            plan.timestampMs());
     List<SegmentShape> concerned =
         plan.segments().stream().filter(each -> each.baseOffset() < endOffset).toList();
     return SegmentGroups.of(concerned, plan.config().segmentBytes());
@@ -286,7 +277,8 @@ public final class LogCleaning {
         output.discard();
       }
       done = true;
-      return new Cleaned(group, replaced, output.indexed(), withRecordsLeft, changed);
+      Removals removals = new Removals(filter.takeExpiredEndOffset(), endOffset);
+      return new Cleaned(group, replaced, output.indexed(), withRecordsLeft, removals, changed);
     } finally {
       output.close();
       if (!done) {
@@ -387,6 +379,7 @@ public final class LogCleaning {
     private final DiskFile file;
     private final SegmentIndexer indexer;
     private final ByteBuf buffer;
+    private final BatchThinning thinning;
     private int written;
 
     Output(long baseOffset) throws IOException {
@@ -398,12 +391,16 @@ public final class LogCleaning {
       this.buffer =
           PooledByteBufAllocator.DEFAULT.directBuffer(
               Math.max(limits.bufferBytes(), MIN_BUFFER_BYTES));
+      this.thinning =
+          new BatchThinning(
+              PooledByteBufAllocator.DEFAULT.directBuffer(),
+              PooledByteBufAllocator.DEFAULT.directBuffer());
     }
 
     /** Adds the remaining records of a batch; returns whether the batch is unchanged. */
     boolean add(RecordBatch batch) throws IOException {
       int from = buffer.writerIndex();
-      boolean unchanged = filter.filter(batch, buffer);
+      boolean unchanged = filter.filter(batch, thinning, buffer);
       int size = buffer.writerIndex() - from;
       if ((long) indexer.sizeBytes() + size > Integer.MAX_VALUE) {
         throw new IOException(path + " would have more than " + Integer.MAX_VALUE + " bytes");
@@ -450,6 +447,7 @@ public final class LogCleaning {
     }
 
     void close() {
+      thinning.release();
       buffer.release();
       file.release();
     }

@@ -2,14 +2,15 @@ package io.gofka.log.partition;
 
 import io.gofka.disk.Disk;
 import io.gofka.log.compact.CleaningScope;
+import io.gofka.log.compact.Expiry;
 import io.gofka.log.compact.SegmentShape;
-import io.gofka.log.compact.UnneededMarkers;
 import io.gofka.log.disk.FileRemoval;
 import io.gofka.log.partition.LogCleaning.Cleaned;
 import io.gofka.log.partition.LogCleaning.Plan;
 import io.gofka.log.partition.LogCleaning.Replaced;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
+import io.gofka.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -44,10 +45,7 @@ public final class LogCompaction {
    * be written there.
    */
   void restore(CleanerCheckpoint stored) {
-    checkpoint =
-        stored.cleanOffset() <= log.logEndOffset()
-            ? stored
-            : new CleanerCheckpoint(0, stored.gapsEndOffset());
+    checkpoint = stored.cleanOffset() <= log.logEndOffset() ? stored : stored.allDirty();
   }
 
   public long firstDirtyOffset() {
@@ -56,7 +54,7 @@ public final class LogCompaction {
 
   /** Each key occurs at most once below the offset. */
   public void cleanedUpTo(long offset) {
-    store(new CleanerCheckpoint(offset, Math.max(offset, checkpoint.gapsEndOffset())));
+    store(new CleanerCheckpoint(offset, Math.max(offset, checkpoint.gapsEndOffset()), removals()));
   }
 
   /** Always written by a disk task: these run in order, so the latest state is stored last. */
@@ -65,18 +63,63 @@ public final class LogCompaction {
     log.addDiskTask(() -> next.write(disk, log.folder(), log.partition()));
   }
 
-  /**
-   * Whether recovery would treat gaps before this offset as a loss, because the checkpoint doesn't
-   * cover them yet.
-   */
-  boolean hasToAnnounceGaps(long endOffset) {
-    return endOffset > checkpoint.gapsEndOffset();
+  // ---- what it may lack
+
+  public Removals removals() {
+    return checkpoint.removals();
   }
 
-  /** Stores that there may be gaps before this offset; to be called before records are removed. */
-  void announceGaps(long endOffset) {
-    if (hasToAnnounceGaps(endOffset)) {
-      store(new CleanerCheckpoint(checkpoint.cleanOffset(), endOffset));
+  /** The checkpoint that also covers gaps before this offset, and these removals. */
+  private CleanerCheckpoint covering(long gapsEndOffset, Removals more) {
+    return new CleanerCheckpoint(
+        checkpoint.cleanOffset(),
+        Math.max(gapsEndOffset, checkpoint.gapsEndOffset()),
+        removals().and(more));
+  }
+
+  /**
+   * See {@link PartitionLog#mustAnnounceGaps}. The batches don't show what the leader has removed
+   * from them, or because of which records; but it compacts only what is committed.
+   *
+   * @param beforeStoring called when the checkpoint is about to be stored
+   */
+  boolean announceCopied(
+      List<RecordBatch> copied, long leaderHighWatermark, Runnable beforeStoring) {
+    long offset = log.logEndOffset();
+    long missingEnd = 0;
+    for (RecordBatch batch : copied) {
+      if (batch.recordsCount() < batch.nextOffset() - batch.baseOffset()) {
+        missingEnd = batch.nextOffset();
+      } else if (batch.baseOffset() != offset) {
+        missingEnd = batch.baseOffset();
+      }
+      offset = batch.nextOffset();
+    }
+    if (missingEnd == 0) {
+      return false;
+    }
+    long committed = Math.max(missingEnd, leaderHighWatermark);
+    CleanerCheckpoint next = covering(offset, new Removals(committed, committed));
+    if (next.equals(checkpoint)) {
+      return false;
+    }
+    beforeStoring.run();
+    store(next);
+    return true;
+  }
+
+  /**
+   * After an unclean election, this log may lack values without having the records that replace
+   * them. Those keys are deleted from now on, without a tombstone that another replica could copy.
+   */
+  void becomeLeader() {
+    long endOffset = log.logEndOffset();
+    if (removals().replacingEndOffset() > endOffset) {
+      store(
+          new CleanerCheckpoint(
+              checkpoint.cleanOffset(),
+              checkpoint.gapsEndOffset(),
+              new Removals(endOffset + 1, endOffset)));
     }
   }
 
@@ -158,7 +201,7 @@ public final class LogCompaction {
   }
 
   /** The work for one round of cleaning. */
-  public Plan plan(CleaningScope scope, UnneededMarkers markers, long timestampMs) {
+  public Plan plan(CleaningScope scope, Expiry expiry, long timestampMs) {
     List<SegmentShape> concerned =
         complete().stream().filter(each -> each.endOffset() <= scope.endOffset()).toList();
     return new Plan(
@@ -169,7 +212,7 @@ public final class LogCompaction {
         scope,
         log.config(),
         log.lastRecords(),
-        markers,
+        expiry,
         new AbortedLoad(disk, log, segments.all()),
         timestampMs);
   }
@@ -228,7 +271,11 @@ public final class LogCompaction {
       Replaced opened = replaced.get(segment.baseOffset());
       segment.pin(opened.file(), opened.indexed(), opened.aborted());
     }
-    announceGaps(cleaned.indexed().summary().coveredEndOffset());
+    CleanerCheckpoint next =
+        covering(cleaned.indexed().summary().coveredEndOffset(), cleaned.removals());
+    if (!next.equals(checkpoint)) {
+      store(next); // Before any record is removed.
+    }
     swapping = true; // Until the replacement is done; after a disk failure that may take long.
     List<Long> baseOffsets = old.stream().map(Segment::baseOffset).toList();
     log.addDiskTask(

@@ -158,7 +158,8 @@ public final class LogRecovery {
     }
     if (cleaned.equals(CleanerCheckpoint.UNKNOWN)) {
       // The possible gaps are known now: the segments found were valid.
-      cleaned = new CleanerCheckpoint(0, active.baseOffset() + 1);
+      cleaned =
+          new CleanerCheckpoint(0, active.baseOffset() + 1, new Removals(active.endOffset(), 0));
       cleaned.write(disk, folder, partition);
     }
     nameOwner();

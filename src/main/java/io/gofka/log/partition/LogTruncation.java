@@ -82,7 +82,7 @@ final class LogTruncation {
   private void begin() throws IOException {
     disk.write(LogFiles.in(folder, LogFiles.TRUNCATION), new byte[0]);
     if (!cleaned.equals(CleanerCheckpoint.NEVER_CLEANED)) {
-      new CleanerCheckpoint(0, cleaned.gapsEndOffset()).write(disk, folder, partition);
+      cleaned.allDirty().write(disk, folder, partition);
     }
   }
 
@@ -151,6 +151,7 @@ final class LogTruncation {
     disk.syncFolder(folder);
     deleteLastFirst(baseOffsets);
     disk.delete(LogFiles.in(folder, LogFiles.CLEANER_OFFSET));
+    disk.delete(LogFiles.in(folder, LogFiles.CLEANER_REMOVALS));
     LogStartFile.write(disk, folder, partition, offset);
     disk.delete(LogFiles.in(folder, LogFiles.TRUNCATION));
   }

@@ -226,6 +226,7 @@ public final class PartitionLog {
   /** This node leads the partition from now on: records are appended with this epoch. */
   public void becomeLeader(int leaderEpoch) {
     beginEpoch(leaderEpoch, logEndOffset());
+    compaction.becomeLeader();
   }
 
   /**
@@ -305,22 +306,14 @@ public final class PartitionLog {
   }
 
   /**
-   * Whether copied batches have gaps that recovery would treat as a loss. If so, this issues the
-   * disk tasks that record the gaps; they have to be done before the batches are written.
+   * Whether copied batches lack records that the stored state of compaction doesn't account for. If
+   * so, this issues the disk tasks that record the gaps; they have to be done before the batches
+   * are written.
+   *
+   * @param leaderHighWatermark when the leader read the batches
    */
-  public boolean mustAnnounceGaps(List<RecordBatch> copied) {
-    long offset = logEndOffset();
-    boolean gaps = false;
-    for (RecordBatch batch : copied) {
-      gaps |= batch.baseOffset() != offset;
-      offset = batch.nextOffset();
-    }
-    if (!gaps || !compaction.hasToAnnounceGaps(offset)) {
-      return false;
-    }
-    appender.makeOnDisk();
-    compaction.announceGaps(offset);
-    return true;
+  public boolean mustAnnounceGaps(List<RecordBatch> copied, long leaderHighWatermark) {
+    return compaction.announceCopied(copied, leaderHighWatermark, appender::makeOnDisk);
   }
 
   /**

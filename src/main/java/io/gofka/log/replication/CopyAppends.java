@@ -61,7 +61,7 @@ final class CopyAppends {
               + ", the log at "
               + log.logEndOffset());
     }
-    if (!log.mustAnnounceGaps(batches)) {
+    if (!log.mustAnnounceGaps(batches, pushed.highWatermark())) {
       write(partition, followed, log, batches, done);
       return;
     }

@@ -34,6 +34,21 @@ public record PartitionReplicaLog(ShardPartition partition) implements ReplicaLo
   }
 
   @Override
+  public long expiredEndOffset() {
+    return log().compaction().removals().expiredEndOffset();
+  }
+
+  @Override
+  public long replacingEndOffset() {
+    return log().compaction().removals().replacingEndOffset();
+  }
+
+  @Override
+  public boolean isReplacingSegments() {
+    return log().compaction().isSwapping();
+  }
+
+  @Override
   public int lastRecordEpoch() {
     long endOffset = log().logEndOffset();
     return endOffset == log().logStartOffset() ? LeaderEpochs.NONE : log().epochAt(endOffset - 1);

@@ -208,6 +208,14 @@ final class ShardFollowing {
             start.offset(),
             partition.log().logEndOffset());
         followed.steps().add(new TruncateFullyAndStartAt(start.offset()));
+      } else if (effect instanceof FollowerReplica.CopyAgain) {
+        LOG.warn(
+            "{}: the log is deleted and copied again from leader {}: it ends at {}, and compaction"
+                + " has removed records without which the two would differ in some keys",
+            partition.id(),
+            followed.leaderId(),
+            partition.log().logEndOffset());
+        followed.steps().add(new TruncateFullyAndStartAt(0));
       } else if (effect instanceof FollowerReplica.HighWatermarkAdvanced advanced) {
         shard.onCommitted(partition, advanced.highWatermark());
       } else if (effect instanceof FollowerReplica.LogStartAdvanced advanced) {

@@ -91,6 +91,7 @@ public final class ShardLeading {
     }
     resign(partition);
     partition.beginEpoch();
+    shard.work().runDiskTasks(partition);
     LeaderReplica replica =
         new LeaderReplica(
             brokerId,
@@ -157,6 +158,11 @@ public final class ShardLeading {
     }
     push.onAppended(partition, append);
     perform(partition, led.get(), led.get().replica().onAppended(host.nowMs()));
+  }
+
+  /** See {@link LeaderReplica#onExpiring}. */
+  public void onExpiring(ShardPartition partition, long endOffset) {
+    partition.led().ifPresent(led -> perform(partition, led, led.replica().onExpiring(endOffset)));
   }
 
   /** More of the log is durable, or the log was replaced by one with the same records. */

@@ -2,8 +2,8 @@ package io.gofka.log.shard;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.compact.CleaningScope;
+import io.gofka.log.compact.Expiry;
 import io.gofka.log.compact.SegmentShape;
-import io.gofka.log.compact.UnneededMarkers;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.CleanerLimits;
@@ -145,9 +145,11 @@ public final class ShardCleaning {
     }
     ShardPartition partition = found.get();
     LogCompaction compaction = partition.log().compaction();
+    Expiry expiry =
+        isCopiedBelow(partition, scope.get().endOffset()) ? Expiry.POSTPONED : Expiry.ALLOWED;
     LogCleaning cleaning =
         new LogCleaning(
-            compaction.plan(scope.get(), unneededMarkers(partition), host.timestampMs()),
+            compaction.plan(scope.get(), expiry, host.timestampMs()),
             request.limits(),
             host.unique(),
             host,
@@ -160,11 +162,8 @@ public final class ShardCleaning {
     return true;
   }
 
-  /** Followers decide the same way, because one of them may be the next leader. */
-  private static UnneededMarkers unneededMarkers(ShardPartition partition) {
-    return partition.isrSize() < partition.image().replicas().size()
-        ? UnneededMarkers.STAY
-        : UnneededMarkers.EXPIRE;
+  private static boolean isCopiedBelow(ShardPartition partition, long offset) {
+    return partition.led().filter(led -> led.replica().isCopiedBelow(offset)).isPresent();
   }
 
   private void cleanNext(Run run, Iterator<List<SegmentShape>> groups) {
@@ -190,11 +189,14 @@ public final class ShardCleaning {
       cleanNext(run, groups);
       return;
     }
-    if (mustEnd(run)) {
+    long expiredEndOffset = cleaned.removals().expiredEndOffset();
+    // A follower may have come back since the round began; the next round leaves it the tombstones.
+    if (mustEnd(run) || isCopiedBelow(run.partition, expiredEndOffset)) {
       cleaned.release();
       discard(run, cleaned);
       return;
     }
+    shard.replication().leading().onExpiring(run.partition, expiredEndOffset);
     LogCompaction compaction = run.log.compaction();
     compaction.replace(cleaned);
     shard
@@ -279,7 +281,6 @@ public final class ShardCleaning {
   }
 
   private void end(Run run) {
-    run.cleaning.release();
     run.log.compaction().end();
     runs.remove(run.id());
     run.partition.appends().whenNotWriting(() -> enforceRetention(run));

@@ -32,7 +32,11 @@ final class ReplicaForms {
           message,
           follow.fetchOffset(),
           follow.lastFetchedEpoch(),
-          follow.logStartOffset());
+          follow.logStartOffset(),
+          ErrorCode.NONE,
+          0,
+          follow.replacingEndOffset(),
+          Unpooled.EMPTY_BUFFER);
     } else if (message instanceof Unfollow) {
       return entry(Kind.UNFOLLOW, message, 0, 0, 0);
     }
@@ -110,7 +114,7 @@ final class ReplicaForms {
     require(entry, entry.leaderEpoch() >= 0 && entry.offset() >= 0 && entry.logStartOffset() >= 0);
     return switch (entry.kind()) {
       case FOLLOW -> {
-        require(entry, entry.epoch() >= -1);
+        require(entry, entry.epoch() >= -1 && entry.endOffset() >= 0);
         yield new Follow(
             entry.topicId(),
             entry.partition(),
@@ -118,7 +122,8 @@ final class ReplicaForms {
             entry.session(),
             entry.offset(),
             entry.epoch(),
-            entry.logStartOffset());
+            entry.logStartOffset(),
+            entry.endOffset());
       }
       case ACKED ->
           new Acked(

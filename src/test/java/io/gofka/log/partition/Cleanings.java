@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
 import io.gofka.log.compact.CleaningScope;
+import io.gofka.log.compact.Expiry;
 import io.gofka.log.compact.SegmentShape;
 import io.gofka.log.compact.Throttle;
-import io.gofka.log.compact.UnneededMarkers;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.message.CleanerLimits;
 import io.gofka.log.partition.LogCleaning.Cleaned;
@@ -59,25 +59,21 @@ public final class Cleanings {
     if (scope.isEmpty()) {
       return Optional.empty();
     }
-    Plan plan = log.compaction().plan(scope.get(), UnneededMarkers.EXPIRE, timestampMs);
+    Plan plan = log.compaction().plan(scope.get(), Expiry.ALLOWED, timestampMs);
     ManualShardHost host = new ManualShardHost();
     LogCleaning cleaning = new LogCleaning(plan, limits, new UUID(3, 4), host, host::pause);
     int swaps = 0;
-    try {
-      for (List<SegmentShape> group : cleaning.readKeys()) {
-        SegmentShape last = group.get(group.size() - 1);
-        Cleaned cleaned = cleaning.clean(group, log.compaction().nextBaseOffset(last));
-        if (cleaned.changed()) {
-          log.compaction().replace(cleaned);
-          runDiskTasks(log);
-          swaps++;
-          swapped.at();
-        } else {
-          cleaned.release();
-        }
+    for (List<SegmentShape> group : cleaning.readKeys()) {
+      SegmentShape last = group.get(group.size() - 1);
+      Cleaned cleaned = cleaning.clean(group, log.compaction().nextBaseOffset(last));
+      if (cleaned.changed()) {
+        log.compaction().replace(cleaned);
+        runDiskTasks(log);
+        swaps++;
+        swapped.at();
+      } else {
+        cleaned.release();
       }
-    } finally {
-      cleaning.release();
     }
     log.compaction().cleanedUpTo(cleaning.endOffset());
     runDiskTasks(log);

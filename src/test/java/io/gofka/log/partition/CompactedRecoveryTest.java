@@ -178,7 +178,7 @@ class CompactedRecoveryTest {
       ByteBuf records = Batches.plain(NOW, "v");
       Batches.view(records).get(0).assign(offset, 0);
       List<RecordBatch> copied = CopiedBatches.check(records, 0, 0, 0);
-      assertTrue(follower.log.mustAnnounceGaps(copied));
+      assertTrue(follower.log.mustAnnounceGaps(copied, 0));
       follower.runAllDiskTasks();
       LogAppend append = follower.log.beginCopied(copied, NOW);
       assertTrue(follower.awaitDurability(append));

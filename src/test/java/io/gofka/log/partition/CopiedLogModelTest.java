@@ -195,7 +195,7 @@ class CopiedLogModelTest {
       next.forEach(batch -> records.writeBytes(batch.bytes()));
       List<RecordBatch> batches =
           CopiedBatches.check(records, log.logEndOffset(), log.latestEpoch(), epoch);
-      if (log.mustAnnounceGaps(batches)) {
+      if (log.mustAnnounceGaps(batches, 0)) {
         met.add("copies with gaps", 1);
         follower.process.runAllDiskTasks(); // Before a byte is written.
       }

@@ -10,6 +10,7 @@ import io.gofka.config.ConfigResource;
 import io.gofka.config.TopicConfig;
 import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Batches;
+import io.gofka.log.KeyValues;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
@@ -28,6 +29,7 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.record.RecordBatch;
 import io.gofka.replica.FollowerMessage;
 import io.gofka.replica.IsrChange;
 import io.gofka.replica.LeaderMessage;
@@ -138,6 +140,17 @@ public final class ReplicatedShards {
         bytes.release();
       }
       return ByteBufUtil.getBytes(all);
+    }
+
+    KeyValues keyValues(TopicIdPartition partition) throws IOException {
+      ByteBuf all = Unpooled.wrappedBuffer(bytes(partition));
+      List<RecordBatch> batches = new ArrayList<>();
+      for (int at = 0;
+          at < all.writerIndex();
+          at += batches.get(batches.size() - 1).sizeInBytes()) {
+        batches.add(new RecordBatch(all, at));
+      }
+      return KeyValues.of(batches);
     }
 
     /** What has left for followers and has not arrived. */
@@ -367,6 +380,18 @@ public final class ReplicatedShards {
     next.written().run();
   }
 
+  /** The same, but what follows the first records is dropped; returns whether there were any. */
+  boolean deliverUpToFirstPush(Broker broker) {
+    ToFollower next = broker.outbox.remove();
+    int before =
+        (int) next.messages().stream().takeWhile(each -> !(each instanceof Pushed)).count();
+    List<LeaderMessage> first = next.messages().stream().limit(before + 1L).toList();
+    broker.outbox.addFirst(
+        new ToFollower(next.leaderId(), next.followerId(), first, next.written(), next.lost()));
+    deliver(broker);
+    return before < next.messages().size();
+  }
+
   /** With records on the heap: a process that loses its power gives nothing back. */
   private static List<LeaderMessage> received(List<LeaderMessage> sent) {
     return sent.stream()
@@ -423,7 +448,12 @@ public final class ReplicatedShards {
   /** The list has the answer as soon as there is one. */
   public List<AppendResult> append(TopicIdPartition partition, int acks, String... values) {
     Broker leader = broker(state(partition).leader());
-    ByteBuf built = Batches.plain(leader.host.timestampMs(), values);
+    return append(partition, acks, Batches.plain(leader.host.timestampMs(), values));
+  }
+
+  /** The same for a batch, which is released. */
+  List<AppendResult> append(TopicIdPartition partition, int acks, ByteBuf built) {
+    Broker leader = broker(state(partition).leader());
     ByteBuf heap = Unpooled.copiedBuffer(built);
     built.release();
     List<AppendResult> answer = new ArrayList<>();

@@ -11,6 +11,7 @@ import io.gofka.log.disk.DiskPace;
 import io.gofka.log.disk.WriteBack;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
@@ -20,6 +21,7 @@ import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.WriteTransactionMarkers;
+import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
@@ -212,6 +214,11 @@ public final class SimulatedShard {
     around.touched();
   }
 
+  /** Begins a round of compaction, if the partition is due for one. */
+  public void clean(TopicIdPartition partition) {
+    shard.cleanings().clean(new CleanLog(partition, Cleanings.UNLIMITED), ended -> {});
+  }
+
   public List<FindEpochEnds.EpochEnd> findEpochEnds(FindEpochEnds request) {
     return shard.queries().findEpochEnds(request);
   }
@@ -279,6 +286,11 @@ public final class SimulatedShard {
   /** -1 when it has none. */
   public long logEndOffset(TopicIdPartition partition) {
     return log(partition).map(PartitionLog::logEndOffset).orElse(-1L);
+  }
+
+  /** -1 when it has none. */
+  public long lastStableOffset(TopicIdPartition partition) {
+    return log(partition).map(PartitionLog::lastStableOffset).orElse(-1L);
   }
 
   /** The epoch in which it takes itself for the leader, -1 when it doesn't. */

@@ -64,7 +64,8 @@ class ReplicaFrameTest {
     List<FollowerMessage> said =
         List.of(
             follow(0, 1, 0),
-            new FollowerMessage.Follow(TOPIC, 5, 0, 1L << 40, Long.MAX_VALUE, -1, 1L << 33),
+            new FollowerMessage.Follow(
+                TOPIC, 5, 0, 1L << 40, Long.MAX_VALUE, -1, 1L << 33, 1L << 34),
             acked(1, 2, 300),
             unfollow(Integer.MAX_VALUE, 9));
     ByteBuf written = write(said.stream().map(ReplicaForms::entry).toList());
@@ -237,8 +238,8 @@ class ReplicaFrameTest {
         List.of(
             follow(1, 2, -1),
             acked(1, 2, -1),
-            new FollowerMessage.Follow(TOPIC, 1, -1, 2, 3, 2, 0),
-            new FollowerMessage.Follow(TOPIC, 1, 3, 2, 3, -2, 0),
+            new FollowerMessage.Follow(TOPIC, 1, -1, 2, 3, 2, 0, 0),
+            new FollowerMessage.Follow(TOPIC, 1, 3, 2, 3, -2, 0, 0),
             new FollowerMessage.Acked(TOPIC, 1, 3, 2, 3, -1))) {
       ReplicaEntry entry = ReplicaForms.entry(impossible);
       assertThrows(

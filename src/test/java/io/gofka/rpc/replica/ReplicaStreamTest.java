@@ -274,7 +274,7 @@ class ReplicaStreamTest {
   void followingWhatTheLeaderDoesNotKnowIsRefused() {
     connect();
     UUID unknown = new UUID(1, 2);
-    TalkingNode.await(follower.tell(LEADER, new Follow(unknown, 0, 3, 8, 0, -1, 0)));
+    TalkingNode.await(follower.tell(LEADER, new Follow(unknown, 0, 3, 8, 0, -1, 0, 0)));
     leader.takesFollowers = false;
     TalkingNode.await(follower.tell(LEADER, follow(1, 9, 5), acked(1, 9, 6)));
     // The first one is of a topic that the follower doesn't know either, so its shards hear

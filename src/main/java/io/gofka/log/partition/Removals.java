@@ -1,0 +1,70 @@
+package io.gofka.log.partition;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.disk.Disk;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.disk.Stamp;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * {@code cleaner-removals}: what a log may lack because of compaction, its own or that of the
+ * leaders from which it was copied. Durable before the first such record is missing.
+ *
+ * <p>The file has both offsets and the {@link CleanerCheckpoint#gapsEndOffset} that was stored with
+ * them, 8 bytes each, with a stamp. The third number reveals a compaction by a release that doesn't
+ * write this file.
+ *
+ * @param expiredEndOffset tombstones and transaction markers below it may be missing. A replica
+ *     that ends below it may never learn from this log that a key was deleted, or how a transaction
+ *     ended.
+ * @param replacingEndOffset records may be missing because later ones below this offset replace
+ *     them. A log that ends below it may lack the last value of a key.
+ */
+public record Removals(long expiredEndOffset, long replacingEndOffset) {
+  static final Removals NONE = new Removals(0, 0);
+
+  private static final int BYTES = 3 * Long.BYTES;
+  private static final int MAX_FILE_BYTES = 256;
+
+  /** The removals of both. */
+  Removals and(Removals other) {
+    return new Removals(
+        Math.max(expiredEndOffset, other.expiredEndOffset),
+        Math.max(replacingEndOffset, other.replacingEndOffset));
+  }
+
+  /** What has to be assumed without the file: any gap may have been a tombstone. */
+  static Removals assumed(long cleanOffset, long gapsEndOffset) {
+    return new Removals(gapsEndOffset, cleanOffset);
+  }
+
+  /** The removals that belong to a {@code cleaner-offset} with these two offsets. */
+  static Removals read(
+      Disk disk, String folder, TopicIdPartition partition, long cleanOffset, long gapsEndOffset)
+      throws IOException {
+    Optional<ByteBuffer> content =
+        disk.readStart(LogFiles.in(folder, LogFiles.CLEANER_REMOVALS), MAX_FILE_BYTES)
+            .flatMap(file -> Stamp.fromBinary(partition, LogFiles.CLEANER_REMOVALS, file))
+            .filter(bytes -> bytes.length == BYTES)
+            .map(ByteBuffer::wrap);
+    Removals assumed = assumed(cleanOffset, gapsEndOffset);
+    if (content.isEmpty()) {
+      return assumed;
+    }
+    ByteBuffer in = content.get();
+    Removals stored = new Removals(in.getLong(), in.getLong());
+    return in.getLong() == gapsEndOffset ? stored : stored.and(assumed);
+  }
+
+  /** Writes the file durably; for a worker. */
+  void write(Disk disk, String folder, TopicIdPartition partition, long gapsEndOffset)
+      throws IOException {
+    ByteBuffer out = ByteBuffer.allocate(BYTES);
+    out.putLong(expiredEndOffset).putLong(replacingEndOffset).putLong(gapsEndOffset);
+    disk.replace(
+        LogFiles.in(folder, LogFiles.CLEANER_REMOVALS),
+        Stamp.binary(partition, LogFiles.CLEANER_REMOVALS, out.array()));
+  }
+}

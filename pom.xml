@@ -53,6 +53,7 @@
     <junit.version>5.14.1</junit.version>
     <selenium.version>4.38.0</selenium.version>
     <archunit.version>1.4.1</archunit.version>
+    <japicmp.version>0.26.5</japicmp.version>
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
 
     <!-- plugins -->
@@ -288,6 +289,13 @@
       <groupId>com.tngtech.archunit</groupId>
       <artifactId>archunit-junit5</artifactId>
       <version>${archunit.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Compares the public types with those of the last release. -->
+    <dependency>
+      <groupId>com.github.siom79.japicmp</groupId>
+      <artifactId>japicmp</artifactId>
+      <version>${japicmp.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- The types of the manifests in k8s/. -->

@@ -58,6 +58,7 @@ class ProtocolChangeIT {
 
       for (var protocol : List.of(CONSUMER, classic)) {
         for (int i = 0; i < 3; i++) {
+          group.awaitSameGeneration();
           var replaced = members.remove();
           replaced.leave();
           assertEquals(0, replaced.timesLost());

@@ -30,6 +30,11 @@ class ReactiveRestartIT {
   private static final Duration LIMIT = Duration.ofSeconds(100);
   private static final int RECORDS = 100_000;
   private static final int RESTARTS = 3;
+
+  /** All records wait in the buffer from the start, also through the restarts. */
+  private static final Map<String, Object> SETTINGS =
+      Map.of("batch.size", 1_000, "delivery.timeout.ms", 600_000);
+
   private static final Topic<Integer, Integer> NUMBERS =
       Topic.of("numbers", Codec.int32(), Codec.int32());
 
@@ -38,8 +43,7 @@ class ReactiveRestartIT {
     try (Broker broker =
         new ApacheKafkaProcess(BrokerSettings.named("reactive-restart").withQuickCompilerOnly())) {
       broker.start();
-      try (Gofka kafka =
-          Gofka.builder(broker.bootstrap()).properties(Map.of("batch.size", 1_000)).connect()) {
+      try (Gofka kafka = Gofka.builder(broker.bootstrap()).properties(SETTINGS).connect()) {
         kafka.admin().ensureTopic("numbers", 1).await().atMost(LIMIT);
         AtomicInteger answered = new AtomicInteger();
         var sent =
@@ -51,7 +55,8 @@ class ReactiveRestartIT {
                 .subscribeAsCompletionStage();
         for (int restart = 1; restart <= RESTARTS; restart++) {
           int enough = restart * RECORDS / 10;
-          Await.until("records are acknowledged", LIMIT, () -> answered.get() > enough);
+          Await.until(
+              "records are acknowledged", LIMIT, () -> answered.get() > enough || sent.isDone());
           broker.stop();
           broker.start();
         }

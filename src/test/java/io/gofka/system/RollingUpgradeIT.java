@@ -35,13 +35,12 @@ import org.junit.jupiter.api.Timeout;
  * their default settings.
  */
 class RollingUpgradeIT {
-  /** The last commit of the release before. */
-  private static final EarlierRelease BEFORE =
+  private static final EarlierRelease WITHOUT_NEW_GROUPS =
       new EarlierRelease("b2f60b52e22dd80a78efd29572f1202b037003ea");
 
   private static final int NODES = 3;
 
-  /** The features that the release before doesn't have. */
+  /** The features that it doesn't have. */
   private static final List<String> NEW_FEATURES =
       List.of("group.version", "share.version", "streams.version");
 
@@ -60,7 +59,7 @@ class RollingUpgradeIT {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the earlier release.
   void clientsHearNothingOfAnUpgradeAndOfTheWayBack() throws Exception {
-    Path before = BEFORE.jar();
+    Path before = EarlierRelease.LATEST.jar();
     try (var cluster = Cluster.combined(NODES, SETTINGS)) {
       cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));
       cluster.start();
@@ -76,6 +75,27 @@ class RollingUpgradeIT {
               load,
               admin);
         }
+        assertTransactionCommits(cluster);
+        assertEquals(List.of(), admin.endAndCheck());
+        assertEquals(List.of(), load.endAndCheck());
+        assertEquals(List.of(), load.history().surfaced());
+      }
+    }
+  }
+
+  @InLongRuns
+  @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  void featuresAreRaisedWhenAllNodesHaveThemAndKeepOthersOut() throws Exception {
+    Path before = WITHOUT_NEW_GROUPS.jar();
+    try (var cluster = Cluster.combined(NODES, SETTINGS)) {
+      cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));
+      cluster.start();
+      try (var load = new ReplicatedLoad(cluster.bootstrap(), "features", List.of("none"));
+          var admin = new AdminLoad(cluster.bootstrap(), "features-admin")) {
+        load.start();
+        load.awaitProgress();
+        replace(List.of(cluster.node(1), cluster.node(2)), NOW, load, admin);
         assertFeaturesStayOff(cluster);
         replace(cluster.nodes(), NOW, load, admin);
         finish(cluster);
@@ -92,7 +112,7 @@ class RollingUpgradeIT {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void controllersAndBrokersOfTheirOwnAreUpgradedInAnyOrder() throws Exception {
-    Path before = BEFORE.jar();
+    Path before = EarlierRelease.LATEST.jar();
     try (var cluster = Cluster.separate(NODES, NODES, SETTINGS)) {
       cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));
       cluster.start();
@@ -106,7 +126,7 @@ class RollingUpgradeIT {
         List<Broker> brokersFirst = new ArrayList<>(cluster.nodes());
         Collections.reverse(brokersFirst);
         replace(brokersFirst, NOW, load, admin);
-        finish(cluster);
+        assertTransactionCommits(cluster);
         load.awaitProgress();
         assertEquals(List.of(), admin.endAndCheck());
         assertEquals(List.of(), load.endAndCheck());

@@ -33,9 +33,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** Members and three nodes are killed or paused while a share group works through a topic. */
-@InLongRuns
 class ShareFailoverIT {
   private static final BrokerSettings NODE =
       ShareGroupIT.quick(BrokerSettings.ofCluster("share-failover", "256m"))
@@ -85,23 +85,37 @@ class ShareFailoverIT {
   }
 
   @Test
-  void noRecordIsLostOrDeliveredBeyondItsLimitOrAfterAConfirmedAccept() throws Exception {
+  void promisesHoldWhenTheShareCoordinatorIsKilled() throws Throwable {
+    assertPromisesHold(() -> {}, () -> killAndRestart(() -> leaderOf("__share_group_state")));
+  }
+
+  @InLongRuns
+  @Test
+  void noRecordIsLostOrDeliveredBeyondItsLimitOrAfterAConfirmedAccept() throws Throwable {
+    assertPromisesHold(
+        this::killMember,
+        () -> {
+          killAndRestart(() -> leaderOf(queue.name));
+          killAndRestart(() -> leaderOf("__share_group_state"));
+          killAndRestart(this::groupCoordinator);
+          pauseUntilReplaced(queue.name);
+          pauseUntilReplaced("__share_group_state");
+          killMember();
+          cluster.nodes().forEach(Broker::kill);
+          cluster.start();
+          awaitCommits();
+        });
+  }
+
+  private void assertPromisesHold(Runnable atFirst, Executable faults) throws Throwable {
     int steps;
     try (var input = new SteadyInput(bootstrap, step -> List.of(recordOf(step)))) {
-      killMember();
+      atFirst.run();
       workers.add(new ShareWorker(bootstrap, queue.name, ShareFailoverIT::isPoison));
       workers.add(new ShareWorker(bootstrap, queue.name, ShareFailoverIT::isPoison));
       awaitCommits();
 
-      killAndRestart(() -> leaderOf(queue.name));
-      killAndRestart(() -> leaderOf("__share_group_state"));
-      killAndRestart(this::groupCoordinator);
-      pauseUntilReplaced(queue.name);
-      pauseUntilReplaced("__share_group_state");
-      killMember();
-      cluster.nodes().forEach(Broker::kill);
-      cluster.start();
-      awaitCommits();
+      faults.execute();
       steps = input.finish();
     }
     awaitAllDone();

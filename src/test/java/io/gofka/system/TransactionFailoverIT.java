@@ -34,11 +34,12 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes are killed while producers consume, transform and produce in transactions. */
-@InLongRuns
 class TransactionFailoverIT {
   static final BrokerSettings NODE =
       BrokerSettings.ofCluster("transactions", "256m")
@@ -89,9 +90,28 @@ class TransactionFailoverIT {
     }
   }
 
+  @Test
+  void eachInputIsInTheOutputsExactlyOnceWhenTheCoordinatorIsKilled() throws Throwable {
+    assertExactlyOnce((short) 2, reader -> {});
+  }
+
+  @InLongRuns
   @ParameterizedTest(name = FEATURE + " {0}")
   @ValueSource(shorts = {2, 1})
-  void eachInputIsInTheOutputsExactlyOnce(short version) throws Exception {
+  void eachInputIsInTheOutputsExactlyOnceWhateverIsKilled(short version) throws Throwable {
+    assertExactlyOnce(
+        version,
+        reader -> {
+          killAndRestart(groupCoordinator(), reader);
+          killAndRestart(leaderOf(OUTPUTS.get(0)), reader);
+          cluster.nodes().forEach(Broker::kill);
+          cluster.start();
+          awaitCommits(reader);
+        });
+  }
+
+  private void assertExactlyOnce(short version, ThrowingConsumer<TopicReader> moreFaults)
+      throws Throwable {
     useTransactionVersion(version);
     try (var input = new SteadyInput(bootstrap, step -> List.of(recordOf(step)));
         var left = TopicReader.committed(bootstrap, OUTPUTS.get(0), PARTITIONS);
@@ -103,11 +123,7 @@ class TransactionFailoverIT {
       assertEquals(version == 2, describe(copiers.get(0)).producerEpoch() >= FEW_COMMITS);
 
       killAndRestart(describe(copiers.get(0)).coordinatorId(), left);
-      killAndRestart(groupCoordinator(), left);
-      killAndRestart(leaderOf(OUTPUTS.get(0)), left);
-      cluster.nodes().forEach(Broker::kill);
-      cluster.start();
-      awaitCommits(left);
+      moreFaults.accept(left);
 
       int steps = input.finish();
       awaitAllInputConsumed();

@@ -140,6 +140,14 @@ final class WatchedGroup implements AutoCloseable {
         () -> wanted.equals(members.stream().map(each -> each.owned().size()).sorted().toList()));
   }
 
+  /** Kafka's classic consumer calls its partitions lost if it is closed during a rebalance. */
+  void awaitSameGeneration() {
+    Await.until(
+        () -> "all have finished the last rebalance: " + members,
+        LIMIT,
+        () -> members.stream().map(each -> each.generation).distinct().count() == 1);
+  }
+
   ConsumerGroupDescription describe() throws Exception {
     return get(admin.describeConsumerGroups(List.of(id)).all()).get(id);
   }
@@ -177,6 +185,7 @@ final class WatchedGroup implements AutoCloseable {
     private final CompletableFuture<Void> end = new CompletableFuture<>();
     private final List<TopicPartition> takenAway = new CopyOnWriteArrayList<>();
     private final AtomicInteger timesLost = new AtomicInteger();
+    private volatile int generation;
     private volatile boolean leaving;
     private volatile RuntimeException failure;
 
@@ -204,6 +213,7 @@ final class WatchedGroup implements AutoCloseable {
           consumer
               .poll(Duration.ofMillis(50))
               .forEach(record -> timesRead.merge(record.value(), 1, Integer::sum));
+          generation = consumer.groupMetadata().generationId();
         }
       } catch (RuntimeException failed) {
         failure = failed;

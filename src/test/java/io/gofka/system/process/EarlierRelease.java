@@ -1,5 +1,7 @@
 package io.gofka.system.process;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,8 +18,14 @@ import org.junit.jupiter.api.Assumptions;
  * cache directory, so that it is built only once: {@code mvn clean} doesn't remove it.
  */
 public final class EarlierRelease {
+  /** What users have: its promises hold for every later commit. */
+  public static final EarlierRelease LATEST =
+      new EarlierRelease("d466293e754c1917ca96c9620efb4ddad04d6e5f");
+
   private static final Duration GIT_LIMIT = Duration.ofMinutes(1);
   private static final Duration BUILD_LIMIT = Duration.ofMinutes(10);
+
+  private static final String CLASSES = "classes.jar";
 
   private final String commit;
   private final Path jar;
@@ -51,6 +59,11 @@ public final class EarlierRelease {
     return jar;
   }
 
+  /** Its own classes without libraries, with those of {@code io.gofka.testing}. */
+  public Path classes() throws IOException {
+    return jar().resolveSibling(CLASSES);
+  }
+
   private void assumeItCanBeBuilt() {
     String why = "no jar of the earlier release " + commit.substring(0, 8) + ": ";
     for (String program : List.of("git", "mvn", "tar")) {
@@ -71,7 +84,7 @@ public final class EarlierRelease {
     }
   }
 
-  private Path buildIn(Path sources) {
+  private Path buildIn(Path sources) throws IOException {
     Path archive = sources.resolve("sources.tar");
     run(List.of("git", "archive", "--format=tar", "-o", archive.toString(), commit), GIT_LIMIT);
     run(List.of("tar", "-xf", archive.toString(), "-C", sources.toString()), GIT_LIMIT);
@@ -82,6 +95,9 @@ public final class EarlierRelease {
       maven.add("-Dmaven.repo.local=" + repository);
     }
     run(maven, BUILD_LIMIT);
+    try (var plain = Files.newDirectoryStream(sources.resolve("target"), "gofka-[0-9]*[0-9].jar")) {
+      Files.copy(plain.iterator().next(), jar.resolveSibling(CLASSES), REPLACE_EXISTING);
+    }
     return sources.resolve("target/gofka.jar");
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.security.tls;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /** The bytes of a key store or trust store, from a file or from the value of a setting. */
@@ -17,6 +18,10 @@ final class StoreContent {
   /** Each byte as one character. */
   String text() {
     return new String(bytes, StandardCharsets.ISO_8859_1);
+  }
+
+  boolean isJceks() {
+    return bytes.length >= Integer.BYTES && ByteBuffer.wrap(bytes).getInt() == 0xcececece;
   }
 
   boolean isPem() {

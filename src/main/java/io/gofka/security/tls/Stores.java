@@ -3,6 +3,7 @@ package io.gofka.security.tls;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.security.Key;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.PrivateKey;
@@ -14,12 +15,14 @@ import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Reads keys and certificates from PEM, PKCS#12 and JKS; the content shows which it is. All methods
+ * Reads keys and certificates from PEM, PKCS#12, JKS and JCEKS; the content shows which it is. All methods
  * throw a {@link TlsException} for what can't be used.
  */
 final class Stores {
@@ -29,11 +32,11 @@ final class Stores {
     this.settings = settings;
   }
 
-  /** At least one identity. Several contents together must be PEM, and have one key. */
-  List<Identity> identities(List<StoreContent> contents) {
+  /** At least one identity, by alias. Several contents together must be PEM, and have one key. */
+  Map<String, Identity> identities(List<StoreContent> contents) {
     return contents.size() == 1 && !contents.get(0).isPem()
         ? storedIdentities(contents.get(0))
-        : List.of(pemIdentity(contents));
+        : Map.of("key", pemIdentity(contents));
   }
 
   private Identity pemIdentity(List<StoreContent> contents) {
@@ -76,16 +79,15 @@ final class Stores {
     return new TlsException("the key and the certificate in " + origin + " don't belong together");
   }
 
-  private List<Identity> storedIdentities(StoreContent content) {
+  private Map<String, Identity> storedIdentities(StoreContent content) {
     KeyStore store = open(content, TlsSettings.KEYSTORE_PASSWORD);
     boolean own = settings.text(TlsSettings.KEY_PASSWORD).isPresent();
     String passwordName = own ? TlsSettings.KEY_PASSWORD : TlsSettings.KEYSTORE_PASSWORD;
-    char[] password = settings.text(passwordName).orElse("").toCharArray();
-    List<Identity> identities = new ArrayList<>();
+    Map<String, Identity> identities = new LinkedHashMap<>();
     try {
       for (String alias : Collections.list(store.aliases())) {
-        if (store.isKeyEntry(alias) && store.getKey(alias, password) instanceof PrivateKey key) {
-          identities.add(storedIdentity(key, store.getCertificateChain(alias), content.origin));
+        if (store.isKeyEntry(alias) && key(store, alias, passwordName) instanceof PrivateKey key) {
+          identities.put(alias, storedIdentity(key, store.getCertificateChain(alias), content.origin));
         }
       }
     } catch (GeneralSecurityException unreadable) {
@@ -103,6 +105,19 @@ final class Stores {
     return identities;
   }
 
+  /** An empty ssl.key.password is the key's password, or stands for that of the store. */
+  private Key key(KeyStore store, String alias, String passwordName)
+      throws GeneralSecurityException {
+    try {
+      return store.getKey(alias, settings.text(passwordName).orElse("").toCharArray());
+    } catch (UnrecoverableKeyException wrong) {
+      if (settings.password(TlsSettings.KEY_PASSWORD).filter(String::isEmpty).isEmpty()) {
+        throw wrong;
+      }
+      return store.getKey(alias, new char[0]);
+    }
+  }
+
   private static Identity storedIdentity(PrivateKey key, Certificate[] chain, String origin) {
     if (chain == null || !Identity.belongTogether(key, (X509Certificate) chain[0])) {
       throw mismatch(origin);
@@ -110,7 +125,7 @@ final class Stores {
     return new Identity(key, Arrays.stream(chain).map(X509Certificate.class::cast).toList());
   }
 
-  /** At least one certificate from each content. */
+  /** At least one certificate from each content, if they are used. */
   List<X509Certificate> trusted(List<StoreContent> contents) {
     List<X509Certificate> all = new ArrayList<>();
     for (StoreContent content : contents) {
@@ -118,7 +133,7 @@ final class Stores {
           content.isPem()
               ? certificates(Pem.parse(content.text(), content.origin), content.origin)
               : storedCertificates(content);
-      if (some.isEmpty()) {
+      if (some.isEmpty() && settings.usesTrust()) {
         boolean locked =
             !content.isPem() && settings.text(TlsSettings.TRUSTSTORE_PASSWORD).isEmpty();
         throw new TlsException(
@@ -151,16 +166,33 @@ final class Stores {
   private KeyStore open(StoreContent content, String passwordName) {
     Optional<String> password = settings.text(passwordName);
     try {
-      KeyStore store = KeyStore.getInstance("PKCS12"); // Reads JKS, too.
-      store.load(
-          new ByteArrayInputStream(content.bytes), password.map(String::toCharArray).orElse(null));
-      return store;
+      return password.isPresent()
+          ? load(content, password.get().toCharArray())
+          : loadWithoutPassword(content);
     } catch (IOException | GeneralSecurityException | IllegalArgumentException unreadable) {
       throw new TlsException(
           unreadable.getCause() instanceof UnrecoverableKeyException
               ? settings.fullName(passwordName) + " is not the password of " + content.origin
               : content.origin + " is incomplete, or is not in PEM, PKCS#12 or JKS");
     }
+  }
+
+  /** The certificates in PKCS#12 are encrypted also when the password is empty. */
+  private static KeyStore loadWithoutPassword(StoreContent content)
+      throws IOException, GeneralSecurityException {
+    try {
+      return load(content, new char[0]);
+    } catch (IOException hasPassword) {
+      return load(content, null);
+    }
+  }
+
+  private static KeyStore load(StoreContent content, char[] password)
+      throws IOException, GeneralSecurityException {
+    // The reader of PKCS#12 reads JKS, too.
+    KeyStore store = KeyStore.getInstance(content.isJceks() ? "JCEKS" : "PKCS12");
+    store.load(new ByteArrayInputStream(content.bytes), password);
+    return store;
   }
 
   private static List<X509Certificate> certificates(List<Pem> blocks, String origin) {

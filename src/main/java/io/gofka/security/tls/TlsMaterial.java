@@ -6,7 +6,9 @@ import java.security.KeyStore;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import javax.net.ssl.KeyManager;
@@ -28,6 +30,9 @@ public final class TlsMaterial {
   private static final String TLS_13 = "TLSv1.3";
   private static final List<String> PROTOCOLS = List.of("TLSv1.2", TLS_13);
 
+  /** The JVM refuses them in a handshake, so they mean nothing in a list. */
+  private static final String OLD_PROTOCOLS = "SSLv(2Hello|3)|TLSv1(\\.1)?";
+
   /** Bounds the memory of sessions that clients may resume. */
   private static final int MAX_SESSIONS = 2_048;
 
@@ -45,18 +50,19 @@ public final class TlsMaterial {
   /**
    * @param keys empty for a client without a certificate
    * @param trust empty to trust the JVM's public CAs
-   * @throws TlsException when something can't be used, or a certificate of the keys isn't valid now
+   * @throws TlsException when something can't be used, or no certificate of the keys is valid now
    */
   TlsMaterial(
       TlsSettings settings, List<StoreContent> keys, List<StoreContent> trust, Instant now) {
     Stores stores = new Stores(settings);
-    identities = keys.isEmpty() ? List.of() : stores.identities(keys);
-    for (Identity identity : identities) {
-      requireValid(identity, keys.get(keys.size() - 1).origin, now);
-    }
+    Map<String, Identity> byAlias =
+        keys.isEmpty()
+            ? Map.of()
+            : valid(stores.identities(keys), keys.get(keys.size() - 1).origin, now);
+    identities = List.copyOf(byAlias.values());
     trusted = stores.trusted(trust);
     try {
-      keyManager = keyManager(identities, settings);
+      keyManager = keyManager(byAlias, settings);
       trustManager = trustManager(trusted, settings);
       context = SSLContext.getInstance("TLS");
       context.init(new KeyManager[] {keyManager}, new TrustManager[] {trustManager}, null);
@@ -68,16 +74,27 @@ public final class TlsMaterial {
     cipherSuites = cipherSuites(settings, context, protocols);
   }
 
-  private static void requireValid(Identity identity, String origin, Instant now) {
+  /** A store may have old keys beside the current one. */
+  private static Map<String, Identity> valid(Map<String, Identity> all, String origin, Instant now) {
+    Map<String, Identity> valid = new LinkedHashMap<>(all);
+    valid.values().removeIf(identity -> whyInvalid(identity, origin, now).isPresent());
+    if (valid.isEmpty()) {
+      throw new TlsException(whyInvalid(all.values().iterator().next(), origin, now).orElseThrow());
+    }
+    return valid;
+  }
+
+  private static Optional<String> whyInvalid(Identity identity, String origin, Instant now) {
     Instant from = identity.certificate().getNotBefore().toInstant();
     Instant until = identity.certificate().getNotAfter().toInstant();
     String subject = "the certificate of " + identity + " in " + origin;
     if (now.isAfter(until)) {
-      throw new TlsException(subject + " expired at " + until + "; renew it");
+      return Optional.of(subject + " expired at " + until + "; renew it");
     }
     if (now.isBefore(from)) {
-      throw new TlsException(subject + " is not valid before " + from + "; check the clock");
+      return Optional.of(subject + " is not valid before " + from + "; check the clock");
     }
+    return Optional.empty();
   }
 
   private static KeyStore emptyStore() throws GeneralSecurityException, IOException {
@@ -86,12 +103,14 @@ public final class TlsMaterial {
     return store;
   }
 
-  private static X509ExtendedKeyManager keyManager(List<Identity> identities, TlsSettings settings)
+  /** The JVM chooses among several keys by their aliases, so these are kept. */
+  private static X509ExtendedKeyManager keyManager(Map<String, Identity> identities, TlsSettings settings)
       throws GeneralSecurityException, IOException {
     KeyStore store = emptyStore();
-    for (Identity identity : identities) {
+    for (Map.Entry<String, Identity> entry : identities.entrySet()) {
+      Identity identity = entry.getValue();
       X509Certificate[] chain = identity.chain().toArray(X509Certificate[]::new);
-      store.setKeyEntry("key" + store.size(), identity.key(), NO_PASSWORD, chain);
+      store.setKeyEntry(entry.getKey(), identity.key(), NO_PASSWORD, chain);
     }
     KeyManagerFactory factory =
         KeyManagerFactory.getInstance(settings.text(TlsSettings.KEY_MANAGER).orElse("SunX509"));
@@ -114,11 +133,12 @@ public final class TlsMaterial {
 
   private static List<String> protocols(TlsSettings settings) {
     List<String> wanted = settings.list(TlsSettings.PROTOCOLS);
-    if (!PROTOCOLS.containsAll(wanted)) {
+    List<String> current = wanted.stream().filter(name -> !name.matches(OLD_PROTOCOLS)).toList();
+    if (!PROTOCOLS.containsAll(current) || current.isEmpty() != wanted.isEmpty()) {
       throw new TlsException(
           settings.fullName(TlsSettings.PROTOCOLS) + " may contain only TLSv1.2 and TLSv1.3");
     }
-    return wanted.isEmpty() ? PROTOCOLS : wanted;
+    return wanted.isEmpty() ? PROTOCOLS : current;
   }
 
   private static List<String> cipherSuites(
@@ -134,7 +154,7 @@ public final class TlsMaterial {
     String name = settings.fullName(TlsSettings.CIPHER_SUITES);
     List<String> known = List.of(context.getSupportedSSLParameters().getCipherSuites());
     for (String suite : wanted) {
-      if (!known.contains(suite)) {
+      if (!hasName(suite, context)) {
         throw new TlsException(
             name
                 + " contains "
@@ -142,11 +162,22 @@ public final class TlsMaterial {
                 + ", which this JVM doesn't offer; names have the form TLS_AES_128_GCM_SHA256");
       }
     }
-    if (wanted.stream()
+    List<String> usable = wanted.stream().filter(known::contains).toList();
+    if (usable.stream()
         .noneMatch(suite -> protocols.contains(isOfTls13(suite) ? TLS_13 : "TLSv1.2"))) {
       throw new TlsException(name + " contains no cipher suite for " + protocols.get(0));
     }
-    return wanted;
+    return usable;
+  }
+
+  /** Also true of suites that the JVM has switched off as too weak. */
+  private static boolean hasName(String suite, SSLContext context) {
+    try {
+      context.createSSLEngine().setEnabledCipherSuites(new String[] {suite});
+      return true;
+    } catch (IllegalArgumentException unknown) {
+      return false;
+    }
   }
 
   private static boolean isOfTls13(String suite) {

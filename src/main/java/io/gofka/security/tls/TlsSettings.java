@@ -43,12 +43,19 @@ public final class TlsSettings {
 
   private final Map<String, String> values = new HashMap<>();
   private final UnaryOperator<String> fullNames;
+  private final boolean usesTrust;
 
   /**
    * @param values by the name of a setting, such as {@code ssl.keystore.location}
    * @param fullNames the name under which the user has made a setting, for messages
    */
   public TlsSettings(Function<String, Optional<String>> values, UnaryOperator<String> fullNames) {
+    this(values, fullNames, true);
+  }
+
+  private TlsSettings(
+      Function<String, Optional<String>> values, UnaryOperator<String> fullNames, boolean usesTrust) {
+    this.usesTrust = usesTrust;
     for (String name : NAMES) {
       values.apply(name).ifPresent(value -> this.values.put(name, value));
     }
@@ -58,6 +65,15 @@ public final class TlsSettings {
   /** Other entries than those of {@link #NAMES} are ignored. */
   public static TlsSettings of(Map<String, String> values) {
     return new TlsSettings(name -> Optional.ofNullable(values.get(name)), name -> name);
+  }
+
+  /** The same for a server that doesn't use its trust store, which may therefore be empty. */
+  public TlsSettings askingForNoCertificates() {
+    return new TlsSettings(name -> Optional.ofNullable(values.get(name)), fullNames, false);
+  }
+
+  boolean usesTrust() {
+    return usesTrust;
   }
 
   /** Whether a key of this side is set. */
@@ -78,6 +94,11 @@ public final class TlsSettings {
   /** An empty value counts as not set. */
   Optional<String> text(String name) {
     return Optional.ofNullable(values.get(name)).filter(value -> !value.isBlank());
+  }
+
+  /** Unlike other values, a password may be empty. */
+  Optional<String> password(String name) {
+    return Optional.ofNullable(values.get(name));
   }
 
   List<String> list(String name) {

@@ -3,6 +3,7 @@ package io.gofka.config;
 import static io.gofka.config.ConfigKey.ofBoolean;
 import static io.gofka.config.ConfigKey.ofInt;
 import static io.gofka.config.ConfigKey.ofLong;
+import static io.gofka.config.ValueRule.ANY;
 import static io.gofka.config.ValueRule.atLeast;
 
 import java.util.List;
@@ -43,10 +44,11 @@ final class BrokerClusterKeys {
         ofInt(
             "controller.quorum.election.timeout.ms",
             1000,
-            atLeast(100),
+            atLeast(0),
             "Time without a message from the active controller after which another controller"
                 + " starts an election; a random time of up to the same length is added. If the"
-                + " process of the active controller has ended, the others notice earlier."),
+                + " process of the active controller has ended, the others notice earlier."
+                + " Less than 100 counts as 100."),
         ofInt(
                 "controller.quorum.fetch.timeout.ms",
                 2000,
@@ -158,11 +160,7 @@ final class BrokerClusterKeys {
                 1 << 20,
                 atLeast(0),
                 "Number of bytes that a follower fetches from one partition at a time."),
-            ofInt(
-                "replica.fetch.min.bytes",
-                1,
-                atLeast(0),
-                "Number of bytes that a follower waits for."),
+            ofInt("replica.fetch.min.bytes", 1, ANY, "Number of bytes that a follower waits for."),
             ofInt(
                 "replica.fetch.response.max.bytes",
                 10 << 20,
@@ -171,7 +169,7 @@ final class BrokerClusterKeys {
             ofInt(
                 "replica.fetch.wait.max.ms",
                 500,
-                atLeast(0),
+                ANY,
                 "Maximum time that a follower's fetch waits for data."),
             ofInt(
                 "replica.fetch.backoff.ms",
@@ -181,18 +179,19 @@ final class BrokerClusterKeys {
             ofInt(
                 "replica.socket.timeout.ms",
                 30_000,
-                atLeast(1),
+                ANY,
                 "Time that a follower waits for a response."),
             ofInt(
                 "replica.socket.receive.buffer.bytes",
                 64 << 10,
-                atLeast(1),
+                ANY,
                 "Size of the socket receive buffer of a follower."),
             ofLong(
                 "replica.high.watermark.checkpoint.interval.ms",
                 5000,
-                atLeast(1),
-                "Time between two writes of the high watermarks to disk."),
+                ANY,
+                "Time between two writes of the high watermarks to disk."
+                    + " With 0 or less, the default applies."),
             ofLong(
                     "leader.replication.throttled.rate",
                     Long.MAX_VALUE,

@@ -250,11 +250,11 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long delegationTokenExpiryTimeMs() {
-    return longValue("delegation.token.expiry.time.ms");
+    return durationMs("delegation.token.expiry.time.ms");
   }
 
   public long delegationTokenMaxLifetimeMs() {
-    return longValue("delegation.token.max.lifetime.ms");
+    return durationMs("delegation.token.max.lifetime.ms");
   }
 
   /** Negative for no limit. */
@@ -293,7 +293,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long metadataLogMaxSnapshotIntervalMs() {
-    return longValue("metadata.log.max.snapshot.interval.ms");
+    return durationMs("metadata.log.max.snapshot.interval.ms");
   }
 
   /** One of the two class names above; empty for the leader. */
@@ -340,7 +340,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long leaderImbalanceCheckIntervalSeconds() {
-    return longValue("leader.imbalance.check.interval.seconds");
+    return Math.min(longValue("leader.imbalance.check.interval.seconds"), Integer.MAX_VALUE);
   }
 
   public boolean controlledShutdownEnable() {
@@ -348,7 +348,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long replicaLagTimeMaxMs() {
-    return longValue("replica.lag.time.max.ms");
+    return durationMs("replica.lag.time.max.ms");
   }
 
   public long leaderReplicationThrottledRate() {
@@ -364,7 +364,8 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long replicaHighWatermarkCheckpointIntervalMs() {
-    return longValue("replica.high.watermark.checkpoint.interval.ms");
+    String name = "replica.high.watermark.checkpoint.interval.ms";
+    return pauseMs(name, longValue(name));
   }
 
   // Logs.
@@ -409,7 +410,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long logRetentionCheckIntervalMs() {
-    return longValue("log.retention.check.interval.ms");
+    return durationMs("log.retention.check.interval.ms");
   }
 
   public long logFlushSchedulerIntervalMs() {
@@ -449,7 +450,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long logCleanerBackoffMs() {
-    return longValue("log.cleaner.backoff.ms");
+    return durationMs("log.cleaner.backoff.ms");
   }
 
   public long logCleanerDedupeBufferSize() {
@@ -461,7 +462,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public double logCleanerIoBufferLoadFactor() {
-    return doubleValue("log.cleaner.io.buffer.load.factor");
+    return Math.max(0, Math.min(1, doubleValue("log.cleaner.io.buffer.load.factor")));
   }
 
   public double logCleanerIoMaxBytesPerSecond() {
@@ -479,7 +480,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public int groupInitialRebalanceDelayMs() {
-    return intValue("group.initial.rebalance.delay.ms");
+    return Math.max(0, intValue("group.initial.rebalance.delay.ms"));
   }
 
   public int groupMaxSize() {
@@ -496,7 +497,7 @@ public final class BrokerConfig extends BrokerValues {
   }
 
   public long offsetsRetentionCheckIntervalMs() {
-    return longValue("offsets.retention.check.interval.ms");
+    return durationMs("offsets.retention.check.interval.ms");
   }
 
   public int offsetsTopicNumPartitions() {

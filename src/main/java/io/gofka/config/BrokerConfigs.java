@@ -64,6 +64,9 @@ public final class BrokerConfigs {
     if (TopicConfigs.KEYS.find(name).isPresent() || RefusedKeys.isIgnored(name)) {
       return Optional.empty(); // Without effect, as in Kafka.
     }
+    if (ForeignKeys.noEffect(name).isPresent()) {
+      return ForeignKeys.error(name, value);
+    }
     return RefusedKeys.error(name, value).or(() -> Optional.of(KEYS.unknown(name, value)));
   }
 
@@ -84,6 +87,7 @@ public final class BrokerConfigs {
             .map(
                 brokerKey ->
                     "it is a setting of topics; the default for all topics is " + brokerKey)
+            .or(() -> ForeignKeys.noEffect(name))
             .orElse(
                 RefusedKeys.isIgnored(name) ? RefusedKeys.GONE : "brokers have no such setting");
     return ConfigKey.of(ConfigType.UNKNOWN, name, null, "Unknown to brokers.")
@@ -104,6 +108,7 @@ public final class BrokerConfigs {
   public static boolean isOnlyKafkas(String name) {
     return UnsupportedKeys.find(name).isPresent()
         || RefusedKeys.isIgnored(name)
+        || ForeignKeys.noEffect(name).isPresent()
         || RefusedKeys.error(name, "").isPresent();
   }
 

@@ -2,6 +2,7 @@ package io.gofka.config;
 
 import static io.gofka.config.ConfigKey.ofInt;
 import static io.gofka.config.ConfigKey.ofLong;
+import static io.gofka.config.ValueRule.ANY;
 import static io.gofka.config.ValueRule.atLeast;
 import static io.gofka.config.ValueRule.oneOfIgnoringCase;
 import static io.gofka.config.ValueRule.someOf;
@@ -17,7 +18,7 @@ final class BrokerGroupKeys {
         ofInt(
             "group.min.session.timeout.ms",
             6000,
-            atLeast(1),
+            ANY,
             "Shortest session timeout that a member may ask for."),
         ofInt(
             "group.max.session.timeout.ms",
@@ -27,7 +28,7 @@ final class BrokerGroupKeys {
         ofInt(
             "group.initial.rebalance.delay.ms",
             3000,
-            atLeast(0),
+            ANY,
             "Time that an empty group waits for more members before its first rebalance. The same"
                 + " as broker.consumer_group.joining_duration."),
         ofInt(
@@ -42,7 +43,7 @@ final class BrokerGroupKeys {
         ofInt(
             "offset.metadata.max.bytes",
             4096,
-            atLeast(0),
+            ANY,
             "Maximum size of the metadata that a client may store with a committed offset."),
         ofInt(
             "offsets.retention.minutes",
@@ -143,7 +144,7 @@ final class BrokerGroupKeys {
                 "group.consumer.assignors",
                 "uniform,range",
                 "Server-side assignors for consumer groups. The first one is the default.")
-            .allowing(someOf("uniform", "range").nonEmpty()),
+            .allowing(ModernGroupKeys.assignors("uniform", "range")),
         ConfigKey.of(
                 ConfigType.STRING,
                 "group.consumer.migration.policy",

@@ -15,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Broker settings for logs: defaults of topic settings, and disk settings. */
 final class BrokerLogKeys {
-  private static final ValueRule LIMITED_OR_NOT = atLeast(1).or(-1, "for no limit");
+  /** As in Kafka, every negative value means -1. */
+  private static final ValueRule LIMITED_OR_NOT =
+      new ValueRule("at least 1, or -1 for no limit", value -> ((Number) value).longValue() != 0);
 
   private BrokerLogKeys() {}
 
@@ -112,7 +114,7 @@ final class BrokerLogKeys {
         ofLong(
             "log.flush.scheduler.interval.ms",
             Long.MAX_VALUE,
-            atLeast(1),
+            atLeast(0),
             "Time between checks for logs that are due for an fsync."),
         ofInt(
                 "log.flush.offset.checkpoint.interval.ms",
@@ -221,7 +223,6 @@ final class BrokerLogKeys {
                 "log.cleaner.io.buffer.load.factor",
                 "0.9",
                 "How full the memory for keys may get, from 0 to 1.")
-            .allowing(fraction(0, 1))
             .clusterWide(),
         ofInt(
                 "log.cleaner.io.buffer.size",

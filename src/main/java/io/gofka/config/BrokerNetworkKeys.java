@@ -39,13 +39,14 @@ final class BrokerNetworkKeys {
                 "Addresses that this node gives to clients for their connections. Default: the host in"
                     + " listeners or, if that stands for all interfaces, the address at which the"
                     + " client reached this node. Needed only behind address translation (NAT, port"
-                    + " mapping).")
+                    + " mapping). An empty host stands for the name of this machine, port 0 for that of"
+                    + " the listener.")
             .allowing(
                 readableBy(
                         Listener.ADVERTISED_TEXT,
                         value ->
                             Listener.parseAdvertised((List<?>) value).stream()
-                                .allMatch(place -> !place.anyInterface() && place.port() > 0))
+                                .noneMatch(Listener::anyInterface))
                     .nonEmpty()),
         ConfigKey.of(
                 ConfigType.STRING,
@@ -98,10 +99,13 @@ final class BrokerNetworkKeys {
   }
 
   /**
-   * The connection limit of a single listener, whose name is part of the key; empty for any other
-   * name.
+   * The connection limit or the threads of a single listener, whose name is part of the key; empty
+   * for any other name.
    */
   static Optional<ConfigKey> ofListener(String name) {
+    if (name.startsWith(ListenerKey.PREFIX) && name.endsWith(".num.network.threads")) {
+      return Optional.of(BrokerConfigs.KEYS.get("num.network.threads").named(name));
+    }
     return LISTENER_CONNECTIONS.matcher(name).matches()
         ? Optional.of(
             ofInt(
@@ -114,7 +118,7 @@ final class BrokerNetworkKeys {
         : Optional.empty();
   }
 
-  /** The name of that setting. */
+  /** The name of that limit. */
   static String maxConnectionsOf(String listener) {
     return "listener.name." + listener.toLowerCase(Locale.ROOT) + ".max.connections";
   }
@@ -186,7 +190,7 @@ final class BrokerNetworkKeys {
         ofInt(
                 "request.timeout.ms",
                 30_000,
-                atLeast(1),
+                ANY,
                 "Time that a node waits for an answer from another node.")
             .withoutEffect(NoEffect.OTHER_NODES),
         ofInt(
@@ -238,13 +242,13 @@ final class BrokerNetworkKeys {
         ofLong(
                 "socket.connection.setup.timeout.ms",
                 10_000,
-                atLeast(1),
+                ANY,
                 "Time that a node waits for a connection to another node.")
             .withoutEffect(NoEffect.OTHER_NODES),
         ofLong(
                 "socket.connection.setup.timeout.max.ms",
                 30_000,
-                atLeast(1),
+                ANY,
                 "Upper limit of that time, which grows after failures.")
             .withoutEffect(NoEffect.OTHER_NODES),
         ofInt(
@@ -262,7 +266,7 @@ final class BrokerNetworkKeys {
             .withoutEffect(NoEffect.OTHER_METRICS),
         ConfigKey.of(
                 ConfigType.STRING, "metrics.recording.level", "INFO", "Which metrics are recorded.")
-            .allowing(ValueRule.oneOf("INFO", "DEBUG", "TRACE"))
+            .allowing(ValueRule.oneOfIgnoringCase("INFO", "DEBUG", "TRACE").orEmpty())
             .withoutEffect(NoEffect.OTHER_METRICS));
   }
 

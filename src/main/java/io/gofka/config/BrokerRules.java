@@ -70,7 +70,8 @@ final class BrokerRules {
     checkPrefixes();
     Set<String> names = listeners.stream().map(Listener::name).collect(Collectors.toSet());
     for (Listener advertised : config.advertisedListeners().orElse(List.of())) {
-      if (!names.contains(advertised.name())) {
+      if (!names.contains(advertised.name())
+          && !config.controllerListenerNames().contains(advertised.name())) {
         errors.add(
             ConfigError.of(
                 "advertised.listeners",

@@ -68,7 +68,7 @@ final class BrokerSaslKeys {
         ofInt(
             MAX_RECEIVE,
             512 * 1024,
-            atLeast(1024),
+            atLeast(1).or(-1, "for socket.request.max.bytes"),
             "Largest request in bytes before the login. Only OAUTHBEARER gets more than 64 KiB."),
         builtIn("sasl.server.callback.handler.class", null));
   }
@@ -89,20 +89,24 @@ final class BrokerSaslKeys {
             "The claim `aud` of a token must contain one of these. If there are none, tokens must have"
                 + " no audience."),
         ConfigKey.of(ConfigType.STRING, CLAIM, "sub", "The claim with the user's name."),
-        ofInt(SKEW, 30, atLeast(0), "How far the clocks of issuer and node may differ."),
+        ofInt(SKEW, 30, ValueRule.ANY, "How far the clocks of issuer and node may differ."),
         ConfigKey.of(ConfigType.STRING, KEYS_URL, null, "Where the issuer's keys (JWKS) are.")
             .allowing(
                 readableBy(
                     "a URL with https, http or file, without a password",
-                    url -> isHttp((String) url) || isFile((String) url))),
+                    url -> url.equals("") || isHttp((String) url) || isFile((String) url))),
         ofLong(KEYS_REFRESH, 3_600_000, atLeast(1), "Time between fetches of the keys."),
         ofLong(
             KEYS_BACKOFF,
             100,
-            atLeast(1),
+            ValueRule.ANY,
             "First pause before the keys are fetched again, after a failure or for a token with an"
-                + " unknown key. It doubles while the fetches bring nothing new."),
-        ofLong(KEYS_MAX_BACKOFF, 10_000, atLeast(1), "The longest such pause."),
+                + " unknown key. It doubles while the fetches bring nothing new. With 0 or less, the default applies."),
+        ofLong(
+            KEYS_MAX_BACKOFF,
+            10_000,
+            ValueRule.ANY,
+            "The longest such pause. With 0 or less, the default applies."),
         builtIn("sasl.oauthbearer.jwt.validator.class", KAFKA + "oauthbearer.DefaultJwtValidator"));
   }
 

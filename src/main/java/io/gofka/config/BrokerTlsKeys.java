@@ -1,6 +1,5 @@
 package io.gofka.config;
 
-import static io.gofka.config.ValueRule.oneOf;
 import static io.gofka.config.ValueRule.oneOfIgnoringCase;
 
 import java.util.List;
@@ -53,8 +52,11 @@ final class BrokerTlsKeys {
                 ConfigType.LIST,
                 "ssl.enabled.protocols",
                 "TLSv1.2,TLSv1.3",
-                "Versions of TLS that are accepted.")
-            .allowing(ValueRule.someOf("TLSv1.2", "TLSv1.3")),
+                "Versions of TLS that are accepted. Older ones than TLSv1.2 never are, as in the JVM.")
+            .allowing(
+                new ValueRule(
+                    "of TLSv1.2 and TLSv1.3, perhaps beside older versions",
+                    list -> areVersions((List<?>) list))),
         ConfigKey.of(
             ConfigType.LIST,
             "ssl.cipher.suites",
@@ -68,19 +70,26 @@ final class BrokerTlsKeys {
                     + " certificate: https, or empty for no check.")
             .withoutEffect("between nodes, server.cluster.tls.verify_hosts decides that"),
         text("ssl.keymanager.algorithm", "SunX509", "How the JVM chooses among several keys.")
-            .allowing(oneOfIgnoringCase("SunX509", "NewSunX509", "PKIX")),
+            .allowing(oneOfIgnoringCase("SunX509", "NewSunX509", "PKIX").orEmpty()),
         text("ssl.trustmanager.algorithm", "PKIX", "How the JVM checks certificates.")
-            .allowing(oneOfIgnoringCase("PKIX", "SunX509")),
+            .allowing(oneOfIgnoringCase("PKIX", "SunPKIX", "X509", "X.509", "SunX509").orEmpty()),
         storeType("ssl.keystore.type"),
         storeType("ssl.truststore.type"),
         text("ssl.protocol", "TLSv1.3", "Newest version of TLS.")
-            .allowing(oneOf("TLS", "TLSv1.2", "TLSv1.3"))
+            .allowing(
+                oneOfIgnoringCase("TLS", "SSL", "TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3").orEmpty())
             .withoutEffect("ssl.enabled.protocols sets the versions"));
+  }
+
+  private static boolean areVersions(List<?> names) {
+    return names.stream()
+            .allMatch(name -> name.toString().matches("SSLv(2Hello|3)|TLSv1(\\.[123])?"))
+        && (names.isEmpty() || names.contains("TLSv1.2") || names.contains("TLSv1.3"));
   }
 
   private static ConfigKey storeType(String name) {
     return text(name, "JKS", "Format of the store.")
-        .allowing(oneOfIgnoringCase("PEM", "PKCS12", "JKS"))
+        .allowing(oneOfIgnoringCase("PEM", "PKCS12", "JKS", "JCEKS").orEmpty())
         .withoutEffect("the format is recognized by the content");
   }
 

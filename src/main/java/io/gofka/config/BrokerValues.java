@@ -17,6 +17,9 @@ public abstract class BrokerValues {
   /** The allowed settings of one source; some may have no effect. */
   record Layer(ConfigSource source, Map<String, String> values) {}
 
+  /** A century, which also fits into a long as nanoseconds. */
+  private static final long LONGEST_MS = 36_500L * 86_400_000;
+
   private final List<Layer> layers;
   private final List<ConfigError> refused;
   private final Map<String, Object> parsed = new HashMap<>();
@@ -105,7 +108,7 @@ public abstract class BrokerValues {
   }
 
   private static String converted(String text, ConfigKey.Inherited inherited) {
-    if (inherited.factor() == 1) {
+    if (inherited.factor() == 1 && !inherited.brokerKey().equals("log.retention.ms")) {
       return text;
     }
     long number = Long.parseLong(text);
@@ -126,6 +129,22 @@ public abstract class BrokerValues {
 
   long longValue(String name) {
     return (Long) value(name);
+  }
+
+  /** A time that is added to the clock; Kafka's users write {@link Long#MAX_VALUE} for never. */
+  static long boundedMs(long ms) {
+    return Math.max(0, Math.min(ms, LONGEST_MS));
+  }
+
+  /** The same for a pause between repetitions, which would spin without one. */
+  static long pauseMs(String name, long ms) {
+    return ms > 0
+        ? boundedMs(ms)
+        : Long.parseLong(BrokerConfigs.KEYS.get(name).defaultText().orElseThrow());
+  }
+
+  long durationMs(String name) {
+    return boundedMs(longValue(name));
   }
 
   double doubleValue(String name) {

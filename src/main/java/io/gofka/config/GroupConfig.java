@@ -71,7 +71,7 @@ public final class GroupConfig {
 
   /** Names; the first one is the default. */
   public List<String> consumerAssignors() {
-    return broker.listValue("group.consumer.assignors").stream().map(String.class::cast).toList();
+    return ModernGroupKeys.assignorNames(broker.listValue("group.consumer.assignors"));
   }
 
   public MigrationPolicy migrationPolicy() {

@@ -18,7 +18,8 @@ import java.util.stream.Collectors;
 public record Listener(String name, String host, int port) {
   private static final Pattern FORM =
       Pattern.compile(
-          "(?<name>[A-Za-z0-9_.-]+)://(?:\\[(?<v6>[0-9a-fA-F:.%]*)]|(?<host>[^:/\\[\\]]*)):(?<port>\\d{1,5})");
+          "(?<name>[A-Za-z0-9_.-]+)://(?:\\[(?<v6>[0-9a-fA-F:.]*(?:%[\\w.-]*)?)]"
+              + "|(?<host>[^:/\\[\\]]*|[0-9a-fA-F]*:[0-9a-fA-F]*:[0-9a-fA-F:.]*)):(?<port>\\d{1,5})");
 
   private static final Pattern IPV4 = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}");
 

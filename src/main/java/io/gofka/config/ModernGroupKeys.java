@@ -9,6 +9,8 @@ import java.util.List;
 
 /** Broker settings for the group protocols after the classic one. */
 final class ModernGroupKeys {
+  private static final String ASSIGNORS = "org.apache.kafka.coordinator.group.assignor.";
+
   private ModernGroupKeys() {}
 
   static List<ConfigKey> of(String kind, int maxSize, ConfigKey... special) {
@@ -50,6 +52,26 @@ final class ModernGroupKeys {
     return keys;
   }
 
+  /** Allows lists of these assignors, by their names or by Kafka's classes for them. */
+  static ValueRule assignors(String... names) {
+    ValueRule byName = ValueRule.someOf(names).nonEmpty();
+    return new ValueRule(byName.text(), list -> byName.test().test(assignorNames((List<?>) list)));
+  }
+
+  static List<String> assignorNames(List<?> written) {
+    return written.stream()
+        .map(
+            item ->
+                switch ((String) item) {
+                  case ASSIGNORS + "UniformAssignor" -> "uniform";
+                  case ASSIGNORS + "RangeAssignor" -> "range";
+                  case ASSIGNORS + "SimpleAssignor" -> "simple";
+                  default -> (String) item;
+                })
+        .distinct()
+        .toList();
+  }
+
   private static ConfigKey bound(String name, int byDefault, String which, String what) {
     boolean mayBeZero = what.startsWith("assignment");
     return ofInt(
@@ -71,7 +93,7 @@ final class ModernGroupKeys {
                         "group.share.assignors",
                         "simple",
                         "Server-side assignors for share groups.")
-                    .allowing(ValueRule.someOf("simple").nonEmpty())));
+                    .allowing(assignors("simple"))));
     keys.addAll(DeadLetterKeys.ofBrokers());
     List<ConfigKey> special =
         List.of(

@@ -22,11 +22,16 @@ final class RefusedKeys {
   /** Settings of earlier releases that can be ignored, so that old files can be used. */
   private static final Pattern HARMLESS =
       Pattern.compile(
-          "zookeeper\\.(?!connect$).*|inter\\.broker\\.protocol\\.version"
+          "zookeeper\\.(?!connect$|metadata\\.migration\\.enable$).*|inter\\.broker\\.protocol\\.version"
               + "|log\\.message\\.(format\\.version|downconversion\\.enable)"
               + "|offsets\\.commit\\.required\\.acks|broker\\.id\\.generation\\.enable"
               + "|reserved\\.broker\\.max\\.id|controlled\\.shutdown\\.(max\\.retries"
-              + "|retry\\.backoff\\.ms)|leader\\.imbalance\\.per\\.broker\\.percentage");
+              + "|retry\\.backoff\\.ms)|leader\\.imbalance\\.per\\.broker\\.percentage"
+              + "|password\\.encoder\\..+|metrics\\.jmx\\..+|auto\\.include\\.jmx\\.reporter"
+              + "|group\\.(coordinator\\.new\\.enable|share\\.(enable|max\\.groups))"
+              + "|(eligible\\.leader\\.replicas|unstable\\.metadata\\.versions)\\.enable"
+              + "|metadata\\.log\\.segment\\.min\\.bytes"
+              + "|log\\.message\\.timestamp\\.difference\\.max\\.ms");
 
   /** Settings of earlier releases that were replaced by others. */
   private static final List<Refusal> REPLACED =
@@ -41,13 +46,17 @@ final class RefusedKeys {
           new Refusal(
               "advertised\\.(port|host\\.name)", GONE + "; both are part of advertised.listeners"),
           new Refusal(
-              "log\\.message\\.timestamp\\.difference\\.max\\.ms",
-              GONE
-                  + "; log.message.timestamp.before.max.ms and log.message.timestamp.after.max.ms"
-                  + " take its place"));
+              "zookeeper\\.metadata\\.migration\\.enable",
+              GONE + ", and Gofka takes over no metadata from ZooKeeper"),
+          new Refusal(
+              "control\\.plane\\.listener\\.name",
+              GONE + "; controller.listener.names takes its place"));
 
   private static final List<Refusal> REFUSALS =
       List.of(
+          new Refusal(
+              "delegation\\.token\\.master\\.key",
+              GONE + "; delegation.token.secret.key takes its place"),
           new Refusal(
               "(listener\\.name\\..+\\.)?(sasl|security|delegation\\.token|authorizer|principal)\\..*",
               "there is no such security setting"),
@@ -57,7 +66,7 @@ final class RefusedKeys {
                   + " listener, with its name in lower case; without this prefix, a setting applies"
                   + " to all"),
           new Refusal(
-              "config\\.providers\\..*|.*\\.policy\\.class\\.name|auto\\.include\\.jmx\\.reporter",
+              "config\\.providers\\..*|.*\\.policy\\.class\\.name",
               "Gofka loads no classes of Kafka's plug-in interfaces"));
 
   private RefusedKeys() {}

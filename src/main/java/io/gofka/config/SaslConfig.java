@@ -50,11 +50,13 @@ public final class SaslConfig {
 
   /** 0 for no limit. */
   public long maxSessionMs(String mechanism) {
-    return Math.max(0, number(listener.ofMechanism(mechanism), BrokerSaslKeys.MAX_REAUTH));
+    return BrokerValues.boundedMs(
+        number(listener.ofMechanism(mechanism), BrokerSaslKeys.MAX_REAUTH));
   }
 
   public int maxReceiveBytes() {
-    return (int) number(listener, BrokerSaslKeys.MAX_RECEIVE);
+    long bytes = number(listener, BrokerSaslKeys.MAX_RECEIVE);
+    return (int) (bytes < 0 ? number(listener, "socket.request.max.bytes") : bytes);
   }
 
   /** Passwords by user, from {@code sasl.jaas.config}; none if PLAIN isn't offered. */
@@ -80,8 +82,12 @@ public final class SaslConfig {
             number(oauth, BrokerSaslKeys.SKEW) * 1000,
             text(BrokerSaslKeys.KEYS_URL),
             number(oauth, BrokerSaslKeys.KEYS_REFRESH),
-            number(oauth, BrokerSaslKeys.KEYS_BACKOFF),
-            number(oauth, BrokerSaslKeys.KEYS_MAX_BACKOFF)));
+            pauseMs(BrokerSaslKeys.KEYS_BACKOFF),
+            pauseMs(BrokerSaslKeys.KEYS_MAX_BACKOFF)));
+  }
+
+  private long pauseMs(String setting) {
+    return BrokerValues.pauseMs(setting, number(oauth, setting));
   }
 
   private boolean hasKeys() {

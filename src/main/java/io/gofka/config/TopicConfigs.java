@@ -22,6 +22,8 @@ import java.util.regex.Pattern;
  * the defaults.
  */
 public final class TopicConfigs {
+  public static final int MIN_SEGMENT_BYTES = 1 << 20;
+
   private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
   private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
 
@@ -87,7 +89,7 @@ public final class TopicConfigs {
         ofInt(
                 "segment.bytes",
                 1 << 30,
-                atLeast(1 << 20),
+                atLeast(MIN_SEGMENT_BYTES),
                 "Size at which the log continues in a new segment file. Retention and compaction"
                     + " work on whole segments, never on the one being written.")
             .from("log.segment.bytes"),

@@ -3,6 +3,7 @@ package io.gofka.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -32,6 +33,15 @@ final class UnsupportedKeys {
 
   /** Settings of Kafka's plug-ins for tiered storage. */
   private static final Pattern REMOTE_PLUGINS = Pattern.compile("(rsm|rlmm)\\.config\\..+");
+
+  /** Patterns of further values that ask for nothing but what a node does anyway. */
+  private static final Map<String, String> AS_GOOD_AS_THE_DEFAULT =
+      Map.of(
+          "metric.reporters", "",
+          "ssl.provider", "SunJSSE",
+          "ssl.secure.random.implementation", "(?i)SHA1PRNG|DRBG|NativePRNG((Non)?Blocking)?",
+          "ssl.engine.factory.class",
+              Pattern.quote("org.apache.kafka.common.security.ssl.DefaultSslEngineFactory"));
 
   private static final ConfigSet KEYS = new ConfigSet("broker", definitions());
 
@@ -81,6 +91,7 @@ final class UnsupportedKeys {
     keys.addAll(onlyWithTheirDefaults(NO_TIERED_STORAGE, REMOTE_SWITCH));
     keys.addAll(withAnyValue(NO_TIERED_STORAGE, REMOTE_STORAGE));
     keys.addAll(onlyWithTheirDefaults(NO_PLUGINS, PLUGINS));
+    keys.addAll(onlyWithTheirDefaults("providers are read only before the start", PROVIDERS));
     keys.addAll(onlyWithTheirDefaults("Gofka uses the JVM's default for TLS", TLS_PROVIDERS));
     keys.addAll(withAnyValue("a renewed certificate may have any names", TLS_RENEWAL));
     keys.addAll(onlyWithTheirDefaults("it is read as server.roles, before the start", ROLES));
@@ -113,7 +124,11 @@ final class UnsupportedKeys {
   /** If a setting has no default, an empty text is accepted. */
   private static ValueRule onlyDefault(ConfigKey key) {
     Object byDefault = key.defaultText().map(key::parse).orElse("");
-    return new ValueRule("the default", byDefault::equals);
+    String same = AS_GOOD_AS_THE_DEFAULT.get(key.name());
+    return new ValueRule(
+        "the default",
+        value ->
+            value.equals(byDefault) || (same != null && key.type().format(value).matches(same)));
   }
 
   private static ConfigKey key(String line) {
@@ -232,13 +247,14 @@ final class UnsupportedKeys {
       """
       alter.config.policy.class.name CLASS -
       client.quota.callback.class CLASS -
-      config.providers LIST "" cluster-wide
       create.topic.policy.class.name CLASS -
       group.share.persister.class.name STRING org.apache.kafka.server.share.persister.DefaultStatePersister
       kafka.metrics.reporters LIST ""
       metric.reporters LIST org.apache.kafka.common.metrics.JmxReporter cluster-wide
       ssl.engine.factory.class CLASS - per-broker
       """;
+
+  private static final String PROVIDERS = "config.providers LIST \"\" cluster-wide";
 
   private static final String TLS_PROVIDERS =
       """

@@ -44,6 +44,11 @@ public record ValueRule(String text, Predicate<Object> test) {
         value -> number(value) == special || test.test(value));
   }
 
+  /** For texts: allows an empty one, which stands for the default. */
+  ValueRule orEmpty() {
+    return new ValueRule(text, value -> value.equals("") || test.test(value));
+  }
+
   /** For lists: doesn't allow an empty one. */
   ValueRule nonEmpty() {
     return new ValueRule(

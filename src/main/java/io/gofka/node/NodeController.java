@@ -26,6 +26,8 @@ final class NodeController {
   /** Number of heartbeats that a Raft leader sends within one election timeout. */
   private static final int HEARTBEATS_PER_TIMEOUT = 5;
 
+  private static final int MIN_ELECTION_TIMEOUT_MS = 100;
+
   private final NodeContext node;
   private final NodeConfig config;
   private final FileMetadataDirectory metadata;
@@ -103,7 +105,8 @@ final class NodeController {
 
   private ReplicatedLog replicatedLog(ReplicaIdentity identity) {
     ServerSettings server = config.server();
-    int timeoutMs = config.kafka().controllerQuorumElectionTimeoutMs();
+    int timeoutMs =
+        Math.max(MIN_ELECTION_TIMEOUT_MS, config.kafka().controllerQuorumElectionTimeoutMs());
     RaftSettings settings =
         RaftSettings.of(
                 new ReplicaKey(server.nodeId(), identity.directoryId()),

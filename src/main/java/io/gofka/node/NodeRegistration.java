@@ -175,7 +175,10 @@ final class NodeRegistration {
                     .filter(entry -> entry.name().equals(listener.name()))
                     .map(
                         entry ->
-                            new Endpoint(entry.name(), Optional.of(entry.host()), entry.port()))
+                            new Endpoint(
+                                entry.name(),
+                                Optional.of(entry.host()),
+                                entry.port() == 0 ? listener.port() : entry.port()))
                     .findFirst()
                     .orElseGet(() -> unadvertised(listener)))
         .toList();

@@ -65,6 +65,9 @@ final class SettingsPage {
   static final Map<String, String> KAFKA_NODE_SETTINGS =
       new TreeMap<>(
           Map.of(
+              "config.providers",
+              "Names for Kafka's providers of values from files and variables, as"
+                  + " configuration.md explains.",
               "process.roles",
               "The same as server.roles.",
               "controller.quorum.voters",

@@ -2,6 +2,7 @@ package io.gofka.metadata.decision;
 
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.DeadLetterKeys;
+import io.gofka.config.TopicConfigs;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -37,7 +38,7 @@ public final class InternalTopics {
               "cleanup.policy",
               "compact",
               "segment.bytes",
-              Integer.toString(config.offsetsTopicSegmentBytes()),
+              segmentBytes(config.offsetsTopicSegmentBytes()),
               "compression.type",
               "producer"));
     }
@@ -50,7 +51,7 @@ public final class InternalTopics {
               "cleanup.policy",
               "compact",
               "segment.bytes",
-              Integer.toString(config.transactionStateLogSegmentBytes()),
+              segmentBytes(config.transactionStateLogSegmentBytes()),
               "compression.type",
               "uncompressed",
               "min.insync.replicas",
@@ -72,7 +73,7 @@ public final class InternalTopics {
               "retention.bytes",
               "-1",
               "segment.bytes",
-              Integer.toString(config.shareCoordinatorStateTopicSegmentBytes()),
+              segmentBytes(config.shareCoordinatorStateTopicSegmentBytes()),
               "compression.type",
               "producer",
               "min.insync.replicas",
@@ -111,5 +112,10 @@ public final class InternalTopics {
     configs.forEach(
         (key, value) -> topic.configs().add(new CreatableTopicConfig().name(key).value(value)));
     return topic;
+  }
+
+  /** The broker's settings allow less than a topic may have. */
+  private static String segmentBytes(int wanted) {
+    return Integer.toString(Math.max(wanted, TopicConfigs.MIN_SEGMENT_BYTES));
   }
 }

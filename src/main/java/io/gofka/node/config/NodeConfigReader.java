@@ -3,6 +3,7 @@ package io.gofka.node.config;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.BrokerConfigs;
 import io.gofka.config.ConfigError;
+import io.gofka.config.IdleProtection;
 import io.gofka.config.JaasConfig;
 import io.gofka.node.directory.FileVolumes;
 import java.nio.file.Path;
@@ -35,6 +36,9 @@ public final class NodeConfigReader {
   /** In the order of the file, then those of the environment. */
   private final Map<String, Setting> settings = new LinkedHashMap<>();
 
+  /** Keys whose values are mistakes. */
+  private final Set<String> notUnderstood = new HashSet<>();
+
   private NodeConfigReader() {}
 
   /**
@@ -49,6 +53,7 @@ public final class NodeConfigReader {
         path ->
             FileSettings.read(path, reader.mistakes, reader.notes).forEach(reader::takeOrOverride));
     EnvironmentSettings.read(environment, reader.notes).forEach(reader::takeOrOverride);
+    reader.expand(environment);
     return reader.checked(environment);
   }
 
@@ -72,6 +77,15 @@ public final class NodeConfigReader {
     settings.put(setting.key(), setting);
   }
 
+  private void expand(Map<String, String> environment) {
+    for (Setting setting : settings.values()) {
+      for (String used : References.variablesIn(setting.value())) {
+        notes.removeIf(note -> note.contains(" variable " + used + " is ignored"));
+      }
+    }
+    notUnderstood.addAll(new References(environment, mistakes, notes).expand(settings));
+  }
+
   /** A property of the JVM, or one that Kafka's start script would give to it. */
   private static Optional<String> property(String name, Map<String, String> environment) {
     Matcher option =
@@ -87,7 +101,6 @@ public final class NodeConfigReader {
       new JaasFile(name -> property(name, environment), mistakes, notes).addTo(settings);
     }
     Map<String, Setting> understood = new LinkedHashMap<>();
-    Set<String> notUnderstood = new HashSet<>();
     for (Setting written : settings.values()) {
       Optional<Mistake> mistake;
       try {
@@ -117,6 +130,7 @@ public final class NodeConfigReader {
     }
     BrokerConfig broker = BrokerConfig.of(values.kafka());
     noteAboutNoEffect(values).ifPresent(notes::add);
+    notes.addAll(IdleProtection.notes(broker));
     ClusterSecurityKeys.note(values).ifPresent(notes::add);
     if (values.kafka("advertised.listeners").isPresent()) {
       AdvertisedOnly.note(values).ifPresent(notes::add);
@@ -192,7 +206,8 @@ public final class NodeConfigReader {
   private Optional<String> noteAboutNoEffect(NodeValues values) {
     Map<String, Set<String>> keysByReason = new TreeMap<>();
     for (Setting setting : settings.values()) {
-      if (setting.key().endsWith(".sasl.jaas.config")) {
+      if (setting.key().endsWith(".sasl.jaas.config")
+          && SettingCheck.kafkaKey(setting.key()).isPresent()) {
         for (String option : JaasConfig.parse(setting.value()).ownLogin()) {
           keysByReason
               .computeIfAbsent(BrokerConfigs.OTHER_LOGINS, r -> new LinkedHashSet<>())

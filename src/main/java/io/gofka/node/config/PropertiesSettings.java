@@ -95,13 +95,9 @@ final class PropertiesSettings {
 
   /** The full name of a setting: all names that aren't the node's own are Kafka's. */
   private static String key(String name) {
-    boolean ofKafka =
-        BrokerConfigs.KEYS.find(name).isPresent()
-            || BrokerConfigs.isOnlyKafkas(name)
-            || !NodeKeys.isBelowSection(name);
-    return ofKafka && !name.startsWith(NodeConfigReader.KAFKA)
-        ? NodeConfigReader.KAFKA + name
-        : name;
+    boolean known = BrokerConfigs.KEYS.find(name).isPresent() || BrokerConfigs.isOnlyKafkas(name);
+    boolean full = NodeKeys.isBelowSection(name) || name.startsWith(NodeConfigReader.KAFKA);
+    return known || !full ? NodeConfigReader.KAFKA + name : name;
   }
 
   private static String unescaped(String text) {

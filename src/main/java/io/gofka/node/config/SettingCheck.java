@@ -6,6 +6,8 @@ import io.gofka.config.ConfigError;
 import io.gofka.config.ConfigKey;
 import io.gofka.config.ConfigType;
 import java.io.File;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -23,8 +25,13 @@ final class SettingCheck {
 
   private static final Pattern COMMENT = Pattern.compile("(^|\\s)#");
   private static final Pattern QUOTED = Pattern.compile("([\"']).*\\1", Pattern.DOTALL);
+
+  /** Names and passwords, which may contain any character. */
+  private static final String FREE_TEXTS =
+      "login\\.users\\..+|kafka\\.(broker\\.rack|super\\.users|.*\\.mapping\\.rules)";
+
   private static final int MAX_HINTS = 3;
-  private static final Pattern EVERY_ADDRESS = Pattern.compile("//(0\\.0\\.0\\.0|\\[::]|):");
+  private static final Pattern EVERY_ADDRESS = Pattern.compile("//(0\\.0\\.0\\.0|\\[::]):");
 
   private static final String KAFKA = NodeConfigReader.KAFKA;
 
@@ -61,11 +68,26 @@ final class SettingCheck {
         default -> value;
       };
     }
+    if (key.name().equals("advertised.listeners") && value.contains("://:")) {
+      return value.replaceAll("://:(?=\\d+\\s*(,|$))", "://" + hostName() + ":");
+    }
     boolean duration = key.name().endsWith(".ms") && DURATION.matcher(value).matches();
     try {
       return duration ? Long.toString(Durations.parseMs(value)) : value;
     } catch (IllegalArgumentException noDuration) {
       return value; // The next check refuses it.
+    }
+  }
+
+  /** What Kafka advertises for a listener without a host. */
+  private static String hostName() {
+    try {
+      String name = InetAddress.getLocalHost().getCanonicalHostName();
+      return name.contains(":") ? "[" + name + "]" : name;
+    } catch (UnknownHostException unknown) {
+      throw new IllegalArgumentException(
+          "a list with a host in each address, because the name of this machine can't be resolved",
+          unknown);
     }
   }
 
@@ -79,7 +101,8 @@ final class SettingCheck {
       case YAML -> false;
       case PROPERTIES ->
           allowed(setting.key()).isPresent()
-              && kafkaKey(setting.key()).filter(ConfigKey::sensitive).isEmpty();
+              && kafkaKey(setting.key()).filter(ConfigKey::sensitive).isEmpty()
+              && !setting.key().matches(FREE_TEXTS);
       case ENVIRONMENT ->
           HomeDirectory.isPath(setting.key()) && !new File(setting.value()).exists();
     };
@@ -166,7 +189,7 @@ final class SettingCheck {
     boolean everyAddress =
         error.key().equals("advertised.listeners") && EVERY_ADDRESS.matcher(error.value()).find();
     return everyAddress
-        ? "; clients can't connect to 0.0.0.0 or an empty host, which stand for all addresses of"
+        ? "; clients can't connect to 0.0.0.0, which stands for all addresses of"
             + " this machine: write the name or address at which clients reach it, or remove"
             + " advertised.listeners"
         : "";

@@ -142,7 +142,7 @@ final class YamlSettings {
         items.add(scalar(key, tuple.getKeyNode()) + "=" + scalar(key, tuple.getValueNode()));
       }
     }
-    return String.join(",", items);
+    return String.join(key.equals("kafka.super.users") ? ";" : ",", items);
   }
 
   private String scalar(String key, Node node) {

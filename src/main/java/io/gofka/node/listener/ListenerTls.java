@@ -79,7 +79,9 @@ public final class ListenerTls {
       PrincipalRules rules =
           new PrincipalRules(listener.text(RULES).orElseThrow(), listener.source(RULES));
       return new ServerTls(
-          FileTls.load(clientAuth == ClientAuth.NONE ? settings.askingForNoCertificates() : settings, "The listener " + listener.name()),
+          FileTls.load(
+              clientAuth == ClientAuth.NONE ? settings.askingForNoCertificates() : settings,
+              "The listener " + listener.name()),
           clientAuth,
           sasl ? Optional.empty() : Optional.of(rules));
     } catch (TlsException unusable) {

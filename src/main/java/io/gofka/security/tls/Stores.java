@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Reads keys and certificates from PEM, PKCS#12, JKS and JCEKS; the content shows which it is. All methods
- * throw a {@link TlsException} for what can't be used.
+ * Reads keys and certificates from PEM, PKCS#12, JKS and JCEKS; the content shows which it is. All
+ * methods throw a {@link TlsException} for what can't be used.
  */
 final class Stores {
   private final TlsSettings settings;
@@ -87,7 +87,8 @@ final class Stores {
     try {
       for (String alias : Collections.list(store.aliases())) {
         if (store.isKeyEntry(alias) && key(store, alias, passwordName) instanceof PrivateKey key) {
-          identities.put(alias, storedIdentity(key, store.getCertificateChain(alias), content.origin));
+          identities.put(
+              alias, storedIdentity(key, store.getCertificateChain(alias), content.origin));
         }
       }
     } catch (GeneralSecurityException unreadable) {

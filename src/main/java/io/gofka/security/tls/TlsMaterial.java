@@ -75,7 +75,8 @@ public final class TlsMaterial {
   }
 
   /** A store may have old keys beside the current one. */
-  private static Map<String, Identity> valid(Map<String, Identity> all, String origin, Instant now) {
+  private static Map<String, Identity> valid(
+      Map<String, Identity> all, String origin, Instant now) {
     Map<String, Identity> valid = new LinkedHashMap<>(all);
     valid.values().removeIf(identity -> whyInvalid(identity, origin, now).isPresent());
     if (valid.isEmpty()) {
@@ -104,7 +105,8 @@ public final class TlsMaterial {
   }
 
   /** The JVM chooses among several keys by their aliases, so these are kept. */
-  private static X509ExtendedKeyManager keyManager(Map<String, Identity> identities, TlsSettings settings)
+  private static X509ExtendedKeyManager keyManager(
+      Map<String, Identity> identities, TlsSettings settings)
       throws GeneralSecurityException, IOException {
     KeyStore store = emptyStore();
     for (Map.Entry<String, Identity> entry : identities.entrySet()) {

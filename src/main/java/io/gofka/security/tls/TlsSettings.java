@@ -54,7 +54,9 @@ public final class TlsSettings {
   }
 
   private TlsSettings(
-      Function<String, Optional<String>> values, UnaryOperator<String> fullNames, boolean usesTrust) {
+      Function<String, Optional<String>> values,
+      UnaryOperator<String> fullNames,
+      boolean usesTrust) {
     this.usesTrust = usesTrust;
     for (String name : NAMES) {
       values.apply(name).ifPresent(value -> this.values.put(name, value));

@@ -75,8 +75,10 @@ class KafkaKeyFilesTest {
       step(server, toServer, toClient);
     }
     return new Met(
-        client.getSession().getProtocol(), Stream.of(client.getSession().getPeerCertificates())
-.map(each -> ((X509Certificate) each).getSubjectX500Principal().getName()).toList());
+        client.getSession().getProtocol(),
+        Stream.of(client.getSession().getPeerCertificates())
+            .map(each -> ((X509Certificate) each).getSubjectX500Principal().getName())
+            .toList());
   }
 
   private static void step(SSLEngine engine, ByteBuffer in, ByteBuffer out) throws SSLException {
@@ -112,13 +114,20 @@ class KafkaKeyFilesTest {
     String file = store(kind, password, keyPassword, Map.of("node", ONE));
     settings.putAll(
         Map.of(
-            "ssl.keystore.type", named,
-            "ssl.truststore.type", named,
-            TlsSettings.KEYSTORE, file,
-            TlsSettings.KEYSTORE_PASSWORD, password,
-            TlsSettings.KEY_PASSWORD, keyPassword,
-            TlsSettings.TRUSTSTORE, file,
-            TlsSettings.TRUSTSTORE_PASSWORD, password));
+            "ssl.keystore.type",
+            named,
+            "ssl.truststore.type",
+            named,
+            TlsSettings.KEYSTORE,
+            file,
+            TlsSettings.KEYSTORE_PASSWORD,
+            password,
+            TlsSettings.KEY_PASSWORD,
+            keyPassword,
+            TlsSettings.TRUSTSTORE,
+            file,
+            TlsSettings.TRUSTSTORE_PASSWORD,
+            password));
     assertSameAsKafka();
   }
 

@@ -1,0 +1,94 @@
+package io.gofka.node.config;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * One of Kafka's own {@code config.providers} (KIP-297), which gives the value of a reference. No
+ * class is loaded for it.
+ *
+ * @param limit the value of its {@link Kind#parameter}
+ */
+record ConfigProvider(String name, Kind kind, Optional<String> limit) {
+  enum Kind {
+    ENV("EnvVarConfigProvider", "allowlist.pattern"),
+    FILE("FileConfigProvider", "allowed.paths"),
+    DIRECTORY("DirectoryConfigProvider", "allowed.paths");
+
+    final String className;
+
+    /** The one that limits what it may read. */
+    final String parameter;
+
+    Kind(String className, String parameter) {
+      this.className = "org.apache.kafka.common.config.provider." + className;
+      this.parameter = parameter;
+    }
+
+    static Optional<Kind> ofClass(String className) {
+      return Arrays.stream(values()).filter(kind -> kind.className.equals(className)).findAny();
+    }
+  }
+
+  /**
+   * @param target what follows the provider's name and a colon
+   * @throws IllegalArgumentException with the reason why there is no value
+   */
+  String value(String target, Map<String, String> environment) {
+    if (kind == Kind.ENV) {
+      String variable = target.replaceFirst("^:", "");
+      require(limit.map(variable::matches).orElse(true), variable);
+      return Optional.ofNullable(environment.get(variable)).orElseThrow(() -> unset(variable));
+    }
+    String[] parts = target.split(":", 2);
+    if (parts.length < 2 || parts[0].isEmpty()) {
+      throw new IllegalArgumentException(
+          "its reference must have the form ${" + name + ":PATH:NAME}");
+    }
+    return kind == Kind.FILE
+        ? property(Path.of(parts[0]), parts[1])
+        : text(Path.of(parts[0]).resolve(parts[1])).replaceFirst("\\r?\\n\\z", "");
+  }
+
+  static IllegalArgumentException unset(String variable) {
+    return new IllegalArgumentException("the environment variable " + variable + " is not set");
+  }
+
+  private String property(Path file, String key) {
+    Properties properties = new Properties();
+    try {
+      properties.load(new StringReader(text(file)));
+    } catch (IOException impossible) {
+      throw new UncheckedIOException(impossible);
+    }
+    return Optional.ofNullable(properties.getProperty(key))
+        .orElseThrow(() -> new IllegalArgumentException(file + " has no " + key));
+  }
+
+  private String text(Path file) {
+    Path plain = file.normalize();
+    require(
+        limit
+            .map(paths -> NodeValues.paths(paths).stream().anyMatch(plain::startsWith))
+            .orElse(true),
+        plain);
+    try {
+      return FileSettings.text(plain);
+    } catch (IllegalArgumentException unreadable) {
+      throw new IllegalArgumentException(file + ": " + unreadable.getMessage(), unreadable);
+    }
+  }
+
+  private void require(boolean allowed, Object target) {
+    if (!allowed) {
+      throw new IllegalArgumentException(
+          "config.providers.%s.param.%s doesn't allow %s".formatted(name, kind.parameter, target));
+    }
+  }
+}

@@ -39,15 +39,20 @@ final class FetchMessages {
     this.settings = settings;
   }
 
-  /** Topics are named by name and id: each version takes what it needs. */
+  /**
+   * Topics are named by name and id: each version takes what it needs. The partitions keep their
+   * order, in which the node serves them, so a topic may be named several times.
+   */
   FetchRequest request(Delta delta, int maxWaitMs, int maxBytes, int version) {
-    Map<String, FetchTopic> topics = new TreeMap<>();
+    List<FetchTopic> topics = new ArrayList<>();
     for (Wanted one : delta.changed()) {
+      String name = one.partition().topic();
+      if (topics.isEmpty() || !topics.get(topics.size() - 1).topic().equals(name)) {
+        topics.add(
+            new FetchTopic().topic(name).topicId(one.topicId()).partitions(new ArrayList<>()));
+      }
       topics
-          .computeIfAbsent(
-              one.partition().topic(),
-              name ->
-                  new FetchTopic().topic(name).topicId(one.topicId()).partitions(new ArrayList<>()))
+          .get(topics.size() - 1)
           .partitions()
           .add(
               new FetchPartition()
@@ -68,7 +73,7 @@ final class FetchMessages {
         .isolationLevel((byte) (settings.readCommitted() ? 1 : 0))
         .sessionId(delta.sessionId())
         .sessionEpoch(delta.epoch())
-        .topics(new ArrayList<>(topics.values()))
+        .topics(topics)
         .forgottenTopicsData(forgotten(delta.forgotten()))
         .rackId(settings.rack());
   }

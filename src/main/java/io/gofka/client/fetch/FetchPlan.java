@@ -8,6 +8,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
 import io.gofka.record.RecordBatch;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -28,6 +29,10 @@ import java.util.stream.Collectors;
  * <p>A node waits for new records before it answers. Partitions that get room meanwhile would have
  * to wait, too, though their records are there; so a node can have a second request, on another
  * connection, that waits only shortly. Each partition is in one request at most.
+ *
+ * <p>A node fills its answer in the order of the request, and only the first partition with records
+ * gets a batch that is larger than what was asked for (KIP-74). So the partitions that have had
+ * records most recently are named last.
  */
 final class FetchPlan {
   /** How long the second request to a node waits for records. */
@@ -74,13 +79,13 @@ final class FetchPlan {
 
   private final FetchSettings settings;
   private final Map<TopicPartition, PartitionFetch> partitions = new HashMap<>();
-  private final Set<PartitionFetch> wanted =
-      new LinkedHashSet<>(); // Those that waited longest first.
+  private final Set<PartitionFetch> wanted = new LinkedHashSet<>();
   private final Map<Integer, Ask> first = new HashMap<>();
   private final Map<Integer, Ask> second = new HashMap<>();
   private final List<Outcome> late = new ArrayList<>();
   private final AnswerBytes answerBytes;
   private long bufferedBytes;
+  private long lastTurn;
 
   FetchPlan(FetchSettings settings) {
     this.settings = settings;
@@ -205,7 +210,9 @@ final class FetchPlan {
       return List.of();
     }
     Map<Integer, Map<TopicPartition, Part>> byNode = new TreeMap<>();
-    for (PartitionFetch fetch : wanted) {
+    List<PartitionFetch> inTurn = new ArrayList<>(wanted);
+    inTurn.sort(Comparator.comparingLong(PartitionFetch::servedTurn));
+    for (PartitionFetch fetch : inTurn) {
       Optional<Leader> leader =
           fetch.retryAtMs() <= nowMs ? leaders.apply(fetch.partition()) : Optional.empty();
       if (leader.isPresent() && fetch.isSameTopic(leader.get().topicId())) {
@@ -261,16 +268,20 @@ final class FetchPlan {
    * @param answers may lack partitions of which there is nothing new
    */
   List<Outcome> onAnswer(Ask ask, Map<TopicPartition, PartitionData> answers, long nowMs) {
-    answerBytes.onAnswer(answers.values(), nowMs - ask.askedAtMs());
+    long tookMs = nowMs - ask.askedAtMs();
+    answerBytes.onAnswer(answers.values(), tookMs);
+    boolean hadRoom = AnswerBytes.of(answers.values()) < ask.maxBytes() / 2;
+    var reply = new PartitionFetch.Reply(nowMs, tookMs, hadRoom);
     return end(
         ask,
         fetch ->
             Optional.ofNullable(answers.get(fetch.partition()))
-                .flatMap(answer -> fetch.onAnswer(answer, nowMs)));
+                .flatMap(answer -> fetch.onAnswer(answer, reply)));
   }
 
   /** The node has not answered, or with an error for all. */
   List<Outcome> onError(Ask ask, ErrorCode error, long nowMs) {
+    answerBytes.onNoAnswer(nowMs - ask.askedAtMs());
     return end(ask, fetch -> fetch.onError(error, nowMs));
   }
 
@@ -292,7 +303,11 @@ final class FetchPlan {
       fetch.onAskEnded();
       if (partitions.get(fetch.partition()) == fetch && !fetch.isStopped()) {
         int before = fetch.buffer().bytes();
+        long offset = fetch.offset();
         outcome.apply(fetch).ifPresent(event -> outcomes.add(new Outcome(fetch, event)));
+        if (fetch.offset() != offset) {
+          fetch.onServed(++lastTurn);
+        }
         bufferedBytes += fetch.buffer().bytes() - before;
         want(fetch);
       }

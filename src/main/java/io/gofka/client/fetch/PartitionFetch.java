@@ -21,7 +21,9 @@ import java.util.UUID;
  * One partition of a {@link FetchPlan}: what to ask for next, and what the answers mean.
  *
  * <p>How much is asked for adapts to the reader: little at first, twice as much when that is used
- * up quickly, and half as much when it lasts long. So a slow reader holds little memory.
+ * up quickly, and half as much when it lasts long. So a slow reader holds little memory. "Quickly"
+ * and "long" are relative to the round trip, which what is fetched has to outlast. It also grows to
+ * the size of the partition's batches.
  */
 final class PartitionFetch {
   /** What is asked for at first. */
@@ -49,6 +51,14 @@ final class PartitionFetch {
   /** How long to read from a follower before the leader is asked again which node is best. */
   private static final long FOLLOWER_LEASE_MS = 5 * 60 * 1_000;
 
+  /**
+   * The response that an answer is part of.
+   *
+   * @param tookMs since the request
+   * @param hadRoom whether it is far below its own limit
+   */
+  record Reply(long nowMs, long tookMs, boolean hadRoom) {}
+
   private final TopicPartition partition;
   private final FetchSettings settings;
   private final PartitionBuffer buffer;
@@ -60,6 +70,7 @@ final class PartitionFetch {
   private long endOffset = Long.MAX_VALUE; // Until an answer tells it.
   private int askBytes;
   private long filledAtMs = NEVER; // When the last answer came that had more to follow.
+  private long servedTurn;
   private boolean isAsked;
   private boolean isStopped;
   private boolean waitsUntilEmpty;
@@ -132,6 +143,15 @@ final class PartitionFetch {
     return follower == NO_NODE ? leader : follower;
   }
 
+  /** Higher than that of the partitions that have had records before this one. */
+  long servedTurn() {
+    return servedTurn;
+  }
+
+  void onServed(long turn) {
+    servedTurn = turn;
+  }
+
   void onAsked() {
     isAsked = true;
   }
@@ -142,7 +162,8 @@ final class PartitionFetch {
   }
 
   /** Empty when there is nothing new for anybody. */
-  Optional<FetchEvent> onAnswer(PartitionData answer, long nowMs) {
+  Optional<FetchEvent> onAnswer(PartitionData answer, Reply reply) {
+    long nowMs = reply.nowMs();
     ErrorCode error = ErrorCode.of(answer.errorCode());
     if (error != ErrorCode.NONE) {
       return onError(error, answer.currentLeader(), nowMs);
@@ -158,15 +179,18 @@ final class PartitionFetch {
       follower = answer.preferredReadReplica();
       followerUntilMs = nowMs + FOLLOWER_LEASE_MS;
     }
-    return onRecords(answer, nowMs);
+    return onRecords(answer, reply);
   }
 
-  private Optional<FetchEvent> onRecords(PartitionData answer, long nowMs) {
+  private Optional<FetchEvent> onRecords(PartitionData answer, Reply reply) {
     waitsUntilEmpty = false;
     endOffset = settings.readCommitted() ? answer.lastStableOffset() : answer.highWatermark();
     ByteBuf bytes =
         answer.records() == null ? Unpooled.EMPTY_BUFFER : (ByteBuf) answer.records().part();
     if (!bytes.isReadable()) {
+      if (!isAtEnd() && reply.hadRoom()) {
+        growTo(2L * askBytes); // The next batch is larger than what was asked for.
+      }
       return Optional.empty();
     }
     FetchedBatches batches =
@@ -181,7 +205,8 @@ final class PartitionFetch {
     }
     boolean wasEmpty = buffer.isEmpty();
     if (bytes.readableBytes() >= askBytes / 2) {
-      adapt(nowMs);
+      adapt(reply);
+      growTo(new RecordBatch(bytes, bytes.readerIndex()).sizeInBytes()); // The next may be as large.
     }
     offset = batches.nextOffset();
     fetchedEpoch = hasFetched ? Math.max(fetchedEpoch, batches.lastEpoch()) : batches.lastEpoch();
@@ -204,13 +229,21 @@ final class PartitionFetch {
     return isSmall ? Unpooled.wrappedBuffer(ByteBufUtil.getBytes(bytes)) : bytes;
   }
 
-  private void adapt(long nowMs) {
-    if (filledAtMs != NEVER && nowMs - filledAtMs < QUICK_MS) {
-      askBytes = (int) Math.min(settings.maxPartitionBytes(), 2L * askBytes);
-    } else if (filledAtMs != NEVER && nowMs - filledAtMs > SLOW_MS) {
-      askBytes = Math.max(askBytes / 2, Math.min(FIRST_BYTES, settings.maxPartitionBytes()));
+  /** Two round trips don't count: a partition may wait for another request before its own. */
+  private void adapt(Reply reply) {
+    if (filledAtMs != NEVER) {
+      long lastedMs = reply.nowMs() - filledAtMs - 2 * reply.tookMs();
+      if (lastedMs < QUICK_MS) {
+        askBytes = (int) Math.min(settings.maxPartitionBytes(), 2L * askBytes);
+      } else if (lastedMs > SLOW_MS) {
+        askBytes = Math.max(askBytes / 2, Math.min(FIRST_BYTES, settings.maxPartitionBytes()));
+      }
     }
-    filledAtMs = nowMs;
+    filledAtMs = reply.nowMs();
+  }
+
+  private void growTo(long bytes) {
+    askBytes = (int) Math.max(askBytes, Math.min(settings.maxPartitionBytes(), bytes));
   }
 
   /**

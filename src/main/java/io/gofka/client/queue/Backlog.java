@@ -16,10 +16,14 @@ final class Backlog {
 
   private static final int MAX_AHEAD = 500;
 
+  /** From a broker that is nearer, several answers arrive within one window. */
+  private static final long FAR_MS = 20;
+
   /** No more is fetched, and a list is full, once so much waits. */
   private static final long MAX_BYTES = 32 << 20;
 
   private final Optional<Lists> lists;
+  private final long handlers;
   private final Deque<HeldRecord> records = new ArrayDeque<>();
 
   /** Records that have failed, alone or in a list; each is handled without others. */
@@ -29,9 +33,18 @@ final class Backlog {
   private long window;
   private int doneInWindow;
   private int doneInWindowBefore;
+  private long done;
+  private long roundTripMs;
 
-  Backlog(Optional<Lists> lists) {
+  /** How long a task takes. Follows a slower one at once, and faster ones step by step. */
+  private long taskMs;
+
+  /**
+   * @param handlers 0 for a subscriber, whose demand tells what it wants
+   */
+  Backlog(Optional<Lists> lists, long handlers) {
     this.lists = lists;
+    this.handlers = handlers;
   }
 
   void add(HeldRecord record) {
@@ -92,16 +105,36 @@ final class Backlog {
     return lists.map(Lists::maxRecords).orElse(1);
   }
 
-  void onDone(int count, long nowMs) {
+  void onDone(int count, long tookMs, long nowMs) {
     moveWindow(nowMs);
     doneInWindow += count;
+    done += count;
+    taskMs = Math.max(tookMs, (taskMs + tookMs) / 2);
   }
 
-  /** For the free handlers, and ahead only as many as handlers have just finished. */
+  /** Of the broker that records have just come from. */
+  void onRoundTrip(long ms) {
+    roundTripMs = ms;
+  }
+
+  /**
+   * What the handlers can finish while a fetch is on its way to a distant broker. What they have
+   * just finished doesn't tell that: they have been waiting for records.
+   */
+  private long perRoundTrip() {
+    if (roundTripMs < FAR_MS) {
+      return 0;
+    }
+    long tasks = Math.min(MAX_AHEAD, handlers) * roundTripMs / Math.max(1, taskMs);
+    return Math.min(done - perTask(), Math.min(MAX_AHEAD, tasks) * perTask());
+  }
+
+  /** For the free handlers, and ahead only as many as handlers finish soon. */
   long wanted(long freeHandlers, long nowMs) {
     moveWindow(nowMs);
     // One finished task tells nothing about the speed of its handler.
-    long ahead = Math.min(MAX_AHEAD, Math.max(doneInWindow, doneInWindowBefore) - perTask());
+    int perWindow = Math.max(doneInWindow, doneInWindowBefore) - perTask();
+    long ahead = Math.min(MAX_AHEAD, Math.max(perWindow, perRoundTrip()));
     long room = Math.min(freeHandlers, Integer.MAX_VALUE) * perTask() + Math.max(0, ahead);
     return sizeBytes >= MAX_BYTES ? 0 : Math.max(0, room - records.size() - singles.size());
   }

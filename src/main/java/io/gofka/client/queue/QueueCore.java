@@ -77,7 +77,7 @@ public final class QueueCore {
     this.random = random;
     this.isStream = rules.order() == HandlingRules.Order.NONE;
     this.maxHeld = Math.max(MAX_HELD, rules.maxAhead());
-    this.backlog = new Backlog(rules.lists());
+    this.backlog = new Backlog(rules.lists(), rules.handlers());
     this.free = rules.handlers();
   }
 
@@ -97,7 +97,12 @@ public final class QueueCore {
   }
 
   public void onAnswer(ShareRequest request, ShareAnswer answer, long nowMs) {
-    sessions.get(request.nodeId()).onAnswer(request, answer, nowMs).forEach(backlog::add);
+    ShareSession session = sessions.get(request.nodeId());
+    List<HeldRecord> acquired = session.onAnswer(request, answer, nowMs);
+    acquired.forEach(backlog::add);
+    if (!acquired.isEmpty()) {
+      backlog.onRoundTrip(session.roundTripMs());
+    }
   }
 
   /** The request has no answer, or the broker has refused all of it. */
@@ -166,7 +171,7 @@ public final class QueueCore {
     // A subscriber's task is forgotten when its lock ends, but a late acknowledgement is reported.
     boolean wasRunning = running.remove(task);
     if (wasRunning && task.kind() != Kind.DEAD_LETTER) {
-      backlog.onDone(task.size(), nowMs);
+      backlog.onDone(task.size(), nowMs - task.begunAtMs, nowMs);
       free += isStream ? 0 : 1;
     }
     return wasRunning || isStream;

@@ -55,6 +55,11 @@ final class ShareSession {
   private int lockMs = DEFAULT_LOCK_MS;
   private long pausedUntilMs = Long.MIN_VALUE;
 
+  private long sentAtMs;
+
+  /** The shortest time to an answer: longer ones include waits for records. */
+  private long roundTripMs = Long.MAX_VALUE;
+
   /** No lock has to be renewed or expires before this time. */
   private long checkAtMs = Long.MAX_VALUE;
 
@@ -75,6 +80,11 @@ final class ShareSession {
 
   int numHeld() {
     return held.size();
+  }
+
+  /** Known once the broker has answered. */
+  long roundTripMs() {
+    return roundTripMs;
   }
 
   boolean isClosed() {
@@ -151,6 +161,7 @@ final class ShareSession {
     if (isBusy) {
       return Optional.empty();
     }
+    sentAtMs = nowMs;
     if (!toRenew.isEmpty()) {
       // Alone, since a broker that refuses renewals would refuse the rest, too.
       PendingAcks renewals = new PendingAcks();
@@ -205,6 +216,7 @@ final class ShareSession {
   /** Returns the records that are acquired. */
   List<HeldRecord> onAnswer(ShareRequest request, ShareAnswer answer, long nowMs) {
     isBusy = false;
+    roundTripMs = Math.min(roundTripMs, nowMs - sentAtMs);
     lockMs = answer.lockMs() > 0 ? answer.lockMs() : lockMs;
     if (request.epoch() == ShareRequest.CLOSE) {
       reset();

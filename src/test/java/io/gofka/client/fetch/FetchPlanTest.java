@@ -13,6 +13,8 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.FetchResponse.EpochEndOffset;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -300,6 +302,58 @@ class FetchPlanTest {
     return next.parts().get(A).wanted().maxBytes();
   }
 
+  /** KIP-74: only the first partition with records gets a batch above its limit. */
+  @Test
+  void partitionsThatHaveHadRecordsAreNamedLastAcrossTopics() {
+    TopicPartition other = new TopicPartition("a", 0);
+    List.of(A, other, B).forEach(partition -> plan.seek(partition, 0));
+    PartitionData few = records(new Batches(0).records(1), 1);
+    answer(only(), Map.of(A, few, other, few, B, nothing(1)));
+    Ask second = only();
+    assertEquals(List.of("t-1", "t-0", "a-0"), named(second));
+    answer(second, Map.of(A, records(new Batches(1).records(1), 2), B, few));
+    assertEquals(List.of("a-0", "t-1", "t-0"), named(only()));
+  }
+
+  private static List<String> named(Ask ask) {
+    return new FetchMessages(FetchSettings.defaults())
+        .request(FetchSession.none(ask.wanted()), 0, ask.maxBytes(), 12).topics().stream()
+            .flatMap(
+                topic ->
+                    topic.partitions().stream().map(one -> topic.topic() + "-" + one.partition()))
+            .toList();
+  }
+
+  @Test
+  void partitionWhoseRecordsAreLeftOutIsAskedForWithMoreRoomUpToItsLimit() {
+    plan.seek(A, 0);
+    List<Integer> kibibytes = new ArrayList<>();
+    for (int i = 0; i < 6; i++) {
+      Ask ask = only();
+      kibibytes.add(ask.parts().get(A).wanted().maxBytes() / 1024);
+      answer(ask, Map.of(A, nothing(1)));
+    }
+    assertEquals(List.of(64, 128, 256, 512, 1024, 1024), kibibytes);
+  }
+
+  @Test
+  void quickReaderOfADistantNodeGetsMoreAtOnce() {
+    plan.seek(A, 0);
+    Ask ask = only();
+    for (int i = 0; i < 5; i++) {
+      Batches log = new Batches(ask.parts().get(A).wanted().offset());
+      while (log.bytes().readableBytes() < ask.parts().get(A).wanted().maxBytes() * 0.9) {
+        log.records(100);
+      }
+      nowMs += 300;
+      answer(ask, Map.of(A, records(log, Long.MAX_VALUE)));
+      take(A);
+      ask = only();
+    }
+    assertEquals(
+        FetchSettings.defaults().maxPartitionBytes(), ask.parts().get(A).wanted().maxBytes());
+  }
+
   @Test
   void allPartitionsTogetherKeepToTheLimit() {
     FetchSettings small = new FetchSettings(1, 100_000, 500, 64 * 1024, true, "");
@@ -361,6 +415,23 @@ class FetchPlanTest {
     assertEquals(3 * AnswerBytes.NEAR_BYTES, bytes.limit());
     bytes.onAnswer(full, 1);
     bytes.onAnswer(full, 1);
+    assertEquals(AnswerBytes.NEAR_BYTES, bytes.limit());
+  }
+
+  @Test
+  void answersStaySmallEnoughForANarrowLink() {
+    AnswerBytes bytes = new AnswerBytes(50 * AnswerBytes.NEAR_BYTES);
+    List<PartitionData> full =
+        List.of(
+            new PartitionData()
+                .records(Payload.of(Unpooled.wrappedBuffer(new byte[4 * AnswerBytes.NEAR_BYTES]))));
+    bytes.onAnswer(full, 1_000);
+    bytes.onAnswer(full, 2_000);
+    bytes.onAnswer(full, AnswerBytes.TOO_LONG_MS);
+    assertEquals(4 * AnswerBytes.NEAR_BYTES, bytes.limit());
+    bytes.onAnswer(full, AnswerBytes.TOO_LONG_MS + 1);
+    assertEquals(2 * AnswerBytes.NEAR_BYTES, bytes.limit());
+    bytes.onNoAnswer(30_000);
     assertEquals(AnswerBytes.NEAR_BYTES, bytes.limit());
   }
 

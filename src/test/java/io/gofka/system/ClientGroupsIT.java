@@ -224,7 +224,7 @@ class ClientGroupsIT {
               Optional.empty(),
               subscription,
               earliest(),
-              new GroupSettings(45_000, 3_000, 60_000, settings().hasOwnSessionTimeout()));
+              new GroupSettings(45_000, 3_000, 60_000, settings().protocol()));
       threads = i == 0 ? Thread.activeCount() : threads;
     }
     balanced(MANY, members);

@@ -5,6 +5,7 @@ import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gofka.client.ConsumerEvent;
 import io.gofka.client.Gofka;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Groups of the reactive client whose protocol changes while they run. */
 @InLongRuns
@@ -102,8 +105,12 @@ class ClientProtocolChangeIT {
     return await(kafka.admin().groupDetails(group)).type();
   }
 
-  @Test
-  void classicMembersAreReplacedOneByOneAndNoRecordComesTwice() {
+  @ParameterizedTest
+  @ValueSource(strings = {"auto", "consumer"})
+  void classicMembersAreReplacedOneByOneAndNoRecordComesTwice(String protocol) {
+    boolean converts = protocol.equals("consumer");
+    // Apache Kafka doesn't convert a group whose assignments have user data, as ours do.
+    assumeFalse(converts && Broker.testsApacheKafka());
     Map<String, ?> classic = Map.of("session.timeout.ms", 45_000);
     List<Gofka> old = List.of(start(classic), start(classic), start(classic));
     settle();
@@ -112,14 +119,12 @@ class ClientProtocolChangeIT {
     for (Gofka member : old) {
       stop(member);
       settle();
-      start(Map.of());
+      start(Map.of("group.protocol", protocol));
       settle();
     }
 
     assertEquals(sent, handled.size());
-    // Apache Kafka doesn't convert a group whose assignments have user data, as ours do.
-    assertEquals(
-        Broker.testsApacheKafka() ? GroupDetails.Type.CLASSIC : GroupDetails.Type.CONSUMER, type());
+    assertEquals(converts ? GroupDetails.Type.CONSUMER : GroupDetails.Type.CLASSIC, type());
   }
 
   private static void setGroupVersion(int level, UpgradeType direction) throws Exception {

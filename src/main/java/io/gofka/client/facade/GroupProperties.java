@@ -1,9 +1,13 @@
 package io.gofka.client.facade;
 
+import static io.gofka.client.facade.Property.choice;
 import static io.gofka.client.facade.Property.duration;
 
+import io.gofka.client.group.GroupProtocol;
 import io.gofka.client.group.GroupSettings;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** The properties behind {@link GroupSettings}. */
 final class GroupProperties {
@@ -22,7 +26,18 @@ final class GroupProperties {
           DEFAULTS.heartbeatIntervalMs(),
           "Longest time between two heartbeats; shorter than session.timeout.ms. The brokers may ask for less.");
 
-  static final List<Property<?>> ALL = List.of(SESSION_TIMEOUT, HEARTBEAT);
+  private static final Property<GroupProtocol> PROTOCOL =
+      choice(
+          "group.protocol",
+          new TreeMap<>(
+              Map.of(
+                  "auto", GroupProtocol.AUTO,
+                  "classic", GroupProtocol.CLASSIC,
+                  "consumer", GroupProtocol.CONSUMER)),
+          DEFAULTS.protocol(),
+          "With auto, a classic group stays classic, and other groups use the consumer protocol where the brokers have it. With consumer, a member converts a classic group.");
+
+  static final List<Property<?>> ALL = List.of(PROTOCOL, SESSION_TIMEOUT, HEARTBEAT);
 
   private GroupProperties() {}
 
@@ -40,9 +55,19 @@ final class GroupProperties {
               + sessionMs);
     }
     return new GroupSettings(
-        sessionMs,
-        heartbeatMs,
-        DEFAULTS.rebalanceTimeoutMs(),
-        given.values().containsKey(SESSION_TIMEOUT.name()));
+        sessionMs, heartbeatMs, DEFAULTS.rebalanceTimeoutMs(), protocol(given));
+  }
+
+  private static GroupProtocol protocol(GivenProperties given) {
+    GroupProtocol chosen = given.read(PROTOCOL);
+    if (!given.values().containsKey(SESSION_TIMEOUT.name())) {
+      return chosen;
+    }
+    if (chosen == GroupProtocol.CONSUMER) {
+      given.mistake(
+          SESSION_TIMEOUT.name(),
+          "can't be used with group.protocol=consumer: set the group's consumer.session.timeout.ms");
+    }
+    return GroupProtocol.CLASSIC;
   }
 }

@@ -56,7 +56,6 @@ final class OtherProperties {
     put("isn't needed: admin().ensureTopic creates topics", "allow.auto.create.topics");
     put(
         "isn't needed: the client agrees on it with the broker",
-        "group.protocol",
         "group.remote.assignor",
         "partition.assignment.strategy");
     put("belongs to a transaction: transaction(id, work)", "transactional.id");

@@ -5,6 +5,7 @@ import io.gofka.client.group.ConsumerProtocol.Assignment;
 import io.gofka.client.group.MemberEffect.Heartbeat;
 import io.gofka.client.group.MemberEffect.Join;
 import io.gofka.client.group.MemberEffect.Sync;
+import io.gofka.client.group.assign.Assignor;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -13,6 +14,7 @@ import io.gofka.protocol.message.SyncGroupResponse;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,14 +47,15 @@ final class CoordinatorCalls {
 
   /**
    * @param topics to subscribe to
+   * @param preferred the assignor to vote for
    */
-  Future<List<MemberEffect>> join(Join join, Set<String> topics) {
+  Future<List<MemberEffect>> join(Join join, Set<String> topics, Optional<Assignor> preferred) {
     int turn = join.turn();
     subscribed = topics;
     return told(
         turn,
         coordinator
-            .sendPatiently(requests.join(join, topics))
+            .sendPatiently(requests.join(join, topics, preferred))
             .map(response -> joined(turn, response)));
   }
 

@@ -33,6 +33,7 @@ public final class CoordinatorLink {
   private final byte keyType;
   private final NodeConnections prompt;
   private final NodeConnections patient;
+  private boolean isClosed;
   private Future<Integer> coordinator = Future.failedFuture("not looked for yet");
 
   public CoordinatorLink(Cluster cluster, String group) {
@@ -150,7 +151,12 @@ public final class CoordinatorLink {
     return patient.close();
   }
 
+  boolean isClosed() {
+    return isClosed;
+  }
+
   public Future<Void> close() {
+    isClosed = true;
     return Future.join(prompt.close(), patient.close()).mapEmpty();
   }
 }

@@ -62,6 +62,7 @@ public final class GroupMember {
   private final Ownership ownership = new Ownership();
   private final ProtocolChoice choice;
   private final CoordinatorLink coordinator;
+  private final ClassicGroup classicGroup;
   private final MemberRequests requests;
   private final EpochCalls epochCalls;
   private final GroupOffsets offsets;
@@ -107,6 +108,7 @@ public final class GroupMember {
     this.lookup = lookup;
     choice = new ProtocolChoice(settings);
     coordinator = new CoordinatorLink(cluster, membership.group());
+    classicGroup = new ClassicGroup(cluster, coordinator, membership);
     requests = new MemberRequests(membership, settings);
     newCore();
     offsets = new GroupOffsets(cluster, coordinator, membership, this::assignedId);
@@ -341,11 +343,11 @@ public final class GroupMember {
 
   private void perform(MemberEffect effect) {
     if (effect instanceof EpochHeartbeat heartbeat) {
-      tell(heartbeat.turn(), epochCalls.heartbeat(epochCore, heartbeat, topics.subscribed()));
+      tell(heartbeat.turn(), sendUnlessClassic(heartbeat));
     } else if (effect instanceof ReleaseInstanceId release) {
       tell(release.turn(), epochCalls.release(epochCore, release));
     } else if (effect instanceof Join join) {
-      calls.join(join, topics.subscribed()).onSuccess(this::perform);
+      tell(join.turn(), joinWithAssignorOfGroup(join));
     } else if (effect instanceof Sync sync) {
       calls.sync(sync).onSuccess(this::perform);
     } else if (effect instanceof Heartbeat heartbeat) {
@@ -378,6 +380,33 @@ public final class GroupMember {
     }
   }
 
+  /** A classic group counts as one that refuses the consumer protocol. */
+  private Future<List<MemberEffect>> sendUnlessClassic(EpochHeartbeat heartbeat) {
+    EpochMemberCore asking = epochCore;
+    boolean joins = heartbeat.identity().generationId() == 0;
+    Future<Boolean> isClassic =
+        joins && !choice.mayConvertGroup()
+            ? classicGroup.exists(settings.heartbeatTimeoutMs())
+            : Future.succeededFuture(false);
+    return isClassic.compose(
+        classic ->
+            classic || ended
+                ? Future.succeededFuture(
+                    asking.onRefused(heartbeat.turn(), ErrorCode.GROUP_ID_NOT_FOUND, nowMs()))
+                : epochCalls.heartbeat(asking, heartbeat, topics.subscribed()));
+  }
+
+  private Future<List<MemberEffect>> joinWithAssignorOfGroup(Join join) {
+    CoordinatorCalls asking = calls;
+    return classicGroup
+        .assignor(settings.heartbeatTimeoutMs())
+        .compose(
+            assignor ->
+                ended
+                    ? Future.succeededFuture(List.of())
+                    : asking.join(join, topics.subscribed(), assignor));
+  }
+
   private void tell(int turn, Future<List<MemberEffect>> answer) {
     CoordinatorCalls.told(core, turn, answer).onSuccess(this::perform);
   }
@@ -394,10 +423,12 @@ public final class GroupMember {
     }
     if (choice.isFirstChange()) {
       LOG.info(
-          "Group {}: trying the {} protocol, because the coordinator answers {}",
+          "Group {}: trying the {} protocol, because {}",
           membership.group(),
           choice.isClassic() ? "classic" : "consumer",
-          cause.errorCode());
+          cause.errorCode() == ErrorCode.GROUP_ID_NOT_FOUND
+              ? "it is no group of the consumer protocol"
+              : "the coordinator answers " + cause.errorCode());
     }
     newCore();
     perform(core.start(nowMs()));

@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,7 +73,7 @@ final class MemberRequests {
 
   // ---- joining
 
-  Call<JoinGroupResponse> join(Join join, Set<String> topics) {
+  Call<JoinGroupResponse> join(Join join, Set<String> topics, Optional<Assignor> preferred) {
     Subscribed subscribed =
         new Subscribed(
             topics, join.owned(), join.previous(), join.generationId(), membership.rack());
@@ -86,14 +87,17 @@ final class MemberRequests {
                 .memberId(join.memberId())
                 .groupInstanceId(version < 5 ? null : instanceId())
                 .protocolType(ConsumerProtocol.TYPE)
-                .protocols(protocols(subscribed))
+                .protocols(protocols(subscribed, preferred))
                 .reason(version < 8 ? null : shortened(join.reason())),
         JoinGroupResponse.class,
         settings.rebalanceTimeoutMs());
   }
 
-  private static List<JoinGroupRequestProtocol> protocols(Subscribed subscribed) {
-    return Arrays.stream(Assignor.values())
+  /** A member votes for the first of its assignors that all members have. */
+  private static List<JoinGroupRequestProtocol> protocols(
+      Subscribed subscribed, Optional<Assignor> preferred) {
+    return Stream.concat(preferred.stream(), Arrays.stream(Assignor.values()))
+        .distinct()
         .map(
             assignor ->
                 new JoinGroupRequestProtocol()

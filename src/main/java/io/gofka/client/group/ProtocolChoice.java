@@ -3,8 +3,9 @@ package io.gofka.client.group;
 import io.gofka.common.ErrorCode;
 
 /**
- * Decides which group protocol a member uses. It begins with the consumer protocol, and changes
- * only when the coordinator refuses the one in use, since a change costs it its partitions.
+ * Decides which group protocol a member uses. Unless the user has chosen one, it begins with the
+ * consumer protocol, and changes only when the group is a classic one or the coordinator refuses
+ * the one in use, since a change costs it its partitions.
  */
 final class ProtocolChoice {
   /** A group can change its type while a member tries. After so many changes, both are refused. */
@@ -15,8 +16,12 @@ final class ProtocolChoice {
   private int changesWithoutSuccess;
 
   ProtocolChoice(GroupSettings settings) {
-    isFixed = settings.hasOwnSessionTimeout();
-    isClassic = isFixed;
+    isFixed = settings.protocol() != GroupProtocol.AUTO;
+    isClassic = settings.protocol() == GroupProtocol.CLASSIC;
+  }
+
+  boolean mayConvertGroup() {
+    return isFixed;
   }
 
   boolean isClassic() {

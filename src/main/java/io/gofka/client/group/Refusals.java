@@ -25,6 +25,13 @@ final class Refusals {
   }
 
   private String text(ErrorCode error) {
+    if (settings.protocol() == GroupProtocol.CONSUMER
+        && (error == ErrorCode.GROUP_ID_NOT_FOUND || error == ErrorCode.UNSUPPORTED_VERSION)) {
+      return (error == ErrorCode.GROUP_ID_NOT_FOUND
+              ? "the brokers can't convert it to the consumer protocol; stop its members first"
+              : "the brokers don't offer the consumer protocol; switch it on")
+          + ", or leave out group.protocol=consumer";
+    }
     return switch (error) {
       case FENCED_INSTANCE_ID ->
           "another member with the instance id "

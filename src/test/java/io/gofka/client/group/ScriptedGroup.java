@@ -6,6 +6,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.HeartbeatResponse;
 import io.gofka.protocol.message.JoinGroupRequest;
 import io.gofka.protocol.message.JoinGroupResponse;
@@ -65,6 +66,7 @@ final class ScriptedGroup {
       case CONSUMER_GROUP_HEARTBEAT -> assignBothPartitions();
       case OFFSET_COMMIT -> commit((OffsetCommitRequest) asked.request(), moved);
       case OFFSET_FETCH -> fetch((OffsetFetchRequest) asked.request(), asked.version());
+      case DESCRIBE_GROUPS -> new DescribeGroupsResponse();
       case LEAVE_GROUP -> new LeaveGroupResponse();
       default -> throw new IllegalStateException("nobody answers " + asked.key());
     };

@@ -98,7 +98,8 @@ public interface ConsumerBuilder<T> {
    * completes.
    *
    * <p>Handlers are called on the Vert.x context on which this method is called; without one, on an
-   * event loop of the client. It is the same for all of them: what they share needs no lock.
+   * event loop of the client. It is the same for all of them: what they share needs no lock. A
+   * consumer that a verticle has started is closed when that is undeployed.
    *
    * @throws IllegalStateException when no group is said
    */
@@ -106,9 +107,9 @@ public interface ConsumerBuilder<T> {
 
   /**
    * Starts, with a handler that may block, such as one that writes to a database by JDBC. It is
-   * called on worker threads of Vert.x, which has 20 by default, for several records at once;
-   * {@code concurrency(1)} prevents that. A record is acknowledged when the handler returns. It
-   * must {@code await()} each {@code Uni} that it creates, since nobody else subscribes to it; a
+   * called on worker threads of the client: as many as {@link #concurrency(int)} says, or else one
+   * for each partition, up to 100. A record is acknowledged when the handler returns. It must
+   * {@code await()} each {@code Uni} that it creates, since nobody else subscribes to it; a
    * forgotten {@code send} is logged as a mistake.
    */
   RunningConsumer startBlocking(BlockingHandler<? super T> handler);

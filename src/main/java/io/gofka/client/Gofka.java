@@ -41,7 +41,8 @@ public interface Gofka extends Sender, AutoCloseable {
   interface Builder {
     /**
      * Uses this Vert.x. Default: the one on whose context {@link #connect()} is called; without
-     * one, a new Vert.x that is closed with the client.
+     * one, a new Vert.x that is closed with the client. Closing a Vert.x closes its clients, after
+     * the {@code stop()} of its verticles; undeploying a verticle closes none.
      */
     Builder vertx(Vertx vertx);
 
@@ -139,7 +140,8 @@ public interface Gofka extends Sender, AutoCloseable {
   /**
    * Ends everything: consumers finish the records they are at and commit, buffered records are
    * sent, connections are closed. After 30 seconds, what is left is given up. Waits for it, except
-   * on an event loop, where {@link #closed()} tells when it is done. May be called again.
+   * on an event loop and in a handler, where {@link #closed()} tells when it is done. May be called
+   * again.
    */
   @Override
   void close();

@@ -68,10 +68,7 @@ public final class UserAdmin {
       done =
           done.compose(
                   before ->
-                      cluster
-                          .loop()
-                          .vertx()
-                          .executeBlocking(() -> upsertion(user, password, scram, iterations)))
+                      cluster.loop().offload(() -> upsertion(user, password, scram, iterations)))
               .compose(request -> alter(user, request));
     }
     return done;

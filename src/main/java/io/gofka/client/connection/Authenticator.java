@@ -102,7 +102,7 @@ final class Authenticator {
   private Future<byte[]> salted(Salting wanted) {
     if (!wanted.equals(salting) || saltedPassword.failed()) {
       salting = wanted;
-      saltedPassword = loop.vertx().executeBlocking(() -> wanted.apply(login.password()), false);
+      saltedPassword = loop.offload(() -> wanted.apply(login.password()));
     }
     return saltedPassword;
   }

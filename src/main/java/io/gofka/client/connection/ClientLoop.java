@@ -7,6 +7,10 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
+import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.WorkerPool;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
 
@@ -15,6 +19,10 @@ import java.util.function.Supplier;
  * any thread, and get their answers on the context from which they subscribed.
  */
 public final class ClientLoop {
+  /** One brings a worker verticle its answers; its subscribers may use the others. */
+  private static final int ANSWER_THREADS = 4;
+
+  private final ExecutorService worker = ClientThreads.atMost(1, "gofka-client-worker");
   private final Vertx vertx;
   private final Context context;
   private volatile boolean isClosed;
@@ -86,6 +94,25 @@ public final class ClientLoop {
     return answer.future();
   }
 
+  /**
+   * Does work of the client that would hold this loop up, one piece after the other, on a thread
+   * that runs no code of users. The future completes on this loop.
+   */
+  @SuppressWarnings("CatchingThrowable")
+  public <T> Future<T> offload(Callable<T> work) {
+    Promise<T> done = Promise.promise();
+    worker.execute(
+        () -> {
+          try {
+            T result = work.call();
+            deliver(context, () -> done.tryComplete(result));
+          } catch (Throwable failure) { // Whatever it is: somebody waits for the outcome.
+            deliver(context, () -> done.tryFail(failure));
+          }
+        });
+    return done.future();
+  }
+
   /** Completes on this loop after a time. */
   public Future<Void> pause(long ms) {
     Promise<Void> over = Promise.promise();
@@ -102,7 +129,7 @@ public final class ClientLoop {
   /**
    * The context on which a subscriber gets its answers: also its own, or this one. But a worker
    * verticle may wait for an answer, which its own context would deliver after the wait. It gets
-   * its answers on another worker context.
+   * its answers on another worker context, whose threads are not those that may all be waiting.
    */
   public Context callersContext() {
     Context own = handlersContext();
@@ -111,7 +138,15 @@ public final class ClientLoop {
     }
     Context answers = own.get(ClientLoop.class);
     if (answers == null) {
-      answers = ((ContextInternal) own).owner().createContext(own.threadingModel());
+      VertxInternal owner = ((ContextInternal) own).owner();
+      answers =
+          owner
+              .contextBuilder()
+              .withThreadingModel(own.threadingModel())
+              .withCloseFuture(((ContextInternal) own).closeFuture())
+              .withWorkerPool(
+                  new WorkerPool(ClientThreads.atMost(ANSWER_THREADS, "gofka-answers"), null))
+              .build();
       own.put(ClientLoop.class, answers);
     }
     return answers;

@@ -8,6 +8,7 @@ import io.gofka.common.HostNames;
 import io.gofka.common.HostPort;
 import io.gofka.common.TlsFailure;
 import io.vertx.core.Future;
+import io.vertx.core.internal.CloseFuture;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.ConnectOptions;
 import io.vertx.core.net.NetClient;
@@ -33,6 +34,7 @@ final class Connector {
   private final ClientLoop loop;
   private final ClientSettings settings;
   private final NodeAddresses addresses;
+  private final CloseFuture resources = new CloseFuture();
   private final NetClient net;
   private final HostNames names;
   private final Optional<Authenticator> authenticator;
@@ -42,13 +44,14 @@ final class Connector {
     this.loop = loop;
     this.settings = settings;
     this.addresses = addresses;
+    NetClientOptions options =
+        new NetClientOptions()
+            .setConnectTimeout(settings.connectTimeoutMs())
+            .setTcpNoDelay(true)
+            .setTcpKeepAlive(true);
     this.net =
-        loop.vertx()
-            .createNetClient(
-                new NetClientOptions()
-                    .setConnectTimeout(settings.connectTimeoutMs())
-                    .setTcpNoDelay(true)
-                    .setTcpKeepAlive(true));
+        Verticles.createDetached(
+            loop.context(), resources, () -> loop.vertx().createNetClient(options));
     this.names = new HostNames(loop.vertx());
     ClientSecurity security = settings.security();
     this.authenticator =
@@ -129,7 +132,7 @@ final class Connector {
       return Future.succeededFuture();
     }
     if (tlsFiles.failed()) {
-      tlsFiles = loop.vertx().executeBlocking(() -> load(tls.get()), false).mapEmpty();
+      tlsFiles = loop.offload(() -> load(tls.get())).mapEmpty();
     }
     return tlsFiles;
   }
@@ -183,7 +186,7 @@ final class Connector {
   }
 
   Future<Void> close() {
-    return net.close();
+    return resources.close();
   }
 
   static ClientException closed() {

@@ -4,20 +4,31 @@ import io.gofka.client.ConsumerBuilder.BlockingHandler;
 import io.gofka.client.consume.order.Task;
 import io.gofka.client.send.ForgottenSends;
 import io.vertx.core.Context;
+import io.vertx.core.internal.ContextInternal;
+import java.util.concurrent.Executor;
 
-/** Calls a handler that may block, on worker threads. */
+/** Calls a handler that may block: each running task has a worker thread of the client. */
 final class BlockingHandlers<T> implements Handlers {
-  /** The consumer for which this thread runs a handler. */
-  private static final ThreadLocal<Shell> CONSUMER = new ThreadLocal<>();
+  /** Threads of a consumer without a concurrency, which otherwise has one for each partition. */
+  static final int MAX_PARTITION_THREADS = 100;
 
-  private final Context context;
+  /** The handlers of which this thread runs one. */
+  private static final ThreadLocal<BlockingHandlers<?>> RUNNING = new ThreadLocal<>();
+
+  private final Executor threads;
+  private final ContextInternal context;
   private final BlockingHandler<? super T> handler;
   private final Items<T> items;
   private final Shell consumer;
 
   BlockingHandlers(
-      Context context, BlockingHandler<? super T> handler, Items<T> items, Shell consumer) {
-    this.context = context;
+      Executor threads,
+      Context context,
+      BlockingHandler<? super T> handler,
+      Items<T> items,
+      Shell consumer) {
+    this.threads = threads;
+    this.context = (ContextInternal) context;
     this.handler = handler;
     this.items = items;
     this.consumer = consumer;
@@ -25,22 +36,31 @@ final class BlockingHandlers<T> implements Handlers {
 
   /** Whether this thread runs a handler of it, which would wait for itself. */
   static boolean isHandlerOf(Shell consumer) {
-    return CONSUMER.get() == consumer;
+    return RUNNING.get() != null && RUNNING.get().consumer == consumer;
+  }
+
+  /** Whether this thread is one of these, and runs a handler. */
+  static boolean isHandlerOn(Executor threads) {
+    return RUNNING.get() != null && RUNNING.get().threads == threads;
   }
 
   @Override
   public void begin(Task task) {
-    context.executeBlocking(
-        () -> {
-          consumer.outcomes().accept(run(new TaskCalls<>(task, items)));
-          return null;
-        },
-        false);
+    if (consumer.closed().isComplete()) {
+      return; // The threads may be gone.
+    }
+    threads.execute(() -> context.dispatch(() -> report(run(new TaskCalls<>(task, items)))));
+  }
+
+  private void report(Outcome outcome) {
+    if (!consumer.closed().isComplete()) { // Afterwards, the event loop may be gone.
+      consumer.outcomes().accept(outcome);
+    }
   }
 
   @SuppressWarnings("CatchingThrowable")
   private Outcome run(TaskCalls<T> calls) {
-    CONSUMER.set(consumer);
+    RUNNING.set(this);
     try {
       while (calls.hasNext()) {
         ForgottenSends watch = ForgottenSends.watch();
@@ -55,7 +75,7 @@ final class BlockingHandlers<T> implements Handlers {
     } catch (Throwable failure) { // Whatever it is: without an outcome, the record would be lost.
       return calls.failed(failure);
     } finally {
-      CONSUMER.remove();
+      RUNNING.remove();
     }
   }
 }

@@ -100,8 +100,7 @@ record Builder<T>(Consumers consumers, ConsumerPlan plan, Items<T> item)
   @Override
   public RunningConsumer startBlocking(BlockingHandler<? super T> handler) {
     Objects.requireNonNull(handler, "handler");
-    return consumers.start(
-        plan, (context, shell) -> new BlockingHandlers<>(context, handler, item, shell));
+    return consumers.startBlocking(plan, handler, item);
   }
 
   @Override

@@ -2,10 +2,13 @@ package io.gofka.client.consume;
 
 import io.gofka.client.Codec;
 import io.gofka.client.ConsumerBuilder;
+import io.gofka.client.ConsumerBuilder.BlockingHandler;
 import io.gofka.client.Delivery;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.ClientThreads;
+import io.gofka.client.connection.Verticles;
 import io.gofka.client.consume.ConsumerShell.Guarantee;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.group.Subscription;
@@ -18,6 +21,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Flow.Subscriber;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -32,6 +36,9 @@ public final class Consumers {
 
   private final ClientLoop loop;
   private final Function<ConsumerPlan, ClusterAccess> access;
+
+  /** For handlers that block. The rules of each consumer limit how many of them run. */
+  private final ExecutorService threads = ClientThreads.oneForEachTask("gofka-handler");
 
   /** Only on the client's event loop. */
   private final Set<Shell> running = new HashSet<>();
@@ -68,7 +75,21 @@ public final class Consumers {
     return start(plan, plan.handlerRules(), Guarantee.AT_LEAST_ONCE, handlers);
   }
 
-  /** The same, with offsets that are committed in transactions. */
+  <T> RunningConsumer startBlocking(
+      ConsumerPlan plan, BlockingHandler<? super T> handler, Items<T> item) {
+    return start(
+        plan,
+        plan.handlerRules().ifUnlimited(BlockingHandlers.MAX_PARTITION_THREADS),
+        Guarantee.AT_LEAST_ONCE,
+        (context, shell) -> new BlockingHandlers<>(threads, context, handler, item, shell));
+  }
+
+  /** Whether this thread runs a handler, for which {@link #close} waits. */
+  public boolean isInHandler() {
+    return BlockingHandlers.isHandlerOn(threads);
+  }
+
+  /** As {@link #start}, with offsets that are committed in transactions. */
   RunningConsumer startTransactional(
       ConsumerPlan plan, BiFunction<Context, ConsumerShell, Handlers> handlers) {
     if (plan.isQueue()) {
@@ -97,6 +118,7 @@ public final class Consumers {
             ? DeadLetters.inTransactions((ConsumerShell) shell)
             : DeadLetters.directly(shell.cluster());
     begin(shell, plan, handlers.apply(context, shell), letters);
+    endWithVerticle(context, shell, HANDLERS_MS);
     return new StartedConsumer(loop, shell);
   }
 
@@ -120,6 +142,17 @@ public final class Consumers {
     deliveries.onSubscribe(new DeliveryStream(loop, shell, deliveries));
     begin(shell, plan, deliveries, DeadLetters.directly(shell.cluster()));
     shell.closed().onComplete(end -> deliveries.end(Optional.ofNullable(end.cause())));
+    endWithVerticle(context, shell, DeliveryStream.ACKS_MS);
+  }
+
+  private void endWithVerticle(Context context, Shell shell, long handlersMs) {
+    Verticles.endWith(
+        context,
+        () -> {
+          loop.deliver(loop.context(), () -> shell.close(Optional.empty(), handlersMs));
+          return shell.closed();
+        },
+        shell.closed());
   }
 
   private Shell shell(
@@ -158,7 +191,10 @@ public final class Consumers {
         });
   }
 
-  /** Closes all within a time: running handlers finish, and offsets are committed. */
+  /**
+   * Closes all within a time: running handlers finish, and offsets are committed. Blocking handlers
+   * that take longer are interrupted.
+   */
   public Future<Void> close(long timeoutMs) {
     isClosed = true;
     long maxMs = Math.max(0, timeoutMs - LAST_STEPS_MS);
@@ -168,6 +204,7 @@ public final class Consumers {
                     List.copyOf(running).stream()
                         .map(shell -> shell.close(Optional.empty(), maxMs))
                         .toList())
+                .onComplete(closed -> threads.shutdownNow())
                 .mapEmpty());
   }
 }

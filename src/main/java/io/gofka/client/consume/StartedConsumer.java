@@ -50,7 +50,7 @@ final class StartedConsumer implements RunningConsumer {
     return Uni.createFrom()
         .emitter(
             emitter -> {
-              Context subscriber = Vertx.currentContext();
+              Context subscriber = Vertx.currentContext() == null ? null : loop.callersContext();
               shell
                   .closed()
                   .onComplete(

@@ -158,7 +158,7 @@ final class GofkaClient implements Gofka {
   @Override
   public void close() {
     lifecycle.close();
-    if (lifecycle.mayBlock()) {
+    if (lifecycle.mayBlock() && !consumers.isInHandler()) {
       lifecycle.await();
     }
   }

@@ -1,6 +1,7 @@
 package io.gofka.client.facade;
 
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.Verticles;
 import io.gofka.common.Clock;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
@@ -45,7 +46,7 @@ final class Lifecycle {
   private final int closeMs;
   private final AtomicBoolean begun = new AtomicBoolean();
   private final Promise<Void> done = Promise.promise();
-  private final Closeable onVertxClose = completion -> close().onComplete(completion);
+  private final Closeable onVertxClose = completion -> closeAfterVerticles().onComplete(completion);
 
   /**
    * @param ownsVertx whether nobody else uses the Vert.x of the client; then its threads are
@@ -74,21 +75,24 @@ final class Lifecycle {
     keeper.start();
   }
 
+  /** Verticles may use the client in their {@code stop()}. */
+  private Future<Void> closeAfterVerticles() {
+    return Verticles.undeployAll(loop.vertx()).compose(undeployed -> close());
+  }
+
   /** Tells each subscriber on its own context. */
   Uni<Void> whenClosed() {
     return Uni.createFrom()
         .emitter(
             emitter -> {
               Context own = Vertx.currentContext();
-              done.future()
-                  .onComplete(
-                      closed -> {
-                        if (own == null || isOwn(own)) {
-                          emitter.complete(null);
-                        } else {
-                          own.runOnContext(v -> emitter.complete(null));
-                        }
-                      });
+              if (own == null || isOwn(own)) {
+                done.future().onComplete(closed -> emitter.complete(null));
+              } else {
+                Context subscriber = loop.callersContext();
+                done.future()
+                    .onComplete(closed -> loop.deliver(subscriber, () -> emitter.complete(null)));
+              }
             });
   }
 

@@ -206,7 +206,8 @@ final class PartitionFetch {
     boolean wasEmpty = buffer.isEmpty();
     if (bytes.readableBytes() >= askBytes / 2) {
       adapt(reply);
-      growTo(new RecordBatch(bytes, bytes.readerIndex()).sizeInBytes()); // The next may be as large.
+      growTo(
+          new RecordBatch(bytes, bytes.readerIndex()).sizeInBytes()); // The next may be as large.
     }
     offset = batches.nextOffset();
     fetchedEpoch = hasFetched ? Math.max(fetchedEpoch, batches.lastEpoch()) : batches.lastEpoch();

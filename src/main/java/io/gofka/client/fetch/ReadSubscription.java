@@ -4,11 +4,14 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.client.connection.Verticles;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,8 @@ final class ReadSubscription<T>
   private static final int MAX_BULK_BYTES = 256 * 1024;
 
   private final ClientLoop loop;
+  private final Context context;
+  private final Promise<Void> ended = Promise.promise();
   private final Set<ReadSubscription<?>> open;
   private final ReadRange range;
   private final Function<StoredRecord, T> toItem;
@@ -72,7 +77,8 @@ final class ReadSubscription<T>
     this.toItem = toItem;
     this.lookup = lookup;
     this.fetcher = new Fetcher(cluster, settings, this);
-    this.queue = new SubscriberQueue<>(loop.callersContext(), subscriber, this);
+    this.context = loop.callersContext();
+    this.queue = new SubscriberQueue<>(context, subscriber, this);
     this.subscriber = subscriber;
   }
 
@@ -81,9 +87,17 @@ final class ReadSubscription<T>
     subscriber.onSubscribe(queue);
     try {
       loop.run(this::findOffsets);
+      Verticles.endWith(context, this::onUndeployed, ended.future());
     } catch (IllegalStateException | RejectedExecutionException closed) {
       queue.fail(closed);
     }
+  }
+
+  /** Called by any thread. A failure, since the subscriber must not take its range for complete. */
+  private Future<?> onUndeployed() {
+    var cause = new IllegalStateException("the verticle that reads is undeployed");
+    loop.deliver(loop.context(), () -> fail(cause));
+    return ended.future();
   }
 
   private void findOffsets() {
@@ -193,6 +207,7 @@ final class ReadSubscription<T>
     isOver = true;
     loop.vertx().cancelTimer(partitionTimer);
     open.remove(this);
+    ended.tryComplete();
     return fetcher.close();
   }
 

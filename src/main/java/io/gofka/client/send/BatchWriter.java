@@ -1,6 +1,6 @@
 package io.gofka.client.send;
 
-import io.vertx.core.Context;
+import io.gofka.client.connection.ClientLoop;
 import io.vertx.core.Future;
 
 /**
@@ -12,14 +12,11 @@ final class BatchWriter {
   /** What is smaller is compressed faster than it gets to another thread and back. */
   private static final int MIN_BYTES = 32 * 1024;
 
-  private final Context context;
+  private final ClientLoop loop;
   private Future<Void> last = Future.succeededFuture();
 
-  /**
-   * @param context the client's event loop
-   */
-  BatchWriter(Context context) {
-    this.context = context;
+  BatchWriter(ClientLoop loop) {
+    this.loop = loop;
   }
 
   /** Completes when the request can be sent. */
@@ -27,15 +24,12 @@ final class BatchWriter {
     if (!call.isCompressed() || (last.isComplete() && call.sizeInBytes() < MIN_BYTES)) {
       return Future.succeededFuture(); // The connection writes it.
     }
-    Future<Void> written =
-        context.executeBlocking(
+    last =
+        loop.offload(
             () -> {
               call.write();
               return null;
-            },
-            true);
-    // The worker writes them in their order, but Vert.x may tell the event loop in another one.
-    last = last.transform(before -> written);
+            });
     return last;
   }
 }

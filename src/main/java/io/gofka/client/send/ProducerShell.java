@@ -81,7 +81,7 @@ final class ProducerShell {
     this.connections = cluster.connections();
     this.core =
         new ProducerCore(settings, cluster.settings().maxInFlight(), new SplittableRandom());
-    this.writer = new BatchWriter(loop.context());
+    this.writer = new BatchWriter(loop);
     this.questions = new ClusterQuestions(cluster, core, this::work);
     this.outbox =
         new Outbox(

@@ -184,6 +184,8 @@ class ClientPropertiesTest {
         Map.of(
             "client.id",
             "gofka",
+            "group.protocol",
+            "auto",
             "isolation.level",
             "read_committed",
             "sasl.mechanism",

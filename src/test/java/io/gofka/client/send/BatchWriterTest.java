@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.connection.ClientLoop;
 import io.gofka.common.TopicPartition;
 import io.gofka.record.compression.Codec;
 import io.gofka.record.compression.Compression;
@@ -29,7 +30,8 @@ class BatchWriterTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
-  private final BatchWriter writer = new BatchWriter(context);
+  private final ClientLoop loop = new ClientLoop(vertx, context);
+  private final BatchWriter writer = new BatchWriter(loop);
 
   @AfterEach
   void stop() throws Exception {
@@ -65,7 +67,7 @@ class BatchWriterTest {
           assertTrue(writer.prepare(call(1_000, Codec.GZIP)).isComplete());
           assertTrue(writer.prepare(call(1_000_000, Codec.NONE)).isComplete());
           CountDownLatch asserted = new CountDownLatch(1);
-          context.executeBlocking(() -> asserted.await(20, TimeUnit.SECONDS), true);
+          loop.offload(() -> asserted.await(20, TimeUnit.SECONDS));
           Future<Void> large = writer.prepare(call(1_000_000, Codec.GZIP));
           assertFalse(large.isComplete(), "it waits for the worker thread, which is busy");
           asserted.countDown();

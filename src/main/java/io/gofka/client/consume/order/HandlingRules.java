@@ -37,7 +37,18 @@ public record HandlingRules(Order order, long handlers, Optional<Lists> lists, i
         order,
         handlers,
         lists,
-        Math.max(PartitionStay.MAX_AHEAD, lists.map(Lists::maxRecords).orElse(0)));
+        Math.max(PartitionStay.MAX_AHEAD, oneRound(order, handlers, lists)));
+  }
+
+  /** Records of one partition that it takes to give each handler a full list; 0 without lists. */
+  private static int oneRound(Order order, long handlers, Optional<Lists> lists) {
+    long busy = order == Order.KEY ? Math.min(handlers, Integer.MAX_VALUE) : 1;
+    return (int) Math.min(Integer.MAX_VALUE, busy * lists.map(Lists::maxRecords).orElse(0));
+  }
+
+  /** The same with so many handlers, unless their number is limited already. */
+  public HandlingRules ifUnlimited(int limit) {
+    return handlers == UNLIMITED ? new HandlingRules(order, limit, lists, maxAhead) : this;
   }
 
   /**

@@ -11,6 +11,7 @@ import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -251,6 +252,19 @@ class ConsumptionTest {
     consumption.onOver(all.get(0), 1, nowMs);
     assertEquals(1_001, committable(consumption, stay));
     assertFalse(consumption.start(nowMs).isEmpty());
+  }
+
+  @Test
+  void eachHandlerGetsAFullListFromOnePartition() {
+    Consumption consumption =
+        new Consumption(
+            new HandlingRules(Order.KEY, 8, Optional.of(new Lists(500, 1_000))),
+            HandlerPolicy.FOREVER,
+            source);
+    begin(consumption, P0, Collections.nCopies(5_000, "-").toArray(String[]::new));
+    assertEquals(
+        Collections.nCopies(8, 500),
+        consumption.start(nowMs).stream().map(HandlerTask::size).toList());
   }
 
   @Test

@@ -1,0 +1,57 @@
+package io.gofka.client.connection;
+
+import io.vertx.core.spi.VertxThreadFactory;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Worker threads of the client. It uses none of the worker pool of its Vert.x, since that may be
+ * full of users' code that waits for the client. The threads begin when they are needed, end when
+ * they are idle, and keep no program alive.
+ */
+public final class ClientThreads {
+  private static final long IDLE_SECONDS = 10;
+
+  private ClientThreads() {}
+
+  /** At most so many threads; further tasks wait in their order. */
+  static ExecutorService atMost(int threads, String name) {
+    var pool =
+        new ThreadPoolExecutor(
+            threads,
+            threads,
+            IDLE_SECONDS,
+            TimeUnit.SECONDS,
+            new LinkedBlockingQueue<>(),
+            named(name));
+    pool.allowCoreThreadTimeOut(true);
+    return pool;
+  }
+
+  /** No task waits for a thread. The caller has to limit how many run at once. */
+  public static ExecutorService oneForEachTask(String name) {
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        IDLE_SECONDS,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        named(name));
+  }
+
+  private static ThreadFactory named(String name) {
+    AtomicInteger count = new AtomicInteger();
+    return work -> {
+      Thread thread =
+          VertxThreadFactory.INSTANCE.newVertxThread(
+              work, name + "-" + count.getAndIncrement(), true, 0, TimeUnit.SECONDS);
+      thread.setDaemon(true);
+      return thread;
+    };
+  }
+}

@@ -17,6 +17,13 @@ public enum HeapShare {
   SHARE_SESSIONS(16),
   /** What the leaders of partitions keep for share groups. */
   SHARE_PARTITIONS(8),
+  /**
+   * The state of each kind of coordinator: groups with their offsets, transactional ids, share
+   * state.
+   */
+  COORDINATOR(4),
+  /** The stories of the groups' rebalances. */
+  STORIES(16),
   /** The elements of one request, with what its answer needs. */
   REQUEST(2);
 

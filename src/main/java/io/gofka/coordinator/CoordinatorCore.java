@@ -26,6 +26,7 @@ public final class CoordinatorCore<R, M extends StateMachine<R>> {
   static final int MAX_WAITING = 100_000;
 
   private final M machine;
+  private final CoordinatorMemory memory;
   private final PendingWrites<R> writes = new PendingWrites<>();
   private final CommitTimeouts<R> timeouts;
 
@@ -53,12 +54,18 @@ public final class CoordinatorCore<R, M extends StateMachine<R>> {
     void on(M machine, Step<R> step, long requestId);
   }
 
+  /** Without a limit for the memory. */
+  public CoordinatorCore(M machine, long commitTimeoutMs) {
+    this(machine, commitTimeoutMs, new CoordinatorMemory(Long.MAX_VALUE, machine::heapBytes));
+  }
+
   /**
    * @param commitTimeoutMs how long requests wait until their records are committed; after that
    *     they fail with a retriable error
    */
-  public CoordinatorCore(M machine, long commitTimeoutMs) {
+  public CoordinatorCore(M machine, long commitTimeoutMs, CoordinatorMemory memory) {
     this.machine = machine;
+    this.memory = memory;
     this.timeouts = new CommitTimeouts<>(commitTimeoutMs);
   }
 
@@ -163,6 +170,10 @@ public final class CoordinatorCore<R, M extends StateMachine<R>> {
 
   CommitTimeouts<R> timeouts() {
     return timeouts;
+  }
+
+  CoordinatorMemory memory() {
+    return memory;
   }
 
   PendingWrites<R> writes() {

@@ -7,6 +7,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.HeapShare;
 import io.gofka.common.MovableClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.LogShards;
@@ -70,6 +71,10 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   private final Clock clock;
   private final LeadershipCheckShell leadership;
   private final Map<Integer, Led<R, M>> led = new TreeMap<>();
+  private final CoordinatorMemory memory =
+      new CoordinatorMemory(
+          HeapShare.COORDINATOR.of(HeapShare.HEAP_BYTES),
+          () -> led.values().stream().mapToLong(one -> one.coordinator.heapBytes()).sum());
   private final List<Address<?, ?>> served = new ArrayList<>();
   private final List<Future<Void>> registrations = new ArrayList<>();
   private int numPartitions;
@@ -366,7 +371,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
             new CoordinatorLogShell<>(bus, shards, partition, leaderEpoch, settings, codec),
             () ->
                 new CoordinatorCore<>(
-                    newStateMachine(partition, leaderEpoch), settings.commitTimeoutMs()),
+                    newStateMachine(partition, leaderEpoch), settings.commitTimeoutMs(), memory),
             lastAppend -> {
               LOG.warn("Coordinator of {} may differ from its log and loads it again", partition);
               if (clock.nowMs() - beganMs > FAULTLESS_MS) {

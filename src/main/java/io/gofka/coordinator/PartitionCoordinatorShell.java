@@ -207,6 +207,11 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
     return (Future<A>) promise.future();
   }
 
+  /** See {@link StateMachine#heapBytes}; 0 until the log is loaded. */
+  long heapBytes() {
+    return core == null ? 0 : core.machine().heapBytes();
+  }
+
   /** What the state machine knows; changes nothing. */
   <A> A query(Function<M, A> question) {
     ensureActive();

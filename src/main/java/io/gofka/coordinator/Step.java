@@ -198,6 +198,17 @@ public final class Step<R> {
     }
   }
 
+  /**
+   * To be called before a client's request adds a key to the state.
+   *
+   * @param what the kind of the keys, in the plural, for the message
+   * @param bytes that the key will count in {@link StateMachine#heapBytes}
+   * @throws ApiException POLICY_VIOLATION when the broker's memory for them is full
+   */
+  public void admit(String what, long bytes) {
+    core.memory().admit(this, what, bytes);
+  }
+
   // ---- others
 
   /**

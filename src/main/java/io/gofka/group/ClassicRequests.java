@@ -79,6 +79,7 @@ final class ClassicRequests {
       step.commit(records, later -> {});
       return (ClassicGroup) groups.get(join.groupId());
     }
+    groups.admit(step, join.groupId());
     ClassicGroup fresh = classic.newGroup(join.groupId(), step.moment());
     groups.put(fresh);
     return fresh;

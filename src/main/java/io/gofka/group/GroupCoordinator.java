@@ -165,6 +165,11 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     shares.onLoaded(step);
   }
 
+  @Override
+  public long heapBytes() {
+    return groups.heapBytes();
+  }
+
   // ---- offsets
 
   /** Answered with one {@link ErrorCode} for each offset. */

@@ -52,6 +52,9 @@ final class GroupOffsets implements GroupTable.Offsets {
   private static final Comparator<OffsetRecord> BY_KEY =
       Comparator.comparing(OffsetRecord::groupId).thenComparing(OffsetRecord::partition);
 
+  /** An offset with its key, without the characters of its topic and its metadata. */
+  private static final int OFFSET_BYTES = 300;
+
   private final GroupSettings settings;
   private final GroupChanges changes;
   private final Map<String, NavigableMap<TopicPartition, Held>> committed = new TreeMap<>();
@@ -62,6 +65,8 @@ final class GroupOffsets implements GroupTable.Offsets {
 
   /** Counts the records in the order of the log. */
   private long nextPosition;
+
+  private long heapBytes;
 
   /**
    * @param sinceMs monotonic
@@ -122,8 +127,9 @@ final class GroupOffsets implements GroupTable.Offsets {
     pending.delete(record.groupId(), record.partition());
     NavigableMap<TopicPartition, Held> offsets = committed.get(record.groupId());
     if (offsets != null) {
-      offsets.remove(record.partition());
+      heapBytes -= bytesOf(record.partition(), offsets.remove(record.partition()));
       if (offsets.isEmpty()) {
+        heapBytes -= bytesOf(record.groupId());
         committed.remove(record.groupId());
       }
     }
@@ -157,9 +163,42 @@ final class GroupOffsets implements GroupTable.Offsets {
   }
 
   private void put(OffsetRecord record, long nowMs, long position) {
-    committed
-        .computeIfAbsent(record.groupId(), id -> new TreeMap<>())
-        .put(record.partition(), new Held(record.value().orElseThrow(), nowMs, position));
+    NavigableMap<TopicPartition, Held> offsets =
+        committed.computeIfAbsent(record.groupId(), id -> new TreeMap<>());
+    if (offsets.isEmpty()) {
+      heapBytes += bytesOf(record.groupId());
+    }
+    Held held = new Held(record.value().orElseThrow(), nowMs, position);
+    Held before = offsets.put(record.partition(), held);
+    heapBytes += bytesOf(record.partition(), held) - bytesOf(record.partition(), before);
+  }
+
+  @Override
+  public long heapBytes() {
+    return heapBytes;
+  }
+
+  /** What the offsets of a new group will count in {@link #heapBytes}. */
+  static long bytesOf(CommitOffsets commit) {
+    return bytesOf(commit.groupId())
+        + commit.offsets().stream()
+            .mapToLong(offset -> bytesOf(offset.partition(), offset.metadata()))
+            .sum();
+  }
+
+  private static long bytesOf(String groupId) {
+    return OFFSET_BYTES + (long) groupId.length();
+  }
+
+  /**
+   * @param held null for none
+   */
+  private static long bytesOf(TopicPartition partition, Held held) {
+    return held == null ? 0 : bytesOf(partition, held.offset().metadata());
+  }
+
+  private static long bytesOf(TopicPartition partition, String metadata) {
+    return (long) OFFSET_BYTES + partition.topic().length() + metadata.length();
   }
 
   // ---- commit

@@ -142,9 +142,10 @@ final class OffsetCommits {
         });
   }
 
-  private static void checkRequest(Step<GroupRecord> step, CommitOffsets commit) {
+  private void checkRequest(Step<GroupRecord> step, CommitOffsets commit) {
     step.checkRoom();
     GroupNames.checkSize(commit.groupId(), ErrorCode.INVALID_GROUP_ID);
+    groups.admit(step, commit.groupId(), () -> GroupOffsets.bytesOf(commit));
   }
 
   /** Counts the records as in flight until the returned outcome, which answers the request. */

@@ -67,6 +67,11 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     }
   }
 
+  @Override
+  public long heapBytes() {
+    return ids.heapBytes();
+  }
+
   // ---- a producer starts
 
   /** Answered with {@link ProducerResult}. */
@@ -74,6 +79,9 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     if (init.timeoutMs() <= 0 || init.timeoutMs() > settings.maxTimeoutMs()) {
       step.answer(requestId, ProducerResult.refused(ErrorCode.INVALID_TRANSACTION_TIMEOUT));
       return;
+    }
+    if (ids.get(init.transactionalId()).isEmpty()) {
+      step.admit("transactional ids", TransactionalIds.bytesOf(init.transactionalId()));
     }
     initProducer(step, requestId, init, OptionalLong.empty());
   }

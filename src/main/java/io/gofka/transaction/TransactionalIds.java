@@ -30,6 +30,9 @@ final class TransactionalIds {
 
   private static final int CHARS_PER_TOMBSTONE = 16;
 
+  /** An entry with its metadata and the name of its client, without the characters of the id. */
+  private static final int ENTRY_BYTES = 400;
+
   private static final class Entry {
     private TransactionMetadata metadata;
     private long updatedMs = Retention.BEFORE_LOADING;
@@ -42,6 +45,7 @@ final class TransactionalIds {
   private final Deadlines<String> timeouts = new Deadlines<>();
   private final Retention retention = new Retention();
   private OptionalLong nextExpiryCheckMs = OptionalLong.empty();
+  private long heapBytes;
 
   TransactionalIds(TransactionSettings settings) {
     this.settings = settings;
@@ -49,16 +53,26 @@ final class TransactionalIds {
 
   void replay(TransactionRecord record) {
     String id = record.transactionalId();
+    int before = entries.size();
     record
         .value()
         .ifPresentOrElse(
             metadata -> entries.computeIfAbsent(id, unused -> new Entry()).metadata = metadata,
             () -> entries.remove(id));
+    heapBytes += (entries.size() - before) * bytesOf(id);
     if (record.value().filter(metadata -> metadata.state().isOpen()).isPresent()) {
       open.add(id);
     } else {
       open.remove(id);
     }
+  }
+
+  static long bytesOf(String id) {
+    return ENTRY_BYTES + 2L * id.length();
+  }
+
+  long heapBytes() {
+    return heapBytes;
   }
 
   void onLoaded(Moment moment) {

@@ -101,6 +101,7 @@ public final class EpochGroups<G extends EpochGroup<?, ?>> {
     if (inTheWay) {
       throw notFound(groupId);
     }
+    table.admit(step, groupId);
     List<GroupRecord> records = new ArrayList<>(other.map(Group::tombstones).orElse(List.of()));
     EpochRecords<?, ?> make = new EpochRecords<>(type, groupId);
     records.add(make.groupEpoch(EpochGroup.FIRST_EPOCH, 0));

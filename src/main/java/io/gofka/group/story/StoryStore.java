@@ -1,6 +1,7 @@
 package io.gofka.group.story;
 
 import io.gofka.common.GroupType;
+import io.gofka.common.HeapShare;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
@@ -65,7 +66,7 @@ public final class StoryStore {
   private long bytes;
 
   public StoryStore() {
-    this(MAX_BYTES);
+    this(Math.min(MAX_BYTES, HeapShare.STORIES.of(HeapShare.HEAP_BYTES)));
   }
 
   StoryStore(long maxBytes) {

@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.config.GroupConfig;
 import io.gofka.coordinator.Deadlines;
+import io.gofka.coordinator.Step;
 import io.gofka.group.story.Stories;
 import io.gofka.group.story.StoryStore;
 import io.gofka.metadata.image.ClusterImage;
@@ -14,12 +15,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 
 /**
  * The groups of one partition of {@code __consumer_offsets}, of all kinds, and what they share:
  * timers, the cluster's metadata, and their settings.
  */
 public final class GroupTable {
+  /** A group of any kind with its timers and its story, without its members and its id. */
+  private static final int GROUP_BYTES = 2_000;
+
+  /** A member with a usual subscription and assignment. */
+  private static final int MEMBER_BYTES = 1_000;
+
   private final Map<String, Group> groups = new TreeMap<>();
   private final Deadlines<GroupTimer> deadlines = new Deadlines<>();
   private final GroupChanges changes;
@@ -32,6 +40,9 @@ public final class GroupTable {
     boolean has(String groupId);
 
     Set<String> groupIds();
+
+    /** An estimate of their memory. */
+    long heapBytes();
   }
 
   public GroupTable(ClusterView cluster, GroupChanges changes, Offsets offsets, StoryStore store) {
@@ -74,6 +85,32 @@ public final class GroupTable {
   /** A copy, in the order of the ids. */
   public List<Group> all() {
     return List.copyOf(groups.values());
+  }
+
+  /** An estimate of the memory of all groups and their offsets. */
+  public long heapBytes() {
+    return offsets.heapBytes()
+        + groups.values().stream().mapToLong(group -> bytesOf(group.groupId(), group.size())).sum();
+  }
+
+  private static long bytesOf(String groupId, int members) {
+    return GROUP_BYTES + 2L * groupId.length() + (long) members * MEMBER_BYTES;
+  }
+
+  /**
+   * To be called before the first member joins a group.
+   *
+   * @throws ApiException POLICY_VIOLATION when the group is new and there is no memory for it
+   */
+  public void admit(Step<GroupRecord> step, String groupId) {
+    admit(step, groupId, () -> bytesOf(groupId, 1));
+  }
+
+  /** The same for anything else that may create a group. */
+  public void admit(Step<GroupRecord> step, String groupId, LongSupplier bytes) {
+    if (!groups.containsKey(groupId) && !hasOffsets(groupId)) {
+      step.admit("groups", bytes.getAsLong());
+    }
   }
 
   /** Adds a group, in place of the one with its id. */

@@ -63,11 +63,19 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
     this.pruning = new LogPruning(table, settings, partition, shard);
   }
 
+  @Override
+  public long heapBytes() {
+    return table.heapBytes();
+  }
+
   // ---- operations
 
   void on(Step<ShareRecord> step, long requestId, StateOperation operation) {
     Decision decision;
     try {
+      if (operation instanceof Initialize && table.get(operation.key()).isEmpty()) {
+        step.admit("partitions of share groups", StateTable.bytesOf(operation.key()));
+      }
       decision = decide(operation, step.timestampMs());
     } catch (ApiException refused) {
       decision = new Decision(List.of(), StateResult.failed(refused));

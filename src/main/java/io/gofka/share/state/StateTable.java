@@ -16,6 +16,9 @@ import java.util.Set;
  * no one else writes to it, and a table with a record that the log has refused is dropped.
  */
 final class StateTable {
+  private static final int ENTRY_BYTES = 300;
+  private static final int BATCH_BYTES = 44;
+
   /**
    * @param snapshotOffset no record of this key below this offset is needed
    * @param numUpdates since that snapshot
@@ -76,6 +79,20 @@ final class StateTable {
   /** The key with the oldest snapshot comes first. */
   Set<ShareKey> keys() {
     return Collections.unmodifiableSet(entries.keySet());
+  }
+
+  /** The estimate for a key without batches. */
+  static long bytesOf(ShareKey key) {
+    return ENTRY_BYTES + 2L * key.groupId().length();
+  }
+
+  long heapBytes() {
+    long bytes = 0;
+    for (Map.Entry<ShareKey, Entry> each : entries.entrySet()) {
+      bytes +=
+          bytesOf(each.getKey()) + (long) each.getValue().state().batches().size() * BATCH_BYTES;
+    }
+    return bytes;
   }
 
   /** The offset of the next record. */

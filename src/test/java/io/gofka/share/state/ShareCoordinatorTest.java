@@ -233,4 +233,13 @@ class ShareCoordinatorTest {
     coordinator.failOver();
     assertEquals(new Tombstone(KEY), coordinator.log.lastEntry().getValue());
   }
+
+  @Test
+  void coordinatorWithoutMemoryLoadsAndServesItsKeysButTakesNoNewOne() {
+    coordinator.limitBytes = 1;
+    coordinator.failOver();
+    assertRefused(ErrorCode.POLICY_VIOLATION, new Initialize(StateFixture.key("other", 0), 1, 0));
+    assertEquals(10, coordinator.done(new Read(KEY, LEADER_EPOCH)).startOffset());
+    coordinator.done(new Initialize(KEY, STATE_EPOCH + 1, 0));
+  }
 }

@@ -9,6 +9,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.CoordinatorCore;
+import io.gofka.coordinator.CoordinatorMemory;
 import io.gofka.coordinator.Effect;
 import io.gofka.coordinator.Moment;
 import io.gofka.coordinator.Step;
@@ -45,6 +46,10 @@ final class StateFixture {
   final NavigableMap<Long, ShareRecord> log = new TreeMap<>();
 
   long endOffset;
+
+  /** From the next {@link #failOver} on. */
+  long limitBytes = Long.MAX_VALUE;
+
   ErrorCode deletionError = ErrorCode.NONE;
 
   private final ShareCoordinatorSettings settings;
@@ -79,7 +84,9 @@ final class StateFixture {
     var partition = new TopicIdPartition(new UUID(9, 9), TopicImage.SHARE_GROUP_STATE, 0);
     core =
         new CoordinatorCore<>(
-            new ShareCoordinator(settings, () -> image, partition, 0), Integer.MAX_VALUE);
+            new ShareCoordinator(settings, () -> image, partition, 0),
+            Integer.MAX_VALUE,
+            new CoordinatorMemory(limitBytes, () -> core.machine().heapBytes()));
     log.forEach(
         (offset, record) -> {
           core.machine().onReplayOffset(offset);

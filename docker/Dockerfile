@@ -7,9 +7,10 @@ FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
 RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip package
-# A Java runtime with what the jar uses, jcmd for looking at a running node, and all charsets for the command line.
+# A Java runtime with what the jar uses, jcmd for looking at a running node, all charsets for the command line, and what
+# JMX and agents in KAFKA_OPTS need.
 RUN modules=$(jdeps --ignore-missing-deps --multi-release 25 --print-module-deps target/gofka.jar) \
-    && jlink --add-modules "$modules,jdk.charsets,jdk.jcmd,jdk.management" \
+    && jlink --add-modules "$modules,jdk.charsets,jdk.jcmd,jdk.management,jdk.management.agent,java.instrument,jdk.httpserver" \
         --strip-debug --no-header-files --no-man-pages --compress zip-6 --output /opt/gofka/java \
     && cp target/gofka.jar /opt/gofka/ \
     # The class archive below is valid only for a jar with this date, which no builder changes afterwards.
@@ -24,6 +25,10 @@ RUN groupadd --gid 10001 gofka \
 COPY --from=build /opt/gofka /opt/gofka
 COPY docker/bin /usr/local/bin
 COPY docker/gofka.yaml /etc/gofka/gofka.yaml
+# Compose files for Kafka's images call their scripts, and alter some of them.
+RUN gofka-links \
+    && chown -R -h gofka:root /etc/confluent /etc/kafka /etc/gofka/storage.properties \
+    && chmod -R g+w /etc/confluent /etc/kafka /etc/gofka/storage.properties
 # Runs a node once and keeps its loaded classes: later ones start in half the time.
 RUN gofka-archive
 # With more arenas, the C library keeps memory for each thread that it could give back.

@@ -8,6 +8,8 @@ server:
     - /bitnami/kafka/data
     - /tmp/kraft-combined-logs
     - /tmp/kafka-logs
+  # Finds files that are mounted where Kafka's images expect them.
+  container_root: /
 
 http:
   address: 0.0.0.0

@@ -45,6 +45,15 @@ class MainTest {
   }
 
   @Test
+  void ignoredInputIsNamedBeforeTheMistakes() throws Exception {
+    Path file = folder.resolve("server.properties");
+    Files.writeString(file, "num.io.threads=2\nnum.partitions=none");
+    List<String> errors = run("server", "--config", file.toString()).errors;
+    assertTrue(errors.get(0).matches("Note: .*num\\.io\\.threads.*"), errors::toString);
+    assertEquals("The configuration has a mistake:", errors.get(1));
+  }
+
+  @Test
   void dataDirectoryInUseEndsWithOneAndASentence() throws Exception {
     Path file = folder.resolve("node.yaml");
     Files.writeString(

@@ -75,6 +75,7 @@ public final class ServerRunner {
     try {
       config = NodeConfigReader.read(file(configFile), environment);
     } catch (ConfigMistakesException mistakes) {
+      mistakes.notes().forEach(note -> errors.println("Note: " + note));
       errors.println(mistakes.getMessage());
       return OptionalInt.of(FAILURE);
     } catch (InvalidPathException noPath) {

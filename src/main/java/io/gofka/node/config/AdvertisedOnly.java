@@ -25,9 +25,14 @@ final class AdvertisedOnly {
       return Optional.empty();
     }
     Setting advertised = values.setting(NAME);
-    String listeners = HOST.matcher(advertised.value()).replaceAll("://0.0.0.0:");
+    String listeners = onAllAddresses(advertised.value());
     return Optional.of(
         advertised.form().assignment(NodeConfigReader.KAFKA + "listeners", listeners));
+  }
+
+  /** Listeners with the same names and ports. */
+  static String onAllAddresses(String advertised) {
+    return HOST.matcher(advertised).replaceAll("://0.0.0.0:");
   }
 
   /**

@@ -11,14 +11,25 @@ public final class ConfigMistakesException extends RuntimeException {
   private static final int MAX_SHOWN = 100;
 
   private final transient List<Mistake> mistakes;
+  private final transient List<String> notes;
 
   public ConfigMistakesException(List<Mistake> mistakes) {
+    this(mistakes, List.of());
+  }
+
+  ConfigMistakesException(List<Mistake> mistakes, List<String> notes) {
     super(message(mistakes), null, false, false);
     this.mistakes = List.copyOf(mistakes);
+    this.notes = List.copyOf(notes);
   }
 
   public List<Mistake> mistakes() {
     return mistakes;
+  }
+
+  /** Sentences about input that was ignored, which may be the cause of a mistake. */
+  public List<String> notes() {
+    return notes;
   }
 
   private static String message(List<Mistake> mistakes) {

@@ -1,6 +1,5 @@
 package io.gofka.node.config;
 
-import io.gofka.common.SimilarName;
 import io.gofka.config.BrokerConfigs;
 import io.gofka.config.ConfigKey;
 import java.util.ArrayList;
@@ -11,127 +10,159 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
  * Reads settings from environment variables: {@code SERVER_NODE_ID} is {@code server.node_id},
  * {@code KAFKA_NUM_PARTITIONS} is {@code kafka.num.partitions}. Each may have the prefix {@code
- * GOFKA_}, and then takes precedence over the same variable without it. Empty variables count as
- * not set.
+ * GOFKA_}, and then takes precedence over the same variable without it; that in turn takes
+ * precedence over Bitnami's {@code KAFKA_CFG_NUM_PARTITIONS}, as it does in that image.
  *
- * <p>Other programs use environment variables, too, so an unknown variable is not a mistake. It is
- * noted in the log when its name resembles that of a setting, or has a prefix that only Gofka's
- * settings have, except for variables of Apache Kafka's start scripts. A variable for a setting
- * that only Kafka has is treated like that setting in a file: it is refused if it would have an
- * effect in Kafka.
+ * <p>A variable for a setting that only Kafka has is treated like that setting in a file: it is
+ * refused if it would have an effect in Kafka. {@link UnknownVariables} judges all others.
  */
 final class EnvironmentSettings {
   static final String PREFIX = "GOFKA_";
 
   static final String WHERE = "environment variable ";
 
-  private static final String OF_LISTENER = "KAFKA_LISTENER_NAME_";
-
-  /** What follows ssl. in a setting: then SASL_SSL_ begins a setting of a listener named SASL. */
-  private static final String SSL_WORDS = "key|trust|client|cipher|enabled|pr|endpoint";
-
+  private static final String KAFKA = "KAFKA_";
   private static final String CLUSTER_ID = "CLUSTER_ID";
 
-  /** Variables that Kubernetes sets for services named kafka, server or broker. */
-  private static final Pattern KUBERNETES_NAME =
-      Pattern.compile(".*_SERVICE_(HOST|PORT)(_.*)?|.*_PORT_\\d+_(TCP|UDP)(_.*)?");
-
-  private static final Pattern KUBERNETES_VALUE = Pattern.compile("(tcp|udp|sctp)://.*");
-
-  /**
-   * Variables of Apache Kafka's scripts and images, of start scripts for Gofka, and of its command
-   * line.
-   */
-  private static final Pattern SCRIPTS =
-      Pattern.compile(
-          "(KAFKA|GOFKA)_(.+_)?(OPTS|HOME|MODE|DEBUG|VERSION|USER|GROUP|URL|DIR|CONFIG_PATH|BOOTSTRAP|LOG4J_.*)"
-              + "|GOFKA_(PASSWORD(_FILE)?|SASL_MECHANISM|TLS(_CA|_CERT|_KEY)?|COMMAND_CONFIG)");
-
-  private static final Pattern OURS_ALONE =
-      Pattern.compile("(KRAFT|VISUALIZER|KAFKA)_.+|" + PREFIX + ".+");
   private static final Pattern OURS =
       Pattern.compile("(SERVER|KRAFT|BROKER|VISUALIZER|KAFKA)_.*|" + PREFIX + ".*");
 
   /** Names of settings that Spring Boot also reads. */
   private static final List<String> OF_SPRING_BOOT = List.of("SERVER_PORT", "SERVER_ADDRESS");
 
-  private EnvironmentSettings() {}
+  private final Map<String, String> known = knownVariables();
+  private final Environment environment;
+  private final GivenSettings given;
+  private final BitnamiImage bitnami;
+  private final List<String> unknown = new ArrayList<>();
 
-  /**
-   * The settings; if several variables set the same key, the last one in the list applies.
-   *
-   * @param notes receives a sentence for each variable that looks like a spelling mistake
-   */
-  static List<Setting> read(Map<String, String> environment, List<String> notes) {
-    SortedMap<String, String> ours =
-        new TreeMap<>(
-            Comparator.comparing((String variable) -> variable.startsWith(PREFIX))
-                .thenComparing(Comparator.naturalOrder()));
-    environment.forEach(
-        (variable, value) -> {
-          if (!value.isBlank() && !isOfKubernetes(variable, value)) {
-            ours.put(variable, value);
-          }
-        });
-    Map<String, String> known = knownVariables();
-    List<Setting> settings = new ArrayList<>();
-    // Other programs use this name, too; it counts only together with the variables of Kafka's
-    // image.
-    String clusterId = environment.getOrDefault(CLUSTER_ID, "").trim();
-    if (!clusterId.isEmpty() && ours.containsKey("KAFKA_PROCESS_ROLES")) {
-      settings.add(setting(NodeKeys.CLUSTER_ID.name(), clusterId, CLUSTER_ID));
+  private EnvironmentSettings(Map<String, String> variables, GivenSettings given) {
+    this.environment = new Environment(variables, given);
+    this.given = given;
+    this.bitnami = new BitnamiImage(environment, given);
+  }
+
+  /** Adds the settings of the variables, and of the files that Kafka's images would read. */
+  static void read(Map<String, String> variables, GivenSettings given) {
+    new EnvironmentSettings(variables, given).read();
+  }
+
+  private void read() {
+    String root = ContainerDefaults.ROOT.environmentVariable();
+    environment
+        .get(PREFIX + root)
+        .or(() -> environment.get(root))
+        .ifPresent(variable -> take(variable, ContainerDefaults.ROOT.name()));
+    environment.readFiles(this::isOfKafka);
+    ContainerDefaults container = new ContainerDefaults(environment, given);
+    container.files(bitnami).forEach(given::readFile);
+    bitnami.renameEarlierNames();
+    readSettings();
+    readClusterId();
+    container.completeListeners();
+    StraySettings.drop(given);
+    SecretsFolder.read(environment, given);
+    JaasOption.read(environment, given);
+    bitnami.read();
+    JaasOption.dropIfMissingAndUnused(given);
+    given.all().forEach(setting -> unknown.removeAll(References.variablesIn(setting.value())));
+    for (String name : unknown) {
+      new UnknownVariables(known, environment, given)
+          .report(environment.get(name).orElseThrow(), withoutPrefix(name));
     }
-    ours.forEach(
-        (variable, value) -> {
-          String name = withoutPrefix(variable);
-          String key =
-              name.startsWith(OF_LISTENER)
-                  ? ofListener(name)
-                  : LoginKeys.userOfVariable(name).orElse(known.get(name));
-          if (key != null) {
-            settings.add(setting(key, value.trim(), variable));
-          } else if (OURS.matcher(variable).matches()) {
-            Optional<String> refused = refusedByKafkasName(name);
-            refused.ifPresent(refusedKey -> settings.add(setting(refusedKey, value, variable)));
-            if (refused.isEmpty()) {
-              slip(variable, known).or(() -> unknown(variable)).ifPresent(notes::add);
-            }
-          }
-        });
-    return settings;
   }
 
-  /**
-   * The key of a variable for a single listener. As in Kafka's image, two underscores stand for one
-   * and three for a hyphen. The names SASL_SSL and SASL_PLAINTEXT and those of the SCRAM mechanisms
-   * are also understood with single ones.
-   */
-  private static String ofListener(String variable) {
-    return variable
-        .toLowerCase(Locale.ROOT)
-        .replace("___", "-")
-        .replace('_', '.')
-        .replace("..", "_")
-        .replaceFirst(
-            "(?<=^kafka\\.listener\\.name\\.sasl)\\.(?=plaintext\\.|ssl\\.(?!" + SSL_WORDS + "))",
-            "_")
-        .replaceFirst("\\.scram\\.sha\\.(?=256\\.|512\\.)", ".scram-sha-");
+  private boolean isOfKafka(String name) {
+    return withoutPrefix(name).startsWith(KAFKA)
+        && (known.containsKey(withoutPrefix(name))
+            || key(name).flatMap(SettingCheck::kafkaKey).isPresent()
+            || isOfImages(name));
   }
 
-  private static Setting setting(String key, String value, String variable) {
-    return new Setting(key, value, WHERE + variable, Setting.Form.ENVIRONMENT);
+  private static boolean isOfImages(String name) {
+    return BitnamiImage.reads(name)
+        || SecretsFolder.VARIABLES.contains(name)
+        || JaasOption.VARIABLES.contains(name);
+  }
+
+  /** Those for single listeners come last, when the names of the listeners are known. */
+  private void readSettings() {
+    List<String> names = new ArrayList<>(environment.names());
+    names.sort(
+        Comparator.comparing(EnvironmentSettings::isOfListener)
+            .thenComparing(name -> name.startsWith(PREFIX))
+            .thenComparing(name -> !name.startsWith(BitnamiImage.PREFIX)));
+    for (String name : names) {
+      Optional<String> key = key(name);
+      if (key.isPresent()) {
+        take(environment.get(name).orElseThrow(), key.get());
+      } else if (OURS.matcher(name).matches() && !isOfImages(name)) {
+        unknown.add(name);
+      }
+    }
+  }
+
+  private void take(Variable variable, String key) {
+    String value = variable.value();
+    if (key.matches(".*ssl\\.(keystore\\.(key|certificate\\.chain)|truststore\\.certificates)")) {
+      // The images write the value into a properties file, whose reader resolves these.
+      value = value.replaceAll("\\\\\\R|\\\\n", "\n").replaceAll("\n\\s+", "\n");
+    }
+    Setting setting = variable.sets(key, value);
+    given
+        .find(key)
+        .filter(it -> it.where().startsWith(WHERE + BitnamiImage.PREFIX))
+        .filter(it -> !it.value().equals(setting.value()))
+        .ifPresent(it -> given.note(it.where() + ": " + variable + " takes precedence."));
+    given.put(setting);
+  }
+
+  private Optional<String> key(String variable) {
+    String name = withoutPrefix(variable);
+    if (isOfListener(variable)) {
+      List<String> listeners = new ArrayList<>(given.names(GivenSettings.LISTENERS));
+      listeners.addAll(given.names(GivenSettings.PROTOCOLS));
+      return Optional.of(ListenerVariable.key(name, listeners));
+    }
+    return LoginKeys.userOfVariable(name)
+        .or(() -> Optional.ofNullable(known.get(name)))
+        .or(() -> onlyKafkas(name));
+  }
+
+  private static boolean isOfListener(String variable) {
+    return withoutPrefix(variable).startsWith(ListenerVariable.PREFIX);
   }
 
   private static String withoutPrefix(String variable) {
+    if (variable.startsWith(BitnamiImage.PREFIX)) {
+      return KAFKA + variable.substring(BitnamiImage.PREFIX.length());
+    }
     return variable.startsWith(PREFIX) ? variable.substring(PREFIX.length()) : variable;
+  }
+
+  private static Optional<String> onlyKafkas(String variable) {
+    if (!variable.startsWith(KAFKA)) {
+      return Optional.empty();
+    }
+    String name = variable.substring(KAFKA.length()).toLowerCase(Locale.ROOT).replace('_', '.');
+    return Optional.of(name)
+        .filter(it -> BrokerConfigs.isOnlyKafkas(it) || StraySettings.isOfClients(it))
+        .map(NodeConfigReader.KAFKA::concat);
+  }
+
+  /** Other programs use this name, too; it counts only together with Kafka's roles. */
+  private void readClusterId() {
+    String key = NodeKeys.CLUSTER_ID.name();
+    if (given.kafka(KafkaQuorum.ROLES).isPresent()
+        && given.find(key).filter(it -> it.where().endsWith("SERVER_CLUSTER_ID")).isEmpty()) {
+      environment.get(CLUSTER_ID).ifPresent(id -> given.put(id.sets(key, id.value())));
+    }
   }
 
   /** A sentence for the log with all variables that were used; empty if there are none. */
@@ -140,6 +171,7 @@ final class EnvironmentSettings {
         settings.stream()
             .filter(setting -> setting.form() == Setting.Form.ENVIRONMENT)
             .map(setting -> setting.where().substring(WHERE.length()))
+            .distinct()
             .sorted()
             .toList();
     if (variables.isEmpty()) {
@@ -161,47 +193,6 @@ final class EnvironmentSettings {
         "Settings from environment variables: " + String.join(", ", variables) + "." + springs);
   }
 
-  private static boolean isOfKubernetes(String variable, String value) {
-    return KUBERNETES_NAME.matcher(variable).matches() || KUBERNETES_VALUE.matcher(value).matches();
-  }
-
-  private static Optional<String> refusedByKafkasName(String variable) {
-    String name = variable.replaceFirst("^KAFKA_", "").toLowerCase(Locale.ROOT).replace('_', '.');
-    boolean refused = variable.startsWith("KAFKA_") && BrokerConfigs.isOnlyKafkas(name);
-    return refused ? Optional.of("kafka." + name) : Optional.empty();
-  }
-
-  private static Optional<String> slip(String variable, Map<String, String> known) {
-    Map<String, String> lowerCase = new HashMap<>();
-    known.keySet().forEach(name -> lowerCase.put(name.toLowerCase(Locale.ROOT), name));
-    String name = withoutPrefix(variable);
-    String prefix = variable.substring(0, variable.length() - name.length());
-    return SimilarName.among(lowerCase.keySet(), name.toLowerCase(Locale.ROOT))
-        .map(
-            near ->
-                "The environment variable "
-                    + variable
-                    + " is ignored; did you mean "
-                    + prefix
-                    + lowerCase.get(near)
-                    + "?");
-  }
-
-  private static Optional<String> unknown(String variable) {
-    boolean noted = OURS_ALONE.matcher(variable).matches() && !SCRIPTS.matcher(variable).matches();
-    String name = withoutPrefix(variable).toLowerCase(Locale.ROOT);
-    String setting =
-        name.startsWith("kafka_") ? name.replace('_', '.') : name.replaceFirst("_", ".");
-    return noted
-        ? Optional.of(
-            "The environment variable "
-                + variable
-                + " is ignored: there is no setting "
-                + setting
-                + ".")
-        : Optional.empty();
-  }
-
   private static Map<String, String> knownVariables() {
     Map<String, String> known = new HashMap<>();
     for (NodeKey<?> key : NodeKeys.ALL) {
@@ -214,6 +205,8 @@ final class EnvironmentSettings {
     for (String name : NodeValues.KAFKA_NODE_SETTINGS) {
       known.put(NodeKey.environmentVariable(NodeConfigReader.KAFKA + name), "kafka." + name);
     }
+    known.put("KAFKA_CLUSTER_ID", NodeKeys.CLUSTER_ID.name());
+    known.put("KAFKA_KRAFT_CLUSTER_ID", NodeKeys.CLUSTER_ID.name());
     return known;
   }
 }

@@ -67,6 +67,10 @@ final class LoginKeys {
     return key.startsWith(USERS) && key.length() > USERS.length();
   }
 
+  static String keyOf(String user) {
+    return USERS + user;
+  }
+
   /** The key of the first user that an environment variable names; empty for other variables. */
   static Optional<String> userOfVariable(String variable) {
     if (!variable.startsWith(USERS_VARIABLE)) {

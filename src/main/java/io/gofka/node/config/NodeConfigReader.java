@@ -8,6 +8,7 @@ import io.gofka.config.JaasConfig;
 import io.gofka.node.directory.FileVolumes;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -52,7 +53,8 @@ public final class NodeConfigReader {
     file.ifPresent(
         path ->
             FileSettings.read(path, reader.mistakes, reader.notes).forEach(reader::takeOrOverride));
-    EnvironmentSettings.read(environment, reader.notes).forEach(reader::takeOrOverride);
+    EnvironmentSettings.read(
+        environment, new GivenSettings(reader.settings, reader.mistakes, reader.notes));
     reader.expand(environment);
     return reader.checked(environment);
   }
@@ -78,11 +80,6 @@ public final class NodeConfigReader {
   }
 
   private void expand(Map<String, String> environment) {
-    for (Setting setting : settings.values()) {
-      for (String used : References.variablesIn(setting.value())) {
-        notes.removeIf(note -> note.contains(" variable " + used + " is ignored"));
-      }
-    }
     notUnderstood.addAll(new References(environment, mistakes, notes).expand(settings));
   }
 
@@ -126,10 +123,11 @@ public final class NodeConfigReader {
     }
     if (!mistakes.isEmpty()) {
       mistakes.sort(Comparator.comparingInt(NodeConfigReader::line).thenComparing(Mistake::where));
-      throw new ConfigMistakesException(mistakes);
+      noteAboutNoEffect(values, understood.values()).ifPresent(notes::add);
+      throw new ConfigMistakesException(mistakes, notes);
     }
     BrokerConfig broker = BrokerConfig.of(values.kafka());
-    noteAboutNoEffect(values).ifPresent(notes::add);
+    noteAboutNoEffect(values, understood.values()).ifPresent(notes::add);
     notes.addAll(IdleProtection.notes(broker));
     ClusterSecurityKeys.note(values).ifPresent(notes::add);
     if (values.kafka("advertised.listeners").isPresent()) {
@@ -203,9 +201,9 @@ public final class NodeConfigReader {
   }
 
   /** One line for all of them: a complete configuration of Kafka has many. */
-  private Optional<String> noteAboutNoEffect(NodeValues values) {
+  private static Optional<String> noteAboutNoEffect(NodeValues values, Collection<Setting> valid) {
     Map<String, Set<String>> keysByReason = new TreeMap<>();
-    for (Setting setting : settings.values()) {
+    for (Setting setting : valid) {
       if (setting.key().endsWith(".sasl.jaas.config")
           && SettingCheck.kafkaKey(setting.key()).isPresent()) {
         for (String option : JaasConfig.parse(setting.value()).ownLogin()) {

@@ -345,6 +345,7 @@ public final class NodeKeys {
           PORT,
           MAX_RECONNECTION_RETRIES,
           INITIAL_BACKOFF,
+          ContainerDefaults.ROOT,
           PEERS,
           CLUSTER_ID,
           DISCOVERY,

@@ -60,6 +60,7 @@ class NodeSettingsInUseTest {
   private static final Set<String> DONE_BY_THE_READER =
       Set.of(
           "server.volumes",
+          "server.container_root",
           "server.cluster.secret_required",
           "server.cluster.tls.truststore",
           "server.cluster.tls.password",

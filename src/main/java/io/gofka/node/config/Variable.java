@@ -1,0 +1,31 @@
+package io.gofka.node.config;
+
+/**
+ * The value of an environment variable.
+ *
+ * @param name as the user wrote it, which may be another name for the same variable
+ */
+record Variable(String name, String value) {
+  String where() {
+    return EnvironmentSettings.WHERE + name;
+  }
+
+  /** A setting that this variable causes. */
+  Setting sets(String key, String text) {
+    return new Setting(key, text, where(), Setting.Form.ENVIRONMENT);
+  }
+
+  Setting setsKafka(String name, String text) {
+    return sets(NodeConfigReader.KAFKA + name, text);
+  }
+
+  /** The sentence for the log when it has no effect. */
+  String ignored(String reason) {
+    return "The environment variable " + name + " is ignored: " + reason + ".";
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

@@ -1,0 +1,153 @@
+package io.gofka.system.docker;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.security.tls.Identity;
+import io.gofka.security.tls.TestCertificates;
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Ports;
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Services that were written for Kafka's images, run by the scripts of Gofka's image. */
+class KafkaImagesIT {
+  private static final String MODULES = "org.apache.kafka.common.security.";
+
+  private final TestCertificates certificates = new TestCertificates("images");
+  private final int port = Ports.free();
+  private final String address = "127.0.0.1:" + port;
+  private final String bootstrap = " --bootstrap-server " + address;
+
+  private ImageContainer container;
+
+  @BeforeEach
+  void create() throws IOException {
+    container = new ImageContainer();
+  }
+
+  @AfterEach
+  void stop() {
+    container.close();
+  }
+
+  /** The options of a tool for a login over TLS. */
+  private String as(String mechanism, String user, String password) throws IOException {
+    Path ca = container.mount("/client/ca.pem", certificates.ca().chainPem());
+    String module = mechanism.equals("PLAIN") ? "plain.Plain" : "scram.Scram";
+    String properties =
+        """
+        security.protocol=SASL_SSL
+        ssl.truststore.type=PEM
+        ssl.truststore.location=%s
+        sasl.mechanism=%s
+        sasl.jaas.config=%s%sLoginModule required username="%s" password="%s";
+        """
+            .formatted(ca, mechanism, MODULES, module, user, password);
+    return bootstrap + " --command-config " + container.mount("/client/" + password, properties);
+  }
+
+  @Test
+  void serviceForConfluentsImageHasItsKeyItsUsersAndItsHealthChecks() throws IOException {
+    container.mount("/etc/kafka/secrets/node.pem", TestCertificates.pem(certificates.node("n")));
+    Path jaas =
+        container.mount(
+            "/etc/kafka/jaas.conf",
+            "KafkaServer { " + MODULES + "plain.PlainLoginModule required user_ann=\"a\"; };");
+    String id = container.output("kafka-storage random-uuid");
+    container.start(
+        """
+        KAFKA_LISTENERS=SASL_SSL://%s
+        KAFKA_SECURITY_PROTOCOL=SASL_SSL
+        KAFKA_SSL_KEYSTORE_FILENAME=node.pem
+        KAFKA_OPTS=-Djava.security.auth.login.config=%s
+        """
+            .formatted(address, jaas),
+        "bash",
+        "-c",
+        "kafka-storage format -t %s --add-scram 'SCRAM-SHA-512=[name=Bob,password=b]' && exec %s"
+            .formatted(id, "$SERVER_CONTAINER_ROOT/etc/confluent/docker/run"));
+
+    String ann = as("PLAIN", "ann", "a");
+    container.output("kafka-topics --create --if-not-exists --topic orders --partitions 2" + ann);
+    assertEquals("orders", container.output("$ROOT/opt/kafka/bin/kafka-topics.sh --list" + ann));
+    assertEquals(
+        "Cluster ID: " + id,
+        container.output("kafka-cluster cluster-id" + as("SCRAM-SHA-512", "Bob", "b")));
+    assertEquals(
+        address + " (id: 1 rack: null)", container.output("kafka-broker-api-versions" + ann));
+    assertNotEquals(
+        0, container.exec("kafka-broker-api-versions" + as("PLAIN", "ann", "x")).exitCode());
+    container.output("nc -z 127.0.0.1 " + port + " && nc -vw1 127.0.0.1 " + port + " -z");
+    assertEquals(1, container.exec("nc -z 127.0.0.1 " + Ports.free()).exitCode());
+  }
+
+  @Test
+  void serviceForBitnamisImageLetsOnlyItsUsersIn() throws IOException {
+    Identity node = certificates.node("n");
+    container.mount("/bitnami/kafka/config/certs/kafka.keystore.key", node.keyPem());
+    container.mount("/bitnami/kafka/config/certs/kafka.keystore.pem", node.chainPem());
+    container.mount(
+        "/bitnami/kafka/config/certs/kafka.truststore.pem", certificates.ca().chainPem());
+    container.start(
+        """
+        KAFKA_NODE_ID_COMMAND=echo $((3 + 4))
+        KAFKA_CFG_LISTENERS=CLIENT://%s
+        KAFKA_CFG_LISTENER_SECURITY_PROTOCOL_MAP=CLIENT:SASL_SSL
+        KAFKA_TLS_TYPE=PEM
+        KAFKA_CLIENT_USERS=shop
+        KAFKA_CLIENT_PASSWORDS=pw
+        """
+            .formatted(address));
+
+    String check = "$ROOT/opt/bitnami/kafka/bin/kafka-broker-api-versions.sh";
+    assertEquals(
+        address + " (id: 7 rack: null)", container.output(check + as("PLAIN", "shop", "pw")));
+    assertNotEquals(0, container.exec(check + as("PLAIN", "user", "bitnami")).exitCode());
+  }
+
+  @InLongRuns
+  @Test
+  void scriptsStartANodeFromAFileAndPrepareIt() throws IOException {
+    Path file = container.mount("/kafka/own.properties", "listeners=PLAINTEXT://" + address);
+    container.start("", "kafka-server-start.sh", file.toString(), "--override", "num.partitions=3");
+
+    container.output("cub kafka-ready -b PLAINTEXT://" + address + " 1 30");
+    assertEquals(1, container.exec("cub kafka-ready 2 1 -b " + address).exitCode());
+    container.output("kafka-topics.sh --create --topic=orders" + bootstrap);
+    container.output("echo one | kafka-console-producer --topic orders --broker-list " + address);
+    assertEquals(
+        "one",
+        container.output(
+            "kafka-console-consumer --topic orders --from-beginning --max-messages 1" + bootstrap));
+    assertTrue(
+        container
+            .output("kafka-topics --describe --topic orders" + bootstrap)
+            .matches("(?s).*\n *2 .*"));
+    container.output(
+        "kafka-configs --alter --entity-type users --entity-name ann"
+            + " --add-config 'SCRAM-SHA-256=[iterations=4096,password=a]'"
+            + bootstrap);
+    assertTrue(container.output("gofka users" + bootstrap).contains("ann"));
+    container.output("kafka-topics --delete --topic orders" + bootstrap);
+    assertEquals("", container.output("kafka-topics --list --exclude-internal" + bootstrap));
+  }
+
+  /** A client without permissions learns nothing, but that the node answers. */
+  @InLongRuns
+  @Test
+  void healthChecksNeedNoPermission() {
+    container.start(
+        "KAFKA_LISTENERS=PLAINTEXT://"
+            + address
+            + "\nKAFKA_SUPER_USERS=User:ann"
+            + "\nKAFKA_AUTHORIZER_CLASS_NAME=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    assertEquals("", container.output("kafka-broker-api-versions" + bootstrap));
+    assertEquals("", container.output("kafka-topics --list" + bootstrap));
+    container.output("cub kafka-ready 1 30 -b " + address);
+  }
+}

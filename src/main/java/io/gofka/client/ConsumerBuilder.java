@@ -36,7 +36,7 @@ public interface ConsumerBuilder<T> {
    *
    * @param ifNoOffset where to start in a partition for which the group has no offset, or one that
    *     no longer exists. {@link Position#latest()} skips only what was there when the group began:
-   *     partitions that are added later are read from their beginning.
+   *     partitions and topics that are added or created again later are read from their beginning.
    */
   ConsumerBuilder<T> group(String name, Position ifNoOffset);
 

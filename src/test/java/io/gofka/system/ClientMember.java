@@ -88,7 +88,13 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
   }
 
   Future<Void> commit(Map<TopicPartition, Long> offsets) {
-    return loop.call(() -> member.commit(offsets));
+    return loop.call(() -> member.commit(points(offsets)));
+  }
+
+  private static Map<TopicPartition, StartingPoint> points(Map<TopicPartition, Long> offsets) {
+    Map<TopicPartition, StartingPoint> points = new TreeMap<>();
+    offsets.forEach((partition, offset) -> points.put(partition, StartingPoint.at(offset)));
+    return points;
   }
 
   /** Moves on by so many records in each partition. */
@@ -110,7 +116,7 @@ final class ClientMember implements MemberListener, GroupShare, AutoCloseable {
     events.add("revoked " + new TreeSet<>(partitions) + ": " + reason);
     Map<TopicPartition, Long> last = new TreeMap<>(positions);
     last.keySet().retainAll(partitions);
-    return member.commit(last).onComplete(done -> positions.keySet().removeAll(partitions));
+    return member.commit(points(last)).onComplete(done -> positions.keySet().removeAll(partitions));
   }
 
   @Override

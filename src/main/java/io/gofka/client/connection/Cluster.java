@@ -241,6 +241,7 @@ public final class Cluster {
               response.topics().stream()
                   .filter(topic -> topic.errorCode() == ErrorCode.NONE.code())
                   .forEach(topic -> all.put(topic.name(), TopicLayout.of(topic)));
+              all.values().forEach(topic -> metadata.topics().renew(topic, Clock.SYSTEM.nowMs()));
               return all;
             });
   }

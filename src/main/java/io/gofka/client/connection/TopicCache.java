@@ -58,6 +58,13 @@ final class TopicCache {
     return entry.layout;
   }
 
+  /** The same for an answer that nobody may need: only a topic that is known is kept. */
+  void renew(TopicLayout answer, long nowMs) {
+    if (topics.containsKey(answer.name())) {
+      put(answer, nowMs);
+    }
+  }
+
   private static TopicLayout newest(Entry entry, TopicLayout answer, long nowMs) {
     TopicLayout known = entry.layout;
     if (!known.id().equals(answer.id())) {

@@ -4,6 +4,7 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.consume.order.RecordSource;
 import io.gofka.client.fetch.FetchListener;
+import io.gofka.client.fetch.FetchedLog;
 import io.gofka.client.group.MemberListener;
 import io.gofka.client.group.StartingPoint;
 import io.gofka.client.queue.QueueClient;
@@ -33,7 +34,7 @@ interface ClusterAccess {
   interface Member {
     void join();
 
-    Future<Void> commit(Map<TopicPartition, Long> offsets);
+    Future<Void> commit(Map<TopicPartition, StartingPoint> offsets);
 
     Future<Long> findStart(TopicPartition partition);
 
@@ -45,9 +46,7 @@ interface ClusterAccess {
 
   /** As {@link io.gofka.client.fetch.Fetcher} and {@link io.gofka.client.fetch.OffsetLookup}. */
   interface Partitions extends RecordSource {
-    void seek(TopicPartition partition, long offset);
-
-    void seek(TopicPartition partition, StartingPoint point);
+    void seek(TopicPartition partition, long offset, FetchedLog log);
 
     void remove(TopicPartition partition);
 

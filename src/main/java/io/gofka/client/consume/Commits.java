@@ -4,6 +4,7 @@ import io.gofka.client.consume.order.Consumption;
 import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.HandlerTask;
 import io.gofka.client.consume.order.PartitionStay;
+import io.gofka.client.group.StartingPoint;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
@@ -76,8 +77,8 @@ final class Commits implements Committing {
     if (done.isEmpty()) {
       return Future.succeededFuture();
     }
-    Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
-    done.forEach((stay, offset) -> offsets.put(stay.partition(), offset));
+    Map<TopicPartition, StartingPoint> offsets = new LinkedHashMap<>();
+    done.forEach((stay, offset) -> offsets.put(stay.partition(), stay.pointAt(offset)));
     return member.commit(offsets).onSuccess(committed -> done.forEach(PartitionStay::onCommitted));
   }
 }

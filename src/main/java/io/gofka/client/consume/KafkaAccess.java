@@ -4,6 +4,7 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.fetch.FetchListener;
+import io.gofka.client.fetch.FetchedLog;
 import io.gofka.client.fetch.Fetcher;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.group.GroupMember;
@@ -72,7 +73,7 @@ final class KafkaAccess implements ClusterAccess {
       }
 
       @Override
-      public Future<Void> commit(Map<TopicPartition, Long> offsets) {
+      public Future<Void> commit(Map<TopicPartition, StartingPoint> offsets) {
         return member.commit(offsets);
       }
 
@@ -108,13 +109,8 @@ final class KafkaAccess implements ClusterAccess {
       }
 
       @Override
-      public void seek(TopicPartition partition, long offset) {
-        fetcher.seek(partition, offset);
-      }
-
-      @Override
-      public void seek(TopicPartition partition, StartingPoint point) {
-        fetcher.seek(partition, point.offset(), point.leaderEpoch());
+      public void seek(TopicPartition partition, long offset, FetchedLog log) {
+        fetcher.seek(partition, offset, log);
       }
 
       @Override

@@ -54,8 +54,8 @@ final class Positions {
   /** The member has got a partition. */
   void begin(TopicPartition partition, StartingPoint point) {
     PartitionStay stay = newStay(partition);
-    partitions.seek(partition, point);
-    consumption.begin(stay);
+    stay.continueAt(point);
+    begin(stay, point.offset());
   }
 
   /** A partition is read from there, as a new stay: what was open of it no longer counts. */
@@ -70,7 +70,7 @@ final class Positions {
 
   /** A new stay is read from this offset. */
   void begin(PartitionStay stay, long offset) {
-    partitions.seek(stay.partition(), offset);
+    partitions.seek(stay.partition(), offset, stay.log());
     consumption.begin(stay);
   }
 
@@ -102,10 +102,11 @@ final class Positions {
                 keepAsking(
                     () -> consumption.isCurrent(stay),
                     () -> member.findStart(partition),
-                    start -> goOn(partition, offset, start)));
+                    start -> goOn(stay, offset, start)));
   }
 
-  private void goOn(TopicPartition partition, long offset, long start) {
+  private void goOn(PartitionStay stay, long offset, long start) {
+    TopicPartition partition = stay.partition();
     LOG.warn(
         "group {}: {} no longer has offset {}, and is read from {} on",
         group,
@@ -113,7 +114,8 @@ final class Positions {
         offset,
         start);
     if (start >= offset) {
-      partitions.seek(partition, start); // What handlers have is still to be done.
+      stay.log().onGap(offset);
+      partitions.seek(partition, start, stay.log()); // What handlers have is still to be done.
     } else {
       begin(partition, start);
     }

@@ -3,11 +3,13 @@ package io.gofka.client.consume;
 import io.gofka.client.group.Committer;
 import io.gofka.client.group.GroupMember;
 import io.gofka.client.group.Membership;
+import io.gofka.client.group.StartingPoint;
 import io.gofka.client.transaction.Transaction;
 import io.gofka.client.transaction.TransactionShell;
 import io.gofka.client.transaction.Transactions;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
@@ -50,8 +52,13 @@ final class TransactionAccess {
   }
 
   /** As {@link GroupMember#committer}. */
-  Committer committer(Set<TopicPartition> partitions) {
-    return member.committer(partitions);
+  Committer committer(Map<TopicPartition, StartingPoint> offsets) {
+    return member.committer(offsets);
+  }
+
+  /** As {@link GroupMember#metadata}. */
+  String metadata() {
+    return member.metadata();
   }
 
   /** As {@link GroupMember#committedMetadata}. */

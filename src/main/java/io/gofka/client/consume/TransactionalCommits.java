@@ -15,6 +15,7 @@ import io.gofka.client.consume.order.HandlerTask;
 import io.gofka.client.consume.order.PartitionStay;
 import io.gofka.client.consume.order.TransactionCycle;
 import io.gofka.client.group.Committer;
+import io.gofka.client.group.StartingPoint;
 import io.gofka.client.send.SendScope;
 import io.gofka.client.send.TransactionalProducer.Scopes;
 import io.gofka.client.transaction.ConsumedOffsets;
@@ -255,22 +256,21 @@ final class TransactionalCommits implements Committing {
       transaction.commit();
       return;
     }
-    Map<TopicPartition, Long> offsets = new TreeMap<>();
-    done.forEach((stay, offset) -> offsets.put(stay.partition(), offset));
+    Map<TopicPartition, StartingPoint> offsets = new TreeMap<>();
+    done.forEach((stay, offset) -> offsets.put(stay.partition(), stay.pointAt(offset)));
     // By this text, the offsets tell afterwards whether this very transaction was committed.
-    String metadata = "transaction " + UUID.randomUUID();
+    String metadata = ("transaction " + UUID.randomUUID() + " " + access.metadata()).strip();
     committing =
-        Optional.of(
-            new ConsumedOffsets(group, offsets, metadata, () -> committer(offsets.keySet())));
+        Optional.of(new ConsumedOffsets(group, offsets, metadata, () -> committer(offsets)));
     transaction.commit(committing.get());
   }
 
-  private Committer committer(Set<TopicPartition> partitions) {
+  private Committer committer(Map<TopicPartition, StartingPoint> offsets) {
     if (!cycle.isIntact()) {
       throw new ApiException(
           ErrorCode.ILLEGAL_GENERATION, "a partition has moved before its offset was committed");
     }
-    return access.committer(partitions);
+    return access.committer(offsets);
   }
 
   private void onEnded(Throwable cause) {

@@ -6,7 +6,6 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
-import io.gofka.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -94,16 +93,16 @@ final class FetchPlan {
 
   /** Begins with a partition, or goes on there; what was fetched of it before is dropped. */
   void seek(TopicPartition partition, long offset) {
-    seek(partition, offset, RecordBatch.NO_LEADER_EPOCH);
+    seek(partition, offset, new FetchedLog());
   }
 
   /**
-   * @param leaderEpoch of what was read before, as far as known
+   * @param log what was read before, as far as known
    */
-  void seek(TopicPartition partition, long offset, int leaderEpoch) {
+  void seek(TopicPartition partition, long offset, FetchedLog log) {
     remove(partition);
     // A new object: an answer to what was asked before belongs to the old one.
-    PartitionFetch fetch = new PartitionFetch(partition, offset, leaderEpoch, settings);
+    PartitionFetch fetch = new PartitionFetch(partition, offset, log, settings);
     partitions.put(partition, fetch);
     wanted.add(fetch);
   }

@@ -76,6 +76,15 @@ final class FetchedBatches implements AutoCloseable {
     return lastEpoch;
   }
 
+  /** Tells the leader epochs of all batches, also of those that are left out. */
+  void tellEpochs(FetchedLog log) {
+    for (int index = bytes.readerIndex(); index < end; ) {
+      RecordBatch each = new RecordBatch(bytes, index);
+      log.onBatch(each.baseOffset(), each.partitionLeaderEpoch());
+      index += each.sizeInBytes();
+    }
+  }
+
   /** The offset that {@link #take} continues at. */
   long position() {
     return position;

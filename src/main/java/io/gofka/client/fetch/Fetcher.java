@@ -68,13 +68,13 @@ public final class Fetcher {
   }
 
   /**
-   * The same with a committed offset.
+   * The same with an offset of a certain log.
    *
-   * @param leaderEpoch of the record before it, or a later one: if the leader's log has been
-   *     truncated since, the listener learns it; -1 when it isn't known
+   * @param log if the leader's has been truncated since, or belongs to another topic, the listener
+   *     learns it. Is told what is fetched.
    */
-  public void seek(TopicPartition partition, long offset, int leaderEpoch) {
-    plan.seek(partition, offset, leaderEpoch);
+  public void seek(TopicPartition partition, long offset, FetchedLog log) {
+    plan.seek(partition, offset, log);
     schedule();
   }
 

@@ -10,6 +10,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Finds the offsets of positions. Each method asks again while it may help, for twice the time-out
@@ -133,9 +134,23 @@ public final class OffsetLookup {
 
   private Future<Map<TopicPartition, Long>> ask(
       Collection<TopicPartition> partitions, long timestamp, boolean committed) {
+    return ask(partitions, timestamp, committed, OffsetQuery::run);
+  }
+
+  /** The timestamp of each partition's first record; those without a record are missing. */
+  public Future<Map<TopicPartition, Long>> firstTimestampsMs(
+      Collection<TopicPartition> partitions) {
+    return ask(partitions, 0, false, query -> query.run().map(found -> query.timestampsMs()));
+  }
+
+  private Future<Map<TopicPartition, Long>> ask(
+      Collection<TopicPartition> partitions,
+      long timestamp,
+      boolean committed,
+      Function<OffsetQuery, Future<Map<TopicPartition, Long>>> run) {
     NodeConnections connections = kept.orElseGet(cluster::connections);
     Future<Map<TopicPartition, Long>> answer =
-        new OffsetQuery(cluster, connections, partitions, timestamp, committed).run();
+        run.apply(new OffsetQuery(cluster, connections, partitions, timestamp, committed));
     return kept.isPresent() ? answer : answer.eventually(connections::close);
   }
 }

@@ -61,6 +61,7 @@ final class OffsetQuery {
   private final Backoff pauses = new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current());
   private final Set<TopicPartition> open;
   private final Map<TopicPartition, Long> found = new HashMap<>();
+  private final Map<TopicPartition, Long> timestampsMs = new HashMap<>();
   private final Set<String> moved = new HashSet<>();
   private Throwable lastFailure =
       new ClientException(Kind.TIMED_OUT, "the leaders have not told their offsets in time");
@@ -97,6 +98,11 @@ final class OffsetQuery {
                   ? cluster.pause(pauseMs).compose(over -> run())
                   : Future.failedFuture(lastFailure);
             });
+  }
+
+  /** Of the records that {@link #run} has found by their time. */
+  Map<TopicPartition, Long> timestampsMs() {
+    return timestampsMs;
   }
 
   private Future<?> layouts() {
@@ -179,6 +185,9 @@ final class OffsetQuery {
         onError(partition, error);
       } else if (open.remove(partition)) {
         found.put(partition, answer.offset());
+        if (answer.timestamp() >= 0) {
+          timestampsMs.put(partition, answer.timestamp());
+        }
       }
     }
   }

@@ -5,7 +5,6 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.common.Uuids;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.FetchResponse.LeaderIdAndEpoch;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
@@ -62,9 +61,9 @@ final class PartitionFetch {
   private final TopicPartition partition;
   private final FetchSettings settings;
   private final PartitionBuffer buffer;
+  private final FetchedLog log;
   private final Backoff pauses = Backoff.withoutJitter(RETRY_MS, MAX_RETRY_MS);
   private long offset;
-  private UUID topicId = Uuids.ZERO;
   private int fetchedEpoch;
   private boolean hasFetched;
   private long endOffset = Long.MAX_VALUE; // Until an answer tells it.
@@ -80,12 +79,13 @@ final class PartitionFetch {
   private long followerUntilMs;
 
   /**
-   * @param earlierEpoch in which the records before the offset were read; -1 when it isn't known
+   * @param log what is known of the records before the offset; learns of those that are fetched
    */
-  PartitionFetch(TopicPartition partition, long offset, int earlierEpoch, FetchSettings settings) {
+  PartitionFetch(TopicPartition partition, long offset, FetchedLog log, FetchSettings settings) {
     this.partition = partition;
     this.offset = offset;
-    this.fetchedEpoch = earlierEpoch;
+    this.log = log;
+    this.fetchedEpoch = log.epochBefore(offset);
     this.buffer = new PartitionBuffer(offset);
     this.settings = settings;
     this.askBytes = Math.min(FIRST_BYTES, settings.maxPartitionBytes());
@@ -212,6 +212,7 @@ final class PartitionFetch {
     offset = batches.nextOffset();
     fetchedEpoch = hasFetched ? Math.max(fetchedEpoch, batches.lastEpoch()) : batches.lastEpoch();
     hasFetched = true;
+    batches.tellEpochs(log);
     buffer.add(batches);
     if (!wasEmpty) {
       return Optional.empty();
@@ -314,15 +315,8 @@ final class PartitionFetch {
     retryAtMs = NEVER;
   }
 
-  /**
-   * Whether this is the topic that was read before. One that was deleted and created again begins
-   * at offset 0, with other records.
-   */
   boolean isSameTopic(UUID id) {
-    if (topicId.equals(Uuids.ZERO)) {
-      topicId = id;
-    }
-    return topicId.equals(id) || id.equals(Uuids.ZERO);
+    return log.isSameTopic(id);
   }
 
   Optional<FetchEvent> onOtherTopic() {

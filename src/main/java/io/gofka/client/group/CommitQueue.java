@@ -18,8 +18,10 @@ import java.util.Set;
  * Decides which offsets are committed next. Only one request is under way at a time, so that an
  * older offset can't replace a newer one; what comes meanwhile waits, and only the newest offset of
  * each partition is sent.
+ *
+ * @param <O> an offset with all that is committed with it
  */
-final class CommitQueue {
+final class CommitQueue<O> {
   /** Time to try again before whoever wants a commit is told that it has failed. */
   static final int TIMEOUT_MS = 60_000;
 
@@ -51,10 +53,10 @@ final class CommitQueue {
   }
 
   private final List<Commit> commits = new ArrayList<>();
-  private final Map<TopicPartition, Long> waiting = new HashMap<>();
+  private final Map<TopicPartition, O> waiting = new HashMap<>();
 
   /** What the request that is under way contains, except partitions that have moved since. */
-  private Map<TopicPartition, Long> sent = Map.of();
+  private Map<TopicPartition, O> sent = Map.of();
 
   private boolean underWay;
   private long lastNumber;
@@ -67,7 +69,7 @@ final class CommitQueue {
    *
    * @throws IllegalStateException when {@link #MAX_COMMITS} wait already
    */
-  long add(Map<TopicPartition, Long> offsets, long nowMs) {
+  long add(Map<TopicPartition, O> offsets, long nowMs) {
     if (commits.size() >= MAX_COMMITS) {
       throw new IllegalStateException(MAX_COMMITS + " commits wait for their answers already");
     }
@@ -77,7 +79,7 @@ final class CommitQueue {
   }
 
   /** The offsets to send now; empty when there are none, or when a request is under way. */
-  Map<TopicPartition, Long> next() {
+  Map<TopicPartition, O> next() {
     if (underWay || waiting.isEmpty()) {
       return Map.of();
     }

@@ -26,28 +26,32 @@ final class Commits {
   private final ClientLoop loop;
   private final GroupOffsets offsets;
   private final Supplier<Optional<Identity>> committer;
+  private final Supplier<String> metadata;
   private final BiConsumer<Identity, ErrorCode> onRefused;
-  private final CommitQueue queue = new CommitQueue();
+  private final CommitQueue<StartingPoint> queue = new CommitQueue<>();
   private final Map<Long, Promise<Void>> promises = new HashMap<>();
   private final Backoff pauses = new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current());
   private boolean pausing;
 
   /**
    * @param committer who the member is now; empty while it can't commit
+   * @param metadata what is stored with offsets now
    * @param onRefused told why the coordinator refuses the whole member
    */
   Commits(
       ClientLoop loop,
       GroupOffsets offsets,
       Supplier<Optional<Identity>> committer,
+      Supplier<String> metadata,
       BiConsumer<Identity, ErrorCode> onRefused) {
     this.loop = loop;
     this.offsets = offsets;
     this.committer = committer;
+    this.metadata = metadata;
     this.onRefused = onRefused;
   }
 
-  Future<Void> commit(Map<TopicPartition, Long> wanted) {
+  Future<Void> commit(Map<TopicPartition, StartingPoint> wanted) {
     if (wanted.isEmpty()) {
       return Future.succeededFuture();
     }
@@ -68,10 +72,10 @@ final class Commits {
     if (pausing || identity.isEmpty()) {
       return;
     }
-    Map<TopicPartition, Long> next = queue.next();
+    Map<TopicPartition, StartingPoint> next = queue.next();
     if (!next.isEmpty()) {
       offsets
-          .commit(identity.get(), next, "")
+          .commit(identity.get(), next, metadata.get())
           .otherwise(Map.of())
           .onSuccess(errors -> onAnswer(identity.get(), errors));
     }

@@ -1,9 +1,9 @@
 package io.gofka.client.group;
 
+import io.gofka.client.connection.TopicLayout;
+import io.gofka.client.group.GroupOffsets.Committed;
 import io.gofka.client.group.MemberEffect.Identity;
 import io.gofka.client.value.Place;
-import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -13,8 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
@@ -22,83 +20,105 @@ import java.util.stream.Collectors;
  *
  * <p>For most positions, such as {@code earliest()}, the records themselves say it, and each member
  * looks where it needs to. But {@code latest()} and {@code ago(…)} depend on the moment: they mean
- * the one at which the group begins with a topic. What is written later must not be skipped, nor
- * what is in partitions that are added later. So the leader does this:
+ * the one at which the group begins with its subscription. A partition that was there then begins
+ * at that place, which is committed before anything is read. A partition that is added later, alone
+ * or with a topic, is read from its beginning.
+ *
+ * <p>The group has begun once each partition has an offset, or is known to be added later. From
+ * then on, all commits carry a {@link BeginningMark} that says so, and every partition without an
+ * offset is one that was added. Without a mark, a member knows that of the partitions which it has
+ * seen come, and of those that {@link AddedPartitions} finds. The first offsets are committed by
  *
  * <ol>
- *   <li>It doesn't assign a topic for which the group has no offset at all.
- *   <li>After the rebalance, it commits the offsets at which the group begins, for all partitions
- *       of the topic. The coordinator accepts that only if no other rebalance has come between.
- *   <li>It joins again, so that the topic is assigned.
+ *   <li>a member before it joins, which the coordinator accepts only while the group has no
+ *       members;
+ *   <li>else a classic group's leader, if it is of this client. It assigns no topic that lacks
+ *       first offsets, commits them after the rebalance, and joins again. Its assignments say that
+ *       partitions without an offset were added;
+ *   <li>else each member for its own partitions.
  * </ol>
- *
- * <p>From then on, a partition without an offset is one that was added later, and is read from its
- * beginning; so is a topic that was created while the leader was a member. The leader marks its
- * assignments, so that members know that this holds. A leader of another client doesn't do any of
- * this. Then each member decides for its partitions: the group begins now if it has no offsets for
- * the topic but those that were committed in the same generation.
- *
- * <p>The consumer protocol has no leader. There a member commits the first offsets before it joins,
- * which the coordinator accepts only while the group has no members. If it has some, each member
- * decides for its partitions as above.
  */
 final class GroupBeginning {
-  /** Finds offsets, as {@link io.gofka.client.fetch.OffsetLookup#find} does. */
-  @FunctionalInterface
-  interface Lookup {
-    Future<Map<TopicPartition, Long>> find(Collection<TopicPartition> partitions, Place place);
-  }
-
   private static final Identity NO_MEMBER = new Identity("", -1);
 
+  /** How often a member asks whether other members have committed the missing offsets. */
+  private static final long SURVEY_INTERVAL_MS = 5_000;
+
   private final Place place;
-  private final SubscribedTopics topics;
-  private final GroupOffsets offsets;
-  private final Lookup lookup;
+  private final String begunMark;
+  private final BeginningAccess cluster;
 
-  /** Topics for which the group has offsets. */
-  private final Set<String> begun = new HashSet<>();
+  /** The topics when this member started; null before it has seen them. */
+  private Map<String, TopicLayout> atStart;
 
-  GroupBeginning(Place place, SubscribedTopics topics, GroupOffsets offsets, Lookup lookup) {
+  /** Partitions that are read from their beginning if they have no offset. */
+  private final Set<TopicPartition> added = new HashSet<>();
+
+  private boolean hasBegun;
+  private long nextSurveyMs = Long.MIN_VALUE;
+
+  GroupBeginning(Place place, Subscription subscription, BeginningAccess cluster) {
     this.place = place;
-    this.topics = topics;
-    this.offsets = offsets;
-    this.lookup = lookup;
+    this.begunMark = BeginningMark.begun(subscription);
+    this.cluster = cluster;
   }
 
-  private boolean dependsOnMoment() {
+  boolean dependsOnMoment() {
     return place instanceof Place.Latest || place instanceof Place.Ago;
+  }
+
+  /** Whether no partition can lack a first offset. */
+  private boolean isSettled() {
+    return hasBegun || !dependsOnMoment();
+  }
+
+  /** What is stored with the offsets that are committed now. */
+  String metadata(long nowMs) {
+    if (!dependsOnMoment()) {
+      return "";
+    }
+    if (!hasBegun && nowMs >= nextSurveyMs) {
+      nextSurveyMs = nowMs + SURVEY_INTERVAL_MS;
+      survey().onFailure(unknown -> {}); // Asked again with a later commit.
+    }
+    return hasBegun ? begunMark : BeginningMark.BEGINNING;
+  }
+
+  // ---- before joining
+
+  /** Commits the first offsets. Fails with UNKNOWN_MEMBER_ID when the group has members. */
+  Future<Void> beginBeforeJoining() {
+    if (isSettled()) {
+      return Future.succeededFuture();
+    }
+    return survey()
+        .compose(
+            survey ->
+                new AddedPartitions(cluster, survey, lacking(survey))
+                    .find()
+                    .compose(
+                        found -> {
+                          added.addAll(found);
+                          List<TopicPartition> missing = survey.withoutOffset();
+                          // Waiting for a leader would hold back all other partitions.
+                          return missing.stream().allMatch(survey::hasLeader)
+                              ? commitFirst(NO_MEMBER, missing).mapEmpty()
+                              : Future.succeededFuture();
+                        }));
   }
 
   // ---- the leader
 
   /** The topics that can't be assigned yet. */
-  Future<Set<String>> withoutOffsets(Map<String, Integer> partitionCounts) {
-    Map<String, Integer> unknown = new TreeMap<>(partitionCounts);
-    unknown
-        .keySet()
-        .removeIf(
-            topic ->
-                !dependsOnMoment()
-                    || !topics.contains(topic)
-                    || topics.isCreatedLater(topic)
-                    || begun.contains(topic));
-    if (unknown.isEmpty()) {
-      return Future.succeededFuture(Set.of());
-    }
-    return offsets
-        .fetch(all(unknown))
-        .map(
-            committed -> {
-              committed.keySet().forEach(partition -> begun.add(partition.topic()));
-              unknown.keySet().removeAll(begun);
-              return Set.copyOf(unknown.keySet());
-            });
-  }
-
-  /** Whether members may read these partitions from their beginning if they have no offset. */
-  boolean isSettled(Collection<TopicPartition> partitions) {
-    return dependsOnMoment() && names(partitions).stream().allMatch(topics::contains);
+  Future<Set<String>> withoutOffsets() {
+    return isSettled()
+        ? Future.succeededFuture(Set.of())
+        : survey()
+            .map(
+                survey ->
+                    lacking(survey).stream()
+                        .map(TopicPartition::topic)
+                        .collect(Collectors.toSet()));
   }
 
   /**
@@ -108,150 +128,42 @@ final class GroupBeginning {
    *     their beginning later
    */
   Future<Void> begin(Identity leader, Set<String> names, boolean leavesOut) {
-    return topics
-        .partitionCounts(names)
+    return survey()
         .compose(
-            counts -> {
-              List<TopicPartition> partitions = all(counts);
-              partitions.removeIf(each -> leavesOut && !topics.hasLeader(each));
-              return lookup.find(partitions, place);
-            })
-        .compose(found -> commit(leader, found))
-        .onSuccess(committed -> begun.addAll(names));
-  }
-
-  private Future<Void> commit(Identity leader, Map<TopicPartition, Long> found) {
-    List<TopicPartition> partitions = found.keySet().stream().sorted().toList();
-    Future<Void> committed = Future.succeededFuture();
-    for (int i = 0; i < partitions.size(); i += CommitQueue.MAX_OFFSETS) {
-      Map<TopicPartition, Long> part =
-          partitions.subList(i, Math.min(i + CommitQueue.MAX_OFFSETS, partitions.size())).stream()
-              .collect(Collectors.toMap(partition -> partition, found::get));
-      committed = committed.compose(before -> commit(leader, part, ""));
-    }
-    return committed;
-  }
-
-  private Future<Void> commit(Identity member, Map<TopicPartition, Long> part, String metadata) {
-    return offsets
-        .commit(member, part, metadata)
-        .map(
-            errors -> {
-              for (ErrorCode error : errors.values()) {
-                if (error != ErrorCode.NONE) {
-                  throw new ApiException(error, "the first offsets can't be committed: " + error);
+            survey -> {
+              List<TopicPartition> partitions = new ArrayList<>();
+              for (TopicPartition each : lacking(survey)) {
+                if (names.contains(each.topic())) {
+                  (leavesOut && !survey.hasLeader(each) ? added : partitions).add(each);
                 }
               }
-              return null;
+              return commitFirst(leader, partitions).mapEmpty();
             });
-  }
-
-  private static List<TopicPartition> all(Map<String, Integer> partitionCounts) {
-    List<TopicPartition> all = new ArrayList<>();
-    partitionCounts.forEach(
-        (topic, count) -> {
-          for (int i = 0; i < count; i++) {
-            all.add(new TopicPartition(topic, i));
-          }
-        });
-    return all;
-  }
-
-  // ---- without a leader
-
-  /**
-   * Commits where the group begins in those of these topics for which it has no offsets. Fails with
-   * UNKNOWN_MEMBER_ID when the group has members.
-   */
-  Future<Void> beginBeforeJoining(Set<String> names) {
-    if (!dependsOnMoment()) {
-      return Future.succeededFuture();
-    }
-    return topics
-        .partitionCounts(names)
-        .compose(
-            counts ->
-                withoutOffsets(counts)
-                    .compose(
-                        missing -> {
-                          counts.keySet().retainAll(missing);
-                          // Waiting for a leader would hold back all other partitions.
-                          return !missing.isEmpty()
-                                  && all(counts).stream().allMatch(topics::hasLeader)
-                              ? begin(NO_MEMBER, missing, false)
-                              : Future.succeededFuture();
-                        }));
   }
 
   // ---- every member
 
   /**
-   * Where to begin in partitions for which the group has no offset. When that depends on the
-   * moment, it is committed before anything is read, so that the next owner doesn't begin later.
+   * Where to begin in partitions for which the group has no offset. Those that are missing in the
+   * answer have to be asked for again.
    *
-   * @param settled whether the leader has said that these were added later
+   * @param areAdded whether the leader has said that these were added later
    */
-  Future<Map<TopicPartition, Long>> find(
-      Identity member, Collection<TopicPartition> partitions, boolean settled) {
-    if (partitions.isEmpty()) {
-      return Future.succeededFuture(Map.of());
-    }
+  Future<Map<TopicPartition, StartingPoint>> find(
+      Identity member, Collection<TopicPartition> partitions, boolean areAdded) {
     if (!dependsOnMoment()) {
-      return lookup.find(partitions, place);
+      return lookUp(partitions, place);
     }
-    String mark = "begun in generation " + member.generationId();
-    Set<String> names = names(partitions);
-    if (settled) {
-      begun.addAll(names);
+    if (areAdded) {
+      added.addAll(partitions);
     }
-    return (settled ? Future.succeededFuture(names) : begunBefore(names, mark))
-        .compose(earlier -> lookUp(partitions, earlier))
-        .compose(found -> commit(member, found, mark).map(found));
-  }
-
-  /** Topics for which the group has offsets that members of this generation haven't just set. */
-  private Future<Set<String>> begunBefore(Set<String> names, String mark) {
-    return topics
-        .partitionCounts(names)
-        .compose(counts -> offsets.fetch(all(counts)))
-        .map(
-            committed -> {
-              Set<String> earlier = new TreeSet<>();
-              names.stream().filter(topics::isCreatedLater).forEach(earlier::add);
-              committed.forEach(
-                  (partition, offset) -> {
-                    if (!mark.equals(offset.metadata())) {
-                      earlier.add(partition.topic());
-                    }
-                  });
-              return earlier;
-            });
-  }
-
-  /** In topics with which the group began earlier, the partitions were added later. */
-  private Future<Map<TopicPartition, Long>> lookUp(
-      Collection<TopicPartition> partitions, Set<String> begunEarlier) {
-    Map<Boolean, List<TopicPartition>> added =
-        partitions.stream()
-            .collect(Collectors.partitioningBy(each -> begunEarlier.contains(each.topic())));
-    Future<Map<TopicPartition, Long>> fromBeginning =
-        lookup.find(added.get(true), new Place.Earliest());
-    return lookup
-        .find(added.get(false), place)
+    return commitFirst(member, partitions)
         .compose(
-            found ->
-                fromBeginning.map(
-                    starts -> {
-                      Map<TopicPartition, Long> all = new HashMap<>(found);
-                      all.putAll(starts);
-                      return all;
-                    }));
-  }
-
-  private static Set<String> names(Collection<TopicPartition> partitions) {
-    return partitions.stream()
-        .map(TopicPartition::topic)
-        .collect(Collectors.toCollection(TreeSet::new));
+            points ->
+                hasBegun || points.isEmpty()
+                    ? Future.succeededFuture(points)
+                    // Of members that begin at the same time, the last one sees all offsets.
+                    : survey().otherwiseEmpty().map(points));
   }
 
   /** Where to go on after records were deleted that the group had not read yet. */
@@ -259,8 +171,114 @@ final class GroupBeginning {
     return dependsOnMoment() ? new Place.Earliest() : place;
   }
 
-  /** The group has these offsets, so it has begun with their topics. */
-  void onCommitted(Collection<TopicPartition> committed) {
-    committed.forEach(partition -> begun.add(partition.topic()));
+  /**
+   * The place is looked up before the survey. So it is older than any offset that another member
+   * commits meanwhile, and a late commit of it skips nothing.
+   */
+  private Future<Map<TopicPartition, StartingPoint>> commitFirst(
+      Identity member, Collection<TopicPartition> partitions) {
+    if (hasBegun || partitions.isEmpty()) {
+      return lookUp(partitions, new Place.Earliest())
+          .compose(points -> commit(member, points, true).map(points));
+    }
+    return lookUp(partitions, place)
+        .compose(atPlace -> survey().compose(survey -> commitFirst(member, atPlace, survey)));
+  }
+
+  private Future<Map<TopicPartition, StartingPoint>> commitFirst(
+      Identity member, Map<TopicPartition, StartingPoint> atPlace, Survey survey) {
+    Set<TopicPartition> lacking = new HashSet<>(lacking(survey));
+    Map<TopicPartition, StartingPoint> points = new HashMap<>(atPlace);
+    points.keySet().retainAll(new HashSet<>(survey.withoutOffset()));
+    boolean isComplete = points.keySet().containsAll(lacking);
+    return lookUp(
+            points.keySet().stream().filter(each -> !lacking.contains(each)).toList(),
+            new Place.Earliest())
+        .compose(
+            starts -> {
+              points.putAll(starts);
+              return commit(member, points, isComplete);
+            })
+        .map(
+            committed -> {
+              hasBegun |= isComplete;
+              return points;
+            });
+  }
+
+  private Future<Map<TopicPartition, StartingPoint>> lookUp(
+      Collection<TopicPartition> partitions, Place where) {
+    return partitions.isEmpty()
+        ? Future.succeededFuture(Map.of())
+        : cluster.find(partitions, where);
+  }
+
+  /**
+   * @param isComplete whether the group has begun once all of them are stored
+   */
+  private Future<Void> commit(
+      Identity member, Map<TopicPartition, StartingPoint> points, boolean isComplete) {
+    List<TopicPartition> partitions = points.keySet().stream().sorted().toList();
+    Future<Void> committed = Future.succeededFuture();
+    for (int i = 0; i < partitions.size(); i += CommitQueue.MAX_OFFSETS) {
+      int end = Math.min(i + CommitQueue.MAX_OFFSETS, partitions.size());
+      Map<TopicPartition, StartingPoint> part =
+          partitions.subList(i, end).stream().collect(Collectors.toMap(each -> each, points::get));
+      String mark = isComplete && end == partitions.size() ? begunMark : BeginningMark.BEGINNING;
+      committed = committed.compose(before -> cluster.commit(member, part, mark));
+    }
+    return committed;
+  }
+
+  // ---- what is known
+
+  /** The group has these offsets. A member that goes on at one must not erase its mark. */
+  void onCommitted(Collection<Committed> offsets) {
+    hasBegun |= offsets.stream().anyMatch(each -> each.metadata().contains(begunMark));
+  }
+
+  /** Topics first: an offset that was marked before a partition was added can't be missed then. */
+  private Future<Survey> survey() {
+    return cluster
+        .topics()
+        .compose(
+            topics -> {
+              atStart = atStart == null ? new HashMap<>(topics) : atStart;
+              atStart.keySet().retainAll(topics.keySet());
+              return topics.isEmpty()
+                  ? Future.succeededFuture(new Survey(topics, Map.of()))
+                  : cluster
+                      .offsets(Survey.partitions(topics))
+                      .map(offsets -> new Survey(topics, offsets));
+            })
+        .map(
+            survey -> {
+              onCommitted(survey.offsets().values());
+              hasBegun |= lacking(survey).isEmpty();
+              return survey;
+            });
+  }
+
+  /** The partitions that were there before the group, and have no offset. */
+  private List<TopicPartition> lacking(Survey survey) {
+    if (hasBegun) {
+      return List.of();
+    }
+    Set<String> begunTopics =
+        survey.offsets().entrySet().stream()
+            .filter(each -> BeginningMark.isBegun(each.getValue().metadata()))
+            .map(each -> each.getKey().topic())
+            .collect(Collectors.toSet());
+    return survey.withoutOffset().stream()
+        .filter(each -> !added.contains(each) && !begunTopics.contains(each.topic()))
+        .filter(each -> wasThereAtStart(each, survey.topics().get(each.topic())))
+        .toList();
+  }
+
+  private boolean wasThereAtStart(TopicPartition partition, TopicLayout now) {
+    TopicLayout then = atStart.get(partition.topic());
+    return then != null
+        && then.id().equals(now.id())
+        && partition.partition() < then.partitions().size();
   }
 }

@@ -2,7 +2,9 @@ package io.gofka.client.group;
 
 import io.gofka.client.group.MemberEffect.Plan;
 import io.gofka.client.group.assign.Subscriber;
+import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,9 +30,15 @@ final class GroupLeader {
             counts -> {
               planned.onPlanned(counts);
               return beginning
-                  .withoutOffsets(counts)
-                  .map(later -> Sharing.share(plan, counts, later, beginning::isSettled));
+                  .withoutOffsets()
+                  .map(later -> Sharing.share(plan, counts, later, this::isSettled));
             });
+  }
+
+  /** Whether members may read these partitions from their beginning if they have no offset. */
+  private boolean isSettled(Collection<TopicPartition> partitions) {
+    return beginning.dependsOnMoment()
+        && partitions.stream().map(TopicPartition::topic).allMatch(topics::contains);
   }
 
   private static Set<String> topicsOf(List<Subscriber> members) {

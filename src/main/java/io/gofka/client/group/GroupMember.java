@@ -58,13 +58,14 @@ public final class GroupMember {
   private final Membership membership;
   private final GroupSettings settings;
   private final MemberListener listener;
-  private final GroupBeginning.Lookup lookup;
+  private final BeginningRequests.Lookup lookup;
   private final Ownership ownership = new Ownership();
   private final ProtocolChoice choice;
   private final CoordinatorLink coordinator;
   private final ClassicGroup classicGroup;
   private final MemberRequests requests;
   private final EpochCalls epochCalls;
+  private final TopicIds topicIds;
   private final GroupOffsets offsets;
   private final Commits commits;
   private final GroupBeginning beginning;
@@ -97,7 +98,7 @@ public final class GroupMember {
 
   GroupMember(
       Cluster cluster,
-      GroupBeginning.Lookup lookup,
+      BeginningRequests.Lookup lookup,
       Membership membership,
       GroupSettings settings,
       MemberListener listener) {
@@ -111,15 +112,21 @@ public final class GroupMember {
     classicGroup = new ClassicGroup(cluster, coordinator, membership);
     requests = new MemberRequests(membership, settings);
     newCore();
-    offsets = new GroupOffsets(cluster, coordinator, membership, this::assignedId);
+    topicIds = new TopicIds(cluster, coordinator, this::assignedId);
+    offsets = new GroupOffsets(cluster, coordinator, membership, topicIds);
     commits =
         new Commits(
             cluster.loop(),
             offsets,
             () -> core.committer(),
+            this::metadata,
             (committer, error) -> perform(core.onCommitRefused(committer, error, nowMs())));
     SubscribedTopics subscribed = new SubscribedTopics(cluster, membership.subscription());
-    beginning = new GroupBeginning(membership.ifNoOffset(), subscribed, offsets, lookup);
+    beginning =
+        new GroupBeginning(
+            membership.ifNoOffset(),
+            membership.subscription(),
+            new BeginningRequests(cluster, coordinator, membership, subscribed, offsets, lookup));
     epochCalls = new EpochCalls(coordinator, membership, settings, subscribed);
     leader = new GroupLeader(subscribed, beginning);
     topics =
@@ -185,11 +192,11 @@ public final class GroupMember {
 
   /** What can't be cured by waiting is left to the join, which explains it if it matters. */
   private Future<Void> beginBeforeJoining() {
-    if (ended || choice.isClassic()) {
+    if (ended) {
       return Future.succeededFuture();
     }
     return beginning
-        .beginBeforeJoining(topics.subscribed())
+        .beginBeforeJoining()
         .recover(
             cause ->
                 MemberRequests.isCuredByWaiting(cause)
@@ -202,7 +209,7 @@ public final class GroupMember {
    *
    * <p>Fails when the partitions have moved.
    */
-  public Future<Void> commit(Map<TopicPartition, Long> offsets) {
+  public Future<Void> commit(Map<TopicPartition, StartingPoint> offsets) {
     Optional<TopicPartition> moved =
         offsets.keySet().stream().filter(each -> !ownership.isWithListener(each)).findAny();
     return moved.isPresent()
@@ -210,16 +217,22 @@ public final class GroupMember {
         : commits.commit(offsets);
   }
 
+  /** What has to be stored with the offsets that are committed now; often nothing. */
+  public String metadata() {
+    return beginning.metadata(nowMs());
+  }
+
   /**
-   * Who commits offsets of these partitions in a transaction now.
+   * Who commits these offsets in a transaction now.
    *
    * @throws ApiException ILLEGAL_GENERATION when one of them has moved; REBALANCE_IN_PROGRESS while
    *     the member is between two generations
    */
-  public Committer committer(Set<TopicPartition> partitions) {
-    for (TopicPartition partition : partitions) {
+  public Committer committer(Map<TopicPartition, StartingPoint> points) {
+    for (TopicPartition partition : points.keySet()) {
       // Transactions name topics by name, so the coordinator can't tell the old one from the new.
-      if (!ownership.isWithListener(partition) || offsets.isReplaced(partition.topic())) {
+      if (!ownership.isWithListener(partition)
+          || topicIds.isReplaced(partition.topic(), points.get(partition))) {
         throw CommitQueue.moved(partition);
       }
     }

@@ -3,8 +3,6 @@ package io.gofka.client.group;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Remedy;
-import io.gofka.client.connection.TopicLayout;
-import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.group.MemberEffect.Identity;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -27,12 +25,10 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -49,17 +45,14 @@ final class GroupOffsets {
   private final Cluster cluster;
   private final CoordinatorLink coordinator;
   private final Membership membership;
-  private final Function<String, Optional<UUID>> assignedIds;
+  private final TopicIds topicIds;
 
-  /**
-   * @param assignedIds the id under which the coordinator has assigned a topic, if it uses ids
-   */
+  /** Whether the last request could only name its topics. */
+  private boolean namesTopics;
+
   GroupOffsets(
-      Cluster cluster,
-      CoordinatorLink coordinator,
-      Membership membership,
-      Function<String, Optional<UUID>> assignedIds) {
-    this.assignedIds = assignedIds;
+      Cluster cluster, CoordinatorLink coordinator, Membership membership, TopicIds topicIds) {
+    this.topicIds = topicIds;
     this.cluster = cluster;
     this.coordinator = coordinator;
     this.membership = membership;
@@ -81,18 +74,47 @@ final class GroupOffsets {
    * while a transaction that commits it is under way.
    */
   Future<Map<TopicPartition, Committed>> fetch(Collection<TopicPartition> partitions) {
+    return fetch(partitions, true);
+  }
+
+  /**
+   * The same, but an offset may be one that a transaction is about to replace. So this succeeds
+   * also in a group in which some member is always committing.
+   */
+  Future<Map<TopicPartition, Committed>> fetchAny(Collection<TopicPartition> partitions) {
+    return fetch(partitions, false)
+        .compose(
+            found -> {
+              List<TopicPartition> missing =
+                  partitions.stream().filter(each -> !found.containsKey(each)).toList();
+              return missing.isEmpty()
+                  ? Future.succeededFuture(found)
+                  : fetch(missing)
+                      .map(
+                          more -> {
+                            found.putAll(more);
+                            return found;
+                          });
+            });
+  }
+
+  private Future<Map<TopicPartition, Committed>> fetch(
+      Collection<TopicPartition> partitions, boolean stable) {
     Map<String, List<Integer>> topics = new TreeMap<>();
     partitions.forEach(
         each ->
             topics.computeIfAbsent(each.topic(), name -> new ArrayList<>()).add(each.partition()));
-    return ids(topics.keySet())
+    return topicIds
+        .known(topics.keySet())
         .compose(
             ids ->
                 coordinator
                     .send(
                         new Call<>(
                                 ApiKey.OFFSET_FETCH,
-                                version -> fetchRequest(version, topics, ids),
+                                version ->
+                                    fetchRequest(version, topics, ids)
+                                        .requireStable(stable && version >= 7),
                                 OffsetFetchResponse.class)
                             .namingTopics(WITH_TOPIC_IDS, ids.values()))
                     .map(response -> committed(response, ids))
@@ -104,9 +126,28 @@ final class GroupOffsets {
                         }));
   }
 
+  /** Whether the group has an offset in any topic. */
+  Future<Boolean> exist() {
+    OffsetFetchRequestGroup all =
+        new OffsetFetchRequestGroup().groupId(membership.group()).topics(null);
+    return coordinator
+        .send(
+            new Call<>(
+                ApiKey.OFFSET_FETCH,
+                version ->
+                    version < 8
+                        ? new OffsetFetchRequest().groupId(membership.group()).topics(null)
+                        : new OffsetFetchRequest().groups(List.of(all)),
+                OffsetFetchResponse.class,
+                0,
+                WITH_TOPIC_IDS - 1))
+        .map(response -> !committed(response, Map.of()).isEmpty());
+  }
+
   private OffsetFetchRequest fetchRequest(
       int version, Map<String, List<Integer>> topics, Map<String, UUID> ids) {
-    OffsetFetchRequest request = new OffsetFetchRequest().requireStable(version >= 7);
+    namesTopics = version < WITH_TOPIC_IDS;
+    OffsetFetchRequest request = new OffsetFetchRequest();
     if (version < 8) {
       request.groupId(membership.group()).topics(new ArrayList<>());
       topics.forEach(
@@ -146,10 +187,10 @@ final class GroupOffsets {
                                 offsets,
                                 new TopicPartition(topic.name(), each.partitionIndex()),
                                 each.errorCode(),
-                                new Committed(
-                                    new StartingPoint(
-                                        each.committedOffset(), each.committedLeaderEpoch()),
-                                    each.metadata()))));
+                                each.committedOffset(),
+                                each.committedLeaderEpoch(),
+                                each.metadata(),
+                                ids)));
     for (OffsetFetchResponseGroup group : response.groups()) {
       requireNone(group.errorCode());
       group
@@ -166,10 +207,10 @@ final class GroupOffsets {
                                       name(topic.name(), topic.topicId(), ids),
                                       each.partitionIndex()),
                                   each.errorCode(),
-                                  new Committed(
-                                      new StartingPoint(
-                                          each.committedOffset(), each.committedLeaderEpoch()),
-                                      each.metadata()))));
+                                  each.committedOffset(),
+                                  each.committedLeaderEpoch(),
+                                  each.metadata(),
+                                  ids)));
     }
     return offsets;
   }
@@ -178,10 +219,17 @@ final class GroupOffsets {
       Map<TopicPartition, Committed> offsets,
       TopicPartition partition,
       short errorCode,
-      Committed committed) {
+      long offset,
+      int leaderEpoch,
+      String metadata,
+      Map<String, UUID> ids) {
     requireNone(errorCode);
-    if (committed.point.offset() >= 0) {
-      offsets.put(partition, committed);
+    if (offset >= 0) {
+      UUID topicId = ids.getOrDefault(partition.topic(), Uuids.ZERO);
+      offsets.put(
+          partition,
+          new Committed(
+              new StartingPoint(offset, leaderEpoch, topicId), metadata == null ? "" : metadata));
     }
   }
 
@@ -195,48 +243,78 @@ final class GroupOffsets {
   // ---- writing
 
   /**
-   * Commits offsets.
+   * Commits offsets. Those of a topic that has been replaced are left out, and count as committed.
    *
    * @return what the coordinator says about each partition
    */
   Future<Map<TopicPartition, ErrorCode>> commit(
-      Identity committer, Map<TopicPartition, Long> offsets, String metadata) {
+      Identity committer, Map<TopicPartition, StartingPoint> offsets, String metadata) {
     Set<String> names =
         offsets.keySet().stream()
             .map(TopicPartition::topic)
             .collect(Collectors.toCollection(TreeSet::new));
-    return ids(names)
-        .map(this::asAssigned)
+    return topicIds
+        .known(names)
+        .compose(ids -> namesTopics ? topicIds.atCoordinator(ids) : Future.succeededFuture(ids))
         .compose(
-            ids ->
-                coordinator
-                    .send(
-                        new Call<>(
-                                ApiKey.OFFSET_COMMIT,
-                                version ->
-                                    new OffsetCommitRequest()
-                                        .groupId(membership.group())
-                                        .generationIdOrMemberEpoch(committer.generationId())
-                                        .memberId(committer.memberId())
-                                        .groupInstanceId(
-                                            version < 7 || committer.memberId().isEmpty()
-                                                ? null
-                                                : membership.instanceId().orElse(null))
-                                        .retentionTimeMs(DEFAULT_RETENTION)
-                                        .topics(topics(offsets, metadata, ids)),
-                                OffsetCommitResponse.class)
-                            .namingTopics(WITH_TOPIC_IDS, ids.values()))
-                    .map(response -> errors(response, ids))
-                    .onSuccess(
-                        errors ->
-                            Set.copyOf(errors.values()).forEach(error -> onError(error, names))));
+            current -> {
+              Map<TopicPartition, ErrorCode> errors = new HashMap<>();
+              Map<TopicPartition, StartingPoint> valid = new HashMap<>();
+              Map<String, UUID> ids = new TreeMap<>();
+              offsets.forEach(
+                  (partition, point) -> {
+                    String topic = partition.topic();
+                    UUID id = current.get(topic);
+                    if (topicIds.isReplaced(topic, point, id)) {
+                      errors.put(partition, ErrorCode.NONE);
+                    } else {
+                      valid.put(partition, point);
+                      ids.put(topic, id.equals(Uuids.ZERO) ? topicIds.of(topic, point) : id);
+                    }
+                  });
+              return valid.isEmpty()
+                  ? Future.succeededFuture(errors)
+                  : send(committer, topics(valid, metadata, ids), ids)
+                      .map(
+                          answered -> {
+                            errors.putAll(answered);
+                            return errors;
+                          });
+            });
   }
 
-  private List<OffsetCommitRequestTopic> topics(
-      Map<TopicPartition, Long> offsets, String metadata, Map<String, UUID> ids) {
+  private Future<Map<TopicPartition, ErrorCode>> send(
+      Identity committer, List<OffsetCommitRequestTopic> topics, Map<String, UUID> ids) {
+    return coordinator
+        .send(
+            new Call<>(
+                    ApiKey.OFFSET_COMMIT,
+                    version -> commitRequest(version, committer).topics(topics),
+                    OffsetCommitResponse.class)
+                .namingTopics(WITH_TOPIC_IDS, ids.values()))
+        .map(response -> errors(response, ids))
+        .onSuccess(
+            errors -> Set.copyOf(errors.values()).forEach(error -> onError(error, ids.keySet())));
+  }
+
+  private OffsetCommitRequest commitRequest(int version, Identity committer) {
+    namesTopics = version < WITH_TOPIC_IDS;
+    return new OffsetCommitRequest()
+        .groupId(membership.group())
+        .generationIdOrMemberEpoch(committer.generationId())
+        .memberId(committer.memberId())
+        .groupInstanceId(
+            version < 7 || committer.memberId().isEmpty()
+                ? null
+                : membership.instanceId().orElse(null))
+        .retentionTimeMs(DEFAULT_RETENTION);
+  }
+
+  private static List<OffsetCommitRequestTopic> topics(
+      Map<TopicPartition, StartingPoint> offsets, String metadata, Map<String, UUID> ids) {
     Map<String, OffsetCommitRequestTopic> topics = new TreeMap<>();
     offsets.forEach(
-        (partition, offset) ->
+        (partition, point) ->
             topics
                 .computeIfAbsent(
                     partition.topic(),
@@ -245,12 +323,8 @@ final class GroupOffsets {
                 .add(
                     new OffsetCommitRequestPartition()
                         .partitionIndex(partition.partition())
-                        .committedOffset(offset)
-                        .committedLeaderEpoch(
-                            cluster
-                                .partition(partition)
-                                .map(PartitionLayout::leaderEpoch)
-                                .orElse(StartingPoint.NO_EPOCH))
+                        .committedOffset(point.offset())
+                        .committedLeaderEpoch(point.leaderEpoch())
                         .committedMetadata(metadata)));
     return List.copyOf(topics.values());
   }
@@ -296,35 +370,6 @@ final class GroupOffsets {
           true;
       default -> false;
     };
-  }
-
-  // ---- topic ids
-
-  /** Newer versions name topics by their ids. A topic that isn't known has none. */
-  private Future<Map<String, UUID>> ids(Set<String> names) {
-    Map<String, UUID> ids = new TreeMap<>();
-    List<Future<?>> asked = new ArrayList<>();
-    for (String name : names) {
-      ids.put(name, Uuids.ZERO);
-      asked.add(cluster.topic(name).map(TopicLayout::id).onSuccess(id -> ids.put(name, id)));
-    }
-    return Future.join(asked).otherwiseEmpty().map(ids);
-  }
-
-  /** An offset of a deleted topic must not be stored for a new topic of the same name. */
-  private Map<String, UUID> asAssigned(Map<String, UUID> ids) {
-    ids.replaceAll((name, id) -> assignedIds.apply(name).orElse(id));
-    return ids;
-  }
-
-  /** Whether the member's partitions of this name belong to a topic that has been replaced. */
-  boolean isReplaced(String topic) {
-    Optional<UUID> assigned = assignedIds.apply(topic);
-    if (assigned.isEmpty()) {
-      return false;
-    }
-    Future<TopicLayout> known = cluster.topic(topic);
-    return known.succeeded() && !known.result().id().equals(assigned.get());
   }
 
   private static String name(String name, UUID id, Map<String, UUID> ids) {

@@ -82,7 +82,7 @@ final class StartingPoints {
         .fetch(open)
         .compose(
             committed -> {
-              beginning.onCommitted(committed.keySet());
+              beginning.onCommitted(committed.values());
               Map<TopicPartition, StartingPoint> known = new HashMap<>();
               committed.forEach((partition, each) -> known.put(partition, each.point()));
               handOver(start, known);
@@ -91,9 +91,7 @@ final class StartingPoints {
             })
         .map(
             found -> {
-              Map<TopicPartition, StartingPoint> first = new HashMap<>();
-              found.forEach((partition, offset) -> first.put(partition, StartingPoint.at(offset)));
-              handOver(start, first);
+              handOver(start, found);
               open.removeAll(found.keySet());
               return null;
             });

@@ -3,10 +3,8 @@ package io.gofka.client.group;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Remedy;
 import io.gofka.client.connection.TopicLayout;
-import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -28,7 +26,6 @@ public final class SubscribedTopics {
   private Set<String> existing;
 
   private Map<UUID, String> namesById = Map.of();
-  private final Set<String> createdLater = new HashSet<>();
 
   public SubscribedTopics(Cluster cluster, Subscription subscription) {
     this.cluster = cluster;
@@ -42,56 +39,47 @@ public final class SubscribedTopics {
    * <p>Fails with an {@link ApiException} when the user may not read the topic.
    */
   public Future<Set<String>> find() {
-    if (subscription instanceof Subscription.ToTopic topic) {
-      return cluster
-          .refresh(topic.name())
-          .map(
-              layout -> {
-                namesById = Map.of(layout.id(), layout.name());
-                return Set.of(topic.name());
-              })
-          .recover(
-              cause ->
-                  isUnknownTopic(cause)
-                      ? Future.succeededFuture(Set.of())
-                      : Future.failedFuture(cause))
-          .map(
-              found -> {
-                onExisting(found);
-                return Set.of(topic.name());
-              });
-    }
-    return cluster
-        .allTopics()
+    return layouts()
         .map(
-            all -> {
-              Set<String> matching = new TreeSet<>();
-              Map<UUID, String> names = new HashMap<>();
-              for (TopicLayout each : all.values()) {
-                if (matches(each)) {
-                  matching.add(each.name());
-                  names.put(each.id(), each.name());
-                }
-              }
-              namesById = names;
-              onExisting(matching);
-              return matching;
-            });
+            found ->
+                subscription instanceof Subscription.ToTopic topic
+                    ? Set.of(topic.name())
+                    : new TreeSet<>(found.keySet()));
   }
 
-  private void onExisting(Set<String> now) {
-    if (existing != null) {
-      now.stream().filter(name -> !existing.contains(name)).forEach(createdLater::add);
-    }
-    existing = Set.copyOf(now);
+  /** The subscribed topics that exist now, by their names. Fails as {@link #find} does. */
+  Future<Map<String, TopicLayout>> layouts() {
+    Future<Collection<TopicLayout>> asked =
+        subscription instanceof Subscription.ToTopic topic
+            ? cluster
+                .refreshNow(topic.name())
+                .<Collection<TopicLayout>>map(List::of)
+                .recover(
+                    cause ->
+                        isUnknownTopic(cause)
+                            ? Future.succeededFuture(List.of())
+                            : Future.failedFuture(cause))
+            : cluster.allTopics().map(Map::values);
+    return asked.map(
+        all -> {
+          Map<String, TopicLayout> found = new TreeMap<>();
+          Map<UUID, String> names = new HashMap<>();
+          for (TopicLayout each : all) {
+            if (isSubscribed(each)) {
+              found.put(each.name(), each);
+              names.put(each.id(), each.name());
+            }
+          }
+          namesById = names;
+          existing = new HashSet<>(found.keySet());
+          return found;
+        });
   }
 
   /** A rebalance may meet a new topic before {@link #find} is called again. */
   private void onSeen(TopicLayout topic) {
-    if (existing != null && !existing.contains(topic.name()) && isSubscribed(topic)) {
-      Set<String> now = new HashSet<>(existing);
-      now.add(topic.name());
-      onExisting(now);
+    if (existing != null && isSubscribed(topic)) {
+      existing.add(topic.name());
     }
   }
 
@@ -113,11 +101,6 @@ public final class SubscribedTopics {
   /** The subscribed topics that {@link #find} has found last. */
   public Map<UUID, String> namesById() {
     return namesById;
-  }
-
-  /** Whether the topic was created after this member had started. */
-  boolean isCreatedLater(String topic) {
-    return createdLater.contains(topic);
   }
 
   /** Whether the member waits for its topic to be created. */
@@ -149,11 +132,6 @@ public final class SubscribedTopics {
                           : Future.failedFuture(cause)));
     }
     return Future.all(asked).map(counts);
-  }
-
-  /** Whether a partition can be read now, as far as is known. */
-  boolean hasLeader(TopicPartition partition) {
-    return cluster.partition(partition).map(PartitionLayout::hasLeader).orElse(true);
   }
 
   private static boolean isUnknownTopic(Throwable cause) {

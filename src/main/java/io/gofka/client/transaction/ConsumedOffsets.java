@@ -1,6 +1,7 @@
 package io.gofka.client.transaction;
 
 import io.gofka.client.group.Committer;
+import io.gofka.client.group.StartingPoint;
 import io.gofka.common.TopicPartition;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -15,6 +16,6 @@ import java.util.function.Supplier;
  */
 public record ConsumedOffsets(
     String group,
-    Map<TopicPartition, Long> offsets,
+    Map<TopicPartition, StartingPoint> offsets,
     String metadata,
     Supplier<Committer> committer) {}

@@ -6,10 +6,8 @@ import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.Remedy;
-import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.group.Committer;
 import io.gofka.client.group.CoordinatorLink;
-import io.gofka.client.group.StartingPoint;
 import io.gofka.client.send.ProducerIdentity;
 import io.gofka.client.send.ProducerIdentity.TransactionVersion;
 import io.gofka.client.transaction.Request.AddOffsets;
@@ -211,7 +209,7 @@ final class CoordinatorRequests {
         });
   }
 
-  private List<TxnOffsetCommitRequestTopic> topics(ConsumedOffsets consumed) {
+  private static List<TxnOffsetCommitRequestTopic> topics(ConsumedOffsets consumed) {
     Map<String, TxnOffsetCommitRequestTopic> topics = new TreeMap<>();
     consumed
         .offsets()
@@ -224,12 +222,8 @@ final class CoordinatorRequests {
                     .add(
                         new TxnOffsetCommitRequestPartition()
                             .partitionIndex(partition.partition())
-                            .committedOffset(offset)
-                            .committedLeaderEpoch(
-                                cluster
-                                    .partition(partition)
-                                    .map(PartitionLayout::leaderEpoch)
-                                    .orElse(StartingPoint.NO_EPOCH))
+                            .committedOffset(offset.offset())
+                            .committedLeaderEpoch(offset.leaderEpoch())
                             .committedMetadata(consumed.metadata())));
     return List.copyOf(topics.values());
   }

@@ -5,6 +5,7 @@ import io.gofka.client.SentRecord;
 import io.gofka.client.consume.order.SimulatedLog;
 import io.gofka.client.consume.order.SimulatedSource;
 import io.gofka.client.fetch.FetchListener;
+import io.gofka.client.fetch.FetchedLog;
 import io.gofka.client.group.MemberListener;
 import io.gofka.client.group.StartingPoint;
 import io.gofka.client.queue.QueueClient;
@@ -53,7 +54,7 @@ final class SimulatedCluster implements ClusterAccess {
   void assign(Set<TopicPartition> partitions) {
     Map<TopicPartition, StartingPoint> points = new HashMap<>();
     partitions.forEach(
-        each -> points.put(each, new StartingPoint(committed.getOrDefault(each, 0L), -1)));
+        each -> points.put(each, StartingPoint.at(committed.getOrDefault(each, 0L))));
     member.onAssigned(points);
   }
 
@@ -72,11 +73,11 @@ final class SimulatedCluster implements ClusterAccess {
       }
 
       @Override
-      public Future<Void> commit(Map<TopicPartition, Long> offsets) {
+      public Future<Void> commit(Map<TopicPartition, StartingPoint> offsets) {
         if (commitFailure != null) {
           return Future.failedFuture(commitFailure);
         }
-        committed.putAll(offsets);
+        offsets.forEach((partition, point) -> committed.put(partition, point.offset()));
         return Future.succeededFuture();
       }
 
@@ -120,14 +121,9 @@ final class SimulatedCluster implements ClusterAccess {
       }
 
       @Override
-      public void seek(TopicPartition partition, long offset) {
+      public void seek(TopicPartition partition, long offset, FetchedLog log) {
         source.seek(partition, offset);
         Vertx.currentContext().runOnContext(v -> fetcher.onRecords(partition));
-      }
-
-      @Override
-      public void seek(TopicPartition partition, StartingPoint point) {
-        seek(partition, point.offset());
       }
 
       @Override

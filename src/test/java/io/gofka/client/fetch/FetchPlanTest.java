@@ -10,6 +10,7 @@ import io.gofka.client.fetch.FetchPlan.Outcome;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Payload;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.protocol.message.FetchResponse.EpochEndOffset;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
 import io.netty.buffer.ByteBuf;
@@ -194,7 +195,7 @@ class FetchPlanTest {
   /** KIP-320: the committed offset exists again, but behind it are other records. */
   @Test
   void readerLearnsThatTheLogWasTruncatedBeforeItCameBack() {
-    plan.seek(A, 5, 3);
+    plan.seek(A, 5, new FetchedLog(3, Uuids.ZERO));
     Ask ask = only();
     assertEquals(3, ask.parts().get(A).wanted().fetchedEpoch());
     assertEquals(List.of(new FetchEvent.Truncated(A, 5, 2)), answer(ask, Map.of(A, diverging(2))));
@@ -203,7 +204,7 @@ class FetchPlanTest {
   @Test
   void leaderThatDoesNotKnowTheEpochOfACommittedOffsetIsAskedWithoutIt() {
     for (PartitionData unknown : List.of(diverging(5), error(ErrorCode.OFFSET_OUT_OF_RANGE))) {
-      plan.seek(A, 5, 3);
+      plan.seek(A, 5, new FetchedLog(3, Uuids.ZERO));
       assertEquals(List.of(), answer(only(), Map.of(A, unknown)));
       Ask again = only();
       assertEquals(-1, again.parts().get(A).wanted().fetchedEpoch());

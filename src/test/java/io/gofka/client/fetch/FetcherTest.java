@@ -19,6 +19,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Payload;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.FetchRequest;
@@ -323,7 +324,7 @@ class FetcherTest {
     loop.run(
         () -> {
           reader.fetcher = new Fetcher(cluster, FetchSettings.defaults(), reader);
-          reader.fetcher.seek(FIRST, RECORDS - 1, 0);
+          reader.fetcher.seek(FIRST, RECORDS - 1, new FetchedLog(0, Uuids.ZERO));
         });
     reader.done.future().onSuccess(all -> lostFrom.tryFail("nothing is noticed"));
     assertEquals(TRUNCATED_TO, TestLoop.await(lostFrom.future()));

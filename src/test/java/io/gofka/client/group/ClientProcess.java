@@ -52,7 +52,7 @@ final class ClientProcess implements GroupWorld.GroupProcess {
   private final EpochRequests epochRequests;
   private ProtocolCore core;
   private Ownership ownership;
-  private CommitQueue commits;
+  private CommitQueue<Long> commits;
   private int incarnation;
   private boolean running;
 
@@ -88,7 +88,7 @@ final class ClientProcess implements GroupWorld.GroupProcess {
             ? new MemberCore(ownership, GroupWorld.SETTINGS, refusals, world.random)
             : new EpochMemberCore(
                 "m" + owner, ownership, GroupWorld.SETTINGS, refusals, world.random);
-    commits = new CommitQueue();
+    commits = new CommitQueue<>();
     perform(core.start(world.nowMs()));
     after(world.random.nextInt(1_000), this::consume);
   }

@@ -18,7 +18,7 @@ class CommitQueueTest {
   private static final TopicPartition B = new TopicPartition("orders", 1);
   private static final long NOW = 1_000_000;
 
-  private final CommitQueue queue = new CommitQueue();
+  private final CommitQueue<Long> queue = new CommitQueue<>();
 
   private static void assertDone(List<CommitQueue.Done> done, long... numbers) {
     assertEquals(

@@ -53,7 +53,7 @@ class GroupMemberTest {
   private boolean failureIsExpected;
   private Cluster cluster;
   private Optional<String> instanceId = Optional.empty();
-  private final Map<TopicPartition, Integer> epochs = new ConcurrentHashMap<>();
+  private final Map<TopicPartition, StartingPoint> points = new ConcurrentHashMap<>();
   private GroupSettings settings = new GroupSettings(6_000, 200, 10_000);
   private String topic = "orders";
   private Place ifNoOffset = new Place.Earliest();
@@ -86,7 +86,7 @@ class GroupMemberTest {
           @Override
           public void onAssigned(Map<TopicPartition, StartingPoint> assigned) {
             assigned.forEach((partition, point) -> positions.put(partition, point.offset()));
-            assigned.forEach((partition, point) -> epochs.put(partition, point.leaderEpoch()));
+            points.putAll(assigned);
             everAssigned.addAll(assigned.keySet());
           }
 
@@ -126,7 +126,11 @@ class GroupMemberTest {
   }
 
   private Future<Void> commit(Map<TopicPartition, Long> offsets) {
-    return loop.call(() -> member.commit(offsets));
+    Map<TopicPartition, StartingPoint> next = new HashMap<>();
+    offsets.forEach(
+        (partition, offset) ->
+            next.put(partition, new StartingPoint(offset, 2, points.get(partition).topicId())));
+    return loop.call(() -> member.commit(next));
   }
 
   @ParameterizedTest
@@ -145,22 +149,43 @@ class GroupMemberTest {
   }
 
   /** Its next owner would skip as many records of the new topic. */
-  @Test
-  void offsetOfADeletedTopicIsNotCommittedForANewOneOfTheSameName() throws Exception {
-    settings = GroupSettings.defaults();
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void offsetOfADeletedTopicIsNotCommittedForANewOneOfTheSameName(boolean classic)
+      throws Exception {
+    settings = classic ? settings : GroupSettings.defaults();
     coordinator.committed.put(FIRST, 7L);
     join();
     UUID deleted = nodes.topicId("orders");
     nodes.create("orders", 2);
+
+    TestLoop.await(commit(Map.of(FIRST, 8L))); // Before the client knows: the broker can tell.
     TestLoop.await(loop.call(() -> cluster.refresh("orders")));
     TestLoop.await(commit(Map.of(FIRST, 9L)));
-    var sent = (OffsetCommitRequest) nodes.received(ApiKey.OFFSET_COMMIT).get(0).asked().request();
-    assertEquals(deleted, sent.topics().get(0).topicId());
+
+    for (var received : nodes.received(ApiKey.OFFSET_COMMIT)) {
+      var sent = ((OffsetCommitRequest) received.asked().request()).topics().get(0);
+      assertEquals(deleted, sent.topicId());
+      assertEquals(8, sent.partitions().get(0).committedOffset());
+    }
     assertThrows(
         ApiException.class,
-        () ->
-            TestLoop.await(
-                loop.call(() -> Future.succeededFuture(member.committer(Set.of(FIRST))))));
+        () -> TestLoop.await(loop.call(() -> Future.succeededFuture(member.committer(points)))));
+  }
+
+  /** Commits name topics by id since Kafka 4.2. */
+  @Test
+  void offsetOfADeletedTopicIsNotCommittedByItsName() throws Exception {
+    nodes.offer(ApiKey.OFFSET_FETCH, 1, 9);
+    nodes.offer(ApiKey.OFFSET_COMMIT, 2, 9);
+    coordinator.committed.put(FIRST, 7L);
+    join();
+    TestLoop.await(commit(Map.of(FIRST, 8L)));
+    nodes.create("orders", 2);
+
+    TestLoop.await(commit(Map.of(FIRST, 9L)));
+
+    assertEquals(8L, coordinator.committed.get(FIRST));
   }
 
   /** Metadata has topic ids since Kafka 2.8. */
@@ -180,7 +205,8 @@ class GroupMemberTest {
   void committedOffsetsComeWithTheirLeaderEpochs() throws Exception {
     coordinator.committed.put(FIRST, 7L);
     join();
-    assertEquals(Map.of(FIRST, ScriptedGroup.LEADER_EPOCH, SECOND, -1), epochs);
+    assertEquals(ScriptedGroup.LEADER_EPOCH, points.get(FIRST).leaderEpoch());
+    assertEquals(-1, points.get(SECOND).leaderEpoch());
   }
 
   @Test

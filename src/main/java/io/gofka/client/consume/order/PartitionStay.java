@@ -1,5 +1,7 @@
 package io.gofka.client.consume.order;
 
+import io.gofka.client.fetch.FetchedLog;
+import io.gofka.client.group.StartingPoint;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -37,6 +39,9 @@ public final class PartitionStay {
    * an abort, each of them is handled alone, and nothing behind it is taken until it is done.
    */
   private final NavigableMap<Long, PendingRecord> setbacks = new TreeMap<>();
+
+  /** The log that its offsets belong to. */
+  private FetchedLog log = new FetchedLog();
 
   private boolean begun;
 
@@ -77,6 +82,20 @@ public final class PartitionStay {
     return partition;
   }
 
+  public FetchedLog log() {
+    return log;
+  }
+
+  /** Before it begins: its first offset is a committed one. */
+  public void continueAt(StartingPoint point) {
+    log = new FetchedLog(point.leaderEpoch(), point.topicId());
+  }
+
+  /** What is committed for one of its offsets. */
+  public StartingPoint pointAt(long offset) {
+    return new StartingPoint(offset, log.epochBefore(offset), log.topicId());
+  }
+
   void begin() {
     begun = true;
   }
@@ -112,6 +131,7 @@ public final class PartitionStay {
 
   /** It takes the place of a stay whose transaction was aborted. */
   void continueFrom(PartitionStay aborted, long nowMs) {
+    log = aborted.log;
     setbacks.putAll(aborted.setbacks);
     for (PendingRecord record : setbacks.values()) {
       if (record.pauseAfterRewindMs > 0) {

@@ -1,0 +1,24 @@
+package io.gofka.client.group;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
+import org.junit.jupiter.api.Test;
+
+/** The rules of {@link GroupBeginning}, in a {@link BeginningWorld}. */
+class BeginningSimulationTest {
+  private static final int SEEDS = Amount.of("gofka.simulation.beginnings", 200, 20_000);
+
+  private int addedStarts;
+
+  @Test
+  void latestSkipsAllThatWasThereBeforeTheGroupAndNothingThatCameAfter() {
+    Seeds.run(
+        BeginningSimulationTest.class,
+        SEEDS,
+        seed -> addedStarts += new BeginningWorld(seed).run());
+
+    assertTrue(addedStarts > 0, "no member has got a partition that was added");
+  }
+}

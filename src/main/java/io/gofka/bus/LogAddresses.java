@@ -8,6 +8,7 @@ import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DescribeLogs;
 import io.gofka.log.message.DescribeProducers;
 import io.gofka.log.message.FindDirtiestLog;
+import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOpenTransactions;
@@ -169,6 +170,10 @@ public final class LogAddresses {
   /** The open transactions in one shard's partitions. Answered by LogShardVerticle. No errors. */
   public static final Address<FindOpenTransactions, FindOpenTransactions.Found>
       LOG_OPEN_TRANSACTIONS = new Address<>("log.open-transactions");
+
+  /** For the search for orphaned transactions. Answered by LogShardVerticle. No errors. */
+  public static final Address<FindDoubtfulTransactions, FindDoubtfulTransactions.Found>
+      LOG_DOUBTFUL_TRANSACTIONS = new Address<>("log.doubtful-transactions");
 
   /** How much the logs of one shard need. Answered by LogShardVerticle. No errors. */
   public static final Address<MeasureDirectories, MeasureDirectories.Used> LOG_MEASURE_DIRECTORIES =

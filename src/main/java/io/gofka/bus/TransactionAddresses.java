@@ -3,6 +3,7 @@ package io.gofka.bus;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers;
+import io.gofka.transaction.ClaimTransactions;
 import io.gofka.transaction.DescribeTransactions;
 import io.gofka.transaction.EndTransaction;
 import io.gofka.transaction.InitProducer;
@@ -19,7 +20,7 @@ import java.util.List;
 public final class TransactionAddresses {
   /**
    * Gives a transactional id its next producer epoch, and aborts the transaction of the earlier
-   * one. Answered by TransactionCoordinatorVerticle, like the next five. Errors of all of them:
+   * one. Answered by TransactionCoordinatorVerticle, like the next six. Errors of all of them:
    * NOT_COORDINATOR when another broker leads the id's partition of {@code __transaction_state};
    * COORDINATOR_LOAD_IN_PROGRESS while that partition is being loaded; COORDINATOR_NOT_AVAILABLE
    * when it is unknown whether the change was written to the log.
@@ -37,6 +38,13 @@ public final class TransactionAddresses {
   /** Commits or aborts a transaction. Errors as for {@link #TRANSACTION_INIT_PRODUCER}. */
   public static final Address<EndTransaction, ProducerResult> TRANSACTION_END =
       new Address<>("transaction.end");
+
+  /**
+   * Asks this broker's coordinators whether they know transactions that are open in partitions.
+   * Errors as for {@link #TRANSACTION_INIT_PRODUCER}.
+   */
+  public static final Address<ClaimTransactions, List<ClaimTransactions.Claim>> TRANSACTION_CLAIM =
+      new Address<>("transaction.claim");
 
   /** Describes several transactional ids. Errors in the results, for each id. */
   public static final Address<DescribeTransactions, List<DescribeTransactions.Result>>
@@ -69,6 +77,13 @@ public final class TransactionAddresses {
    */
   public static final Address<WriteTransactionMarkers, List<WriteTransactionMarkers.Written>>
       TRANSACTION_WRITE_MARKERS = new Address<>("transaction.write-markers");
+
+  /**
+   * {@link #TRANSACTION_CLAIM} on another broker. Answered by RpcVerticle. Further errors:
+   * BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
+   */
+  public static final Address<ClaimTransactions.Elsewhere, List<ClaimTransactions.Claim>>
+      TRANSACTION_CLAIM_ELSEWHERE = new Address<>("rpc.claim-transactions");
 
   private TransactionAddresses() {}
 }

@@ -259,6 +259,27 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   }
 
   /**
+   * Serves requests that name partitions of the coordinator's topic instead of keys. Each of them
+   * handles the request, with the guarantee of {@link #serveProven}; it fails if one of them does.
+   */
+  protected final <Q, P, A> void serveInPartitions(
+      Address<Q, A> address,
+      Function<Q, List<Integer>> partitions,
+      RequestHandler<R, M, Q> handler,
+      BiFunction<Q, List<P>, A> together) {
+    register(
+        address,
+        request -> {
+          List<Future<P>> answers = new ArrayList<>();
+          for (Led<R, M> one : partitions.apply(request).stream().map(this::of).toList()) {
+            answers.add(proven(one, handler, request, this::confirm));
+          }
+          return Future.all(answers)
+              .map(done -> together.apply(request, answers.stream().map(Future::result).toList()));
+        });
+  }
+
+  /**
    * Serves transaction markers for partitions of the coordinator's topic. They fail with
    * NOT_COORDINATOR unless this broker leads the partition in the leader epoch that they name.
    */
@@ -407,6 +428,16 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
               + settings.topic()
               + " for "
               + key);
+    }
+    return one;
+  }
+
+  private Led<R, M> of(int partition) {
+    Led<R, M> one = led.get(partition);
+    if (one == null) {
+      throw new ApiException(
+          ErrorCode.NOT_COORDINATOR,
+          "broker %s doesn't lead %s-%s".formatted(brokerId, settings.topic(), partition));
     }
     return one;
   }

@@ -31,6 +31,7 @@ import io.gofka.share.session.ShareSessionVerticle;
 import io.gofka.share.state.ShareCoordinatorVerticle;
 import io.gofka.share.state.ShareStateRouterVerticle;
 import io.gofka.telemetry.TelemetryVerticle;
+import io.gofka.transaction.OrphanVerticle;
 import io.gofka.transaction.TransactionCoordinatorVerticle;
 import io.gofka.transaction.TransactionRouterVerticle;
 import io.gofka.transaction.TransactionSettings;
@@ -189,6 +190,8 @@ final class NodeBroker {
                 stages.control(
                     new TransactionCoordinatorVerticle(
                         bus, brokerId, shards, TransactionSettings.of(kafka), node.clock())))
+        .compose(
+            next -> stages.control(new OrphanVerticle(bus, brokerId, shards, kafka, node.clock())))
         .compose(
             next ->
                 stages.data(

@@ -337,6 +337,11 @@ public final class LeaderReplica {
     return leaderEpoch;
   }
 
+  /** Where the log ended when this broker began to lead. */
+  public long epochStartOffset() {
+    return epochStartOffset;
+  }
+
   public long highWatermark() {
     return highWatermark;
   }

@@ -3,7 +3,7 @@ package io.gofka.rpc;
 /** Sizes, counts and timeouts of the connections between nodes. */
 public final class Limits {
   /** The latest version of the protocol between nodes that this release speaks; see node.proto. */
-  static final int VERSION = 5;
+  static final int VERSION = 6;
 
   /** The first version with {@code Reports} and {@code Dashboard}. */
   public static final int DASHBOARD_VERSION = 3;
@@ -13,6 +13,9 @@ public final class Limits {
 
   /** The first version with {@code ShareState} and {@code EndOffsets}. */
   public static final int SHARE_STATE_VERSION = 5;
+
+  /** The first version with {@code ClaimTransactions}. */
+  public static final int CLAIMS_VERSION = 6;
 
   /** The oldest version that this release speaks. */
   static final int LEAST_VERSION = 2;

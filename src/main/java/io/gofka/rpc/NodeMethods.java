@@ -5,6 +5,8 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+import io.gofka.rpc.proto.ClaimsReply;
+import io.gofka.rpc.proto.ClaimsRequest;
 import io.gofka.rpc.proto.CommandReply;
 import io.gofka.rpc.proto.DashboardAnswer;
 import io.gofka.rpc.proto.DashboardCall;
@@ -100,6 +102,8 @@ public final class NodeMethods {
               TransactionPartitionsReply.parser());
   public static final Method<WriteMarkersRequest, WriteMarkersReply> WRITE_MARKERS =
       method("WriteMarkers", WriteMarkersRequest.parser(), WriteMarkersReply.parser());
+  public static final Method<ClaimsRequest, ClaimsReply> CLAIM_TRANSACTIONS =
+      method("ClaimTransactions", ClaimsRequest.parser(), ClaimsReply.parser());
   public static final Method<ShareStateRequest, ShareStateReply> SHARE_STATE =
       method("ShareState", ShareStateRequest.parser(), ShareStateReply.parser());
   public static final Method<EndOffsetsRequest, EndOffsetsReply> END_OFFSETS =

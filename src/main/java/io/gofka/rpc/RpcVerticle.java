@@ -6,6 +6,7 @@ import io.gofka.bus.GroupAddresses;
 import io.gofka.bus.RaftAddresses;
 import io.gofka.bus.ShareAddresses;
 import io.gofka.bus.ShareStateAddresses;
+import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNodes;
@@ -32,6 +33,7 @@ import io.gofka.rpc.report.VisualizerLink;
 import io.gofka.rpc.share.DeadLetterCalls;
 import io.gofka.rpc.share.EndOffsetCalls;
 import io.gofka.rpc.share.ShareStateCalls;
+import io.gofka.rpc.transaction.ClaimCalls;
 import io.gofka.rpc.transaction.TransactionCalls;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -127,6 +129,8 @@ public final class RpcVerticle extends VerticleBase {
     TransactionCalls transactions = new TransactionCalls(bus, links, server);
     server.serve(NodeMethods.TRANSACTION_PARTITIONS, transactions::onPartitions);
     server.serve(NodeMethods.WRITE_MARKERS, transactions::onMarkers);
+    ClaimCalls claims = new ClaimCalls(bus, links, server);
+    server.serve(NodeMethods.CLAIM_TRANSACTIONS, claims::onRequest);
     ShareStateCalls shareState = new ShareStateCalls(bus, links, server);
     server.serve(NodeMethods.SHARE_STATE, shareState::onRequest);
     EndOffsetCalls endOffsets = new EndOffsetCalls(bus, links, server);
@@ -156,6 +160,7 @@ public final class RpcVerticle extends VerticleBase {
                 bus.serve(Addresses.FORWARD_HEARTBEAT, heartbeats::send),
                 bus.serve(Addresses.TRANSACTION_PARTITIONS_ELSEWHERE, transactions::ask),
                 bus.serve(Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE, transactions::write),
+                bus.serve(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE, claims::ask),
                 bus.serve(ShareStateAddresses.SHARE_STATE_ELSEWHERE, shareState::ask),
                 bus.serve(GroupAddresses.END_OFFSETS_ELSEWHERE, endOffsets::ask),
                 bus.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, deadLetters::send),
@@ -198,6 +203,7 @@ public final class RpcVerticle extends VerticleBase {
                 bus.withdraw(Addresses.FIND_LEADER_EPOCHS_ELSEWHERE),
                 bus.withdraw(Addresses.TRANSACTION_PARTITIONS_ELSEWHERE),
                 bus.withdraw(Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE),
+                bus.withdraw(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE),
                 bus.withdraw(ShareStateAddresses.SHARE_STATE_ELSEWHERE),
                 bus.withdraw(GroupAddresses.END_OFFSETS_ELSEWHERE),
                 bus.withdraw(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE),

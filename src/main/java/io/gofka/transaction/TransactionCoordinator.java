@@ -41,6 +41,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
   private final CoordinatorHost host;
   private final TransactionalIds ids;
   private final MarkerDelivery markers;
+  private final TransactionClaims claims;
   private final WaitingRequests waiting = new WaitingRequests();
 
   /**
@@ -51,11 +52,15 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     this.host = host;
     this.ids = new TransactionalIds(settings);
     this.markers = new MarkerDelivery(host, coordinatorEpoch);
+    this.claims =
+        new TransactionClaims(
+            host, ids, (step, id, aborting) -> decide(step, id, aborting, Outcome.FENCED));
   }
 
   @Override
   public void replay(TransactionRecord record) {
     ids.replay(record);
+    claims.replay(record);
   }
 
   @Override
@@ -170,6 +175,12 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
     } else {
       reply(step, requestId, asked.forAll(add(step, known.get(), asked)));
     }
+  }
+
+  /** Answered with one {@link ClaimTransactions.Claim} for each writer. */
+  void claim(Step<TransactionRecord> step, long requestId, ClaimTransactions asked) {
+    step.checkRoom();
+    reply(step, requestId, claims.decide(step, asked));
   }
 
   private boolean exists(TopicIdPartition partition) {

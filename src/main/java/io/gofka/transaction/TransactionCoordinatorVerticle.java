@@ -72,6 +72,12 @@ public final class TransactionCoordinatorVerticle
         TransactionAddresses.TRANSACTION_END,
         end -> checked(end.transactionalId()),
         TransactionCoordinator::end);
+    serveInPartitions(
+        TransactionAddresses.TRANSACTION_CLAIM,
+        ClaimTransactions::statePartitions,
+        TransactionCoordinator::claim,
+        (ClaimTransactions asked, List<List<ClaimTransactions.Claim>> answers) ->
+            ClaimTransactions.together(answers, asked.writers().size()));
     serveEach(
         TransactionAddresses.TRANSACTION_DESCRIBE,
         DescribeTransactions::transactionalIds,

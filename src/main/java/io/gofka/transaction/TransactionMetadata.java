@@ -92,6 +92,14 @@ record TransactionMetadata(
         : ErrorCode.INVALID_PRODUCER_ID_MAPPING;
   }
 
+  /** Whether the open transaction is the one in which this identity has written to a partition. */
+  boolean owns(ProducerIdAndEpoch writer, TopicPartition partition) {
+    int raisedBy = state.isEnding() && markerEpoch == MarkerEpoch.NEXT ? 1 : 0;
+    return partitions.contains(partition)
+        && writer.producerId() == producer.producerId()
+        && writer.epoch() + raisedBy == producer.epoch();
+  }
+
   /** How the latest transaction ends or has ended; empty when that is not decided. */
   Optional<EndTxnMarker.Type> outcome() {
     return switch (state) {
@@ -132,9 +140,15 @@ record TransactionMetadata(
 
   /** Aborts the transaction of a producer that must not continue. */
   TransactionMetadata fencing(long timestampMs) {
+    return fencingUpTo(producer.epoch(), timestampMs);
+  }
+
+  /** The same, and skips all epochs up to this one. */
+  TransactionMetadata fencingUpTo(short epoch, long timestampMs) {
+    require(epoch >= producer.epoch() && epoch <= LAST_EPOCH);
     return ending(
         EndTxnMarker.Type.ABORT,
-        withNextEpoch(),
+        new ProducerIdAndEpoch(producer.producerId(), (short) (epoch + 1)),
         Optional.empty(),
         OptionalLong.empty(),
         timestampMs);

@@ -6,7 +6,8 @@
  * prepares its end is committed. {@link io.gofka.transaction.MarkerDelivery} then writes a marker
  * to each of its partitions, for as long as that takes; the next coordinator continues from the
  * same record. {@link io.gofka.transaction.TransactionRouterVerticle} takes the questions of
- * partitions to the coordinator, and markers to the log shards and the group coordinator.
+ * partitions to the coordinator, and markers to the log shards and the group coordinator. {@link
+ * io.gofka.transaction.OrphanVerticle} ends the transactions that a power failure has left open.
  *
  * <p>What a partition checks is in {@code log/shard}, offsets in transactions are in {@code group}.
  */

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 class ClusterTransactionsSimulationTest {
   private static final int SEEDS = Amount.of("gofka.sim.seeds", 16, 1_000);
+  private static final int SEEDS_WITH_BLACKOUTS = Amount.of("gofka.sim.seeds", 8, 300);
   private static final int SEEDS_WITH_KILL_POINTS = Amount.of(2, 20);
   private static final int SEEDS_RUN_TWICE = Amount.of(1, 10);
   private static final int MAX_PRINTED = 30;
@@ -46,6 +47,27 @@ class ClusterTransactionsSimulationTest {
     assertEquals(List.of(Tally.values()), List.copyOf(tallies.keySet()), "not all has happened");
     assertTrue(tallies.get(Tally.COMMITTED) > 30L * SEEDS, "hardly anything was committed");
     assertTrue(read > 100L * SEEDS, "hardly anything was read");
+  }
+
+  @Test
+  void fsyncOfTheOutputAloneKeepsEveryPromiseThroughPowerFailuresOfAllBrokers() {
+    List<Result> results = amongBlackouts(Blackouts.WITH_FSYNC);
+    assertNoneFailed(results);
+    long committed = results.stream().mapToLong(run -> run.tallies().get(Tally.COMMITTED)).sum();
+    assertTrue(committed > 10L * SEEDS_WITH_BLACKOUTS, "hardly anything was committed");
+  }
+
+  @Test
+  void withoutFsyncTransactionsStillEndAndProducersGoOn() {
+    assertNoneFailed(amongBlackouts(Blackouts.WITHOUT_FSYNC));
+  }
+
+  private static List<Result> amongBlackouts(Blackouts blackouts) {
+    long from = Long.getLong("gofka.sim.from", 0);
+    return LongStream.range(from, from + SEEDS_WITH_BLACKOUTS)
+        .parallel()
+        .mapToObj(seed -> TransactionSimulation.run(seed, OptionalInt.empty(), blackouts, false))
+        .toList();
   }
 
   /** From InitProducerId to the answer to EndTxn, in both versions. */
@@ -101,6 +123,7 @@ class ClusterTransactionsSimulationTest {
         TransactionSimulation.run(
             Long.getLong("gofka.sim.seed"),
             kill == null ? OptionalInt.empty() : OptionalInt.of(kill),
+            Blackouts.valueOf(System.getProperty("gofka.sim.blackouts", "NONE")),
             true);
     System.out.println(result.trace());
     result

@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import io.gofka.record.RecordBatch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.disk.MemoryDisk;
 import io.gofka.group.table.GroupSettings;
@@ -395,6 +396,29 @@ class ReplicationWorkload extends MetadataWorkload {
     die(broker);
     disks.get(broker).losePower(new Random(world.random().nextLong()));
     super.crash(broker);
+  }
+
+  /** All brokers at once, also those that are down, lose any part of what they have not synced. */
+  final void losePowerEverywhere() {
+    world.trace("*** all brokers lose their power");
+    for (SimulatedBroker broker : brokers()) {
+      if (broker.isUp()) {
+        die(broker);
+      }
+      disks.get(broker).losePower(new Random(world.random().nextLong()));
+      super.crash(broker);
+    }
+  }
+
+  /** The batches of a partition's leader; empty while it has none that has committed them all. */
+  final Optional<List<RecordBatch>> committedLog(String name, int partition) {
+    TopicImage topic = topic(name).orElseThrow();
+    TopicIdPartition id = topic.partition(partition);
+    return broker(topic.partitions().get(partition).leader())
+        .flatMap(this::replicas)
+        .map(SimulatedReplicas::shard)
+        .filter(shard -> shard.has(id) && shard.highWatermark(id) == shard.logEndOffset(id))
+        .map(shard -> shard.rawBatches(id, 0));
   }
 
   /**

@@ -105,6 +105,10 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
   private void serve(SimulatedBus bus) {
     serve(bus, LogAddresses.LOG_APPEND, shard::append);
     serve(bus, LogAddresses.LOG_WRITE_MARKERS, shard::writeMarkers);
+    serve(
+        bus,
+        LogAddresses.LOG_DOUBTFUL_TRANSACTIONS,
+        (request, reply) -> reply.accept(shard.doubtfulTransactions()));
     serve(bus, LogAddresses.LOG_READ, shard::read);
     serve(bus, LogAddresses.LOG_FIND_OFFSETS, shard::findOffsets);
     serve(

@@ -1,5 +1,7 @@
 package io.gofka.simulation;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicPartition;
 import io.gofka.group.SimulatedCoordinator;
@@ -42,6 +44,7 @@ final class TransactionHistory {
   private final World world;
   private final List<ClientTransaction> transactions = new ArrayList<>();
   private final Map<ProducerIdAndEpoch, ClientTransaction> ofVersion2 = new HashMap<>();
+  private final Set<ClientTransaction> withOwnEpoch = new HashSet<>();
   private final Map<String, Stored> stored = new TreeMap<>();
   private final Map<ProducerIdAndEpoch, String> everStored = new HashMap<>();
   private final Map<Writer, List<Unmarked>> open = new LinkedHashMap<>();
@@ -81,11 +84,25 @@ final class TransactionHistory {
     transactions.add(transaction);
     if (version2) {
       ofVersion2.put(producer, transaction);
+      withOwnEpoch.add(transaction);
     }
     if (world.tracing()) {
       world.trace("begins: " + transaction);
     }
     return transaction;
+  }
+
+  List<ClientTransaction> all() {
+    return transactions;
+  }
+
+  boolean hasOwnEpoch(ClientTransaction transaction) {
+    return withOwnEpoch.contains(transaction);
+  }
+
+  /** The transaction that has written a batch of records or offsets. */
+  ClientTransaction of(TopicPartition partition, RecordBatch batch) {
+    return read(partition, batch).transaction;
   }
 
   Optional<Stored> stored(String id) {

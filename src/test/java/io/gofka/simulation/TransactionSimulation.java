@@ -35,6 +35,7 @@ final class TransactionSimulation {
   record Result(
       long seed,
       OptionalInt killAtStep,
+      Blackouts blackouts,
       long hash,
       int stepsOfFirstCommit,
       Map<Tally, Long> tallies,
@@ -47,16 +48,17 @@ final class TransactionSimulation {
           + "replay: mvn test -Dtest=ClusterTransactionsSimulationTest#seedFromTheCommandLine"
           + " -Dgofka.sim.seed="
           + seed
-          + (killAtStep.isPresent() ? " -Dgofka.sim.kill=" + killAtStep.getAsInt() : "");
+          + (killAtStep.isPresent() ? " -Dgofka.sim.kill=" + killAtStep.getAsInt() : "")
+          + (blackouts == Blackouts.NONE ? "" : " -Dgofka.sim.blackouts=" + blackouts);
     }
   }
 
-  private TransactionSimulation(long seed, OptionalInt killAtStep, boolean tracing) {
+  private TransactionSimulation(long seed, OptionalInt killAtStep, Blackouts blackouts, boolean tracing) {
     this.mix = FaultMix.ofReplication(new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 29));
     this.world = new World(seed, tracing);
     int calmVersion = 1 + Math.floorMod(seed, 2);
     this.cluster =
-        new Cluster(world, mix, around -> new TransactionWorkload(around, killAtStep, calmVersion));
+        new Cluster(world, mix, around -> new TransactionWorkload(around, killAtStep, calmVersion, blackouts));
     this.workload = (TransactionWorkload) cluster.workload();
   }
 
@@ -65,7 +67,11 @@ final class TransactionSimulation {
    *     negative; the producer uses version 1 in even seeds and version 2 in odd ones
    */
   static Result run(long seed, OptionalInt killAtStep, boolean tracing) {
-    TransactionSimulation simulation = new TransactionSimulation(seed, killAtStep, tracing);
+    return run(seed, killAtStep, Blackouts.NONE, tracing);
+  }
+
+  static Result run(long seed, OptionalInt killAtStep, Blackouts blackouts, boolean tracing) {
+    TransactionSimulation simulation = new TransactionSimulation(seed, killAtStep, blackouts, tracing);
     Optional<Violation> violation = Optional.empty();
     try {
       simulation.run();
@@ -77,6 +83,7 @@ final class TransactionSimulation {
     return new Result(
         seed,
         killAtStep,
+        blackouts,
         simulation.world.hash(),
         simulation.stepsOfFirstCommit,
         simulation.workload.transactions().tallies(),
@@ -102,7 +109,13 @@ final class TransactionSimulation {
     Liveness liveness = new Liveness(cluster);
     liveness.healAll();
     requireCommits();
-    requireTransactionsEnd();
+    if (workload.isLossy()) {
+      LossyTransactions logs = new LossyTransactions(workload);
+      requireTransactionsEnd(logs::anyOpen);
+      logs.requireLaterOnesAreWhole();
+      return;
+    }
+    requireTransactionsEnd(workload.transactions()::anyOpen);
     await("consumers reach the end", PATIENCE_MS, this::missingReads);
     workload.transactions().requireCommittedAreWhole();
     workload.jobs().stream().filter(job -> !job.allowsLateEnds()).forEach(this::requireExactlyOnce);
@@ -123,7 +136,7 @@ final class TransactionSimulation {
                 .map(job -> job.id() + " is " + workload.transactions().stored(job.id())));
   }
 
-  private void requireTransactionsEnd() {
+  private void requireTransactionsEnd(Supplier<Optional<String>> anyOpen) {
     world.trace("=== producers vanish");
     workload.jobs().forEach(TransactionalJob::stop);
     workload.setWallClocks();
@@ -131,7 +144,7 @@ final class TransactionSimulation {
     world.runUntil(world.nowMicros() + workload.sessionTimeoutMs() * World.MILLIS);
     long timeoutMs =
         workload.jobs().stream().mapToLong(TransactionalJob::timeoutMs).max().orElse(0);
-    await("no transaction hangs", timeoutMs + GRACE_MS, workload.transactions()::anyOpen);
+    await("no transaction hangs", timeoutMs + GRACE_MS, anyOpen);
   }
 
   private Optional<String> missingReads() {

@@ -1,5 +1,8 @@
 package io.gofka.simulation;
 
+import io.gofka.config.GofkaKeys;
+import io.gofka.config.BrokerConfig;
+import io.gofka.transaction.OrphanVerticle;
 import io.gofka.bus.Address;
 import io.gofka.bus.Addresses;
 import io.gofka.bus.GroupAddresses;
@@ -71,6 +74,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   private final World world;
   private final OptionalInt killAtStep;
   private final int calmVersion;
+  private final Blackouts blackouts;
   private final double killProbability;
   private final LateCalls lateCalls;
   private final DataAdmin admin;
@@ -80,16 +84,18 @@ final class TransactionWorkload extends ReplicationWorkload {
   private final List<CommittedReader> readers = new ArrayList<>();
   private boolean prepared;
   private int steps;
+  private long lastBlackoutMicros;
 
   /**
    * @param killAtStep if present, there is one producer, and no fault but this
    * @param calmVersion the transaction version of that one producer
    */
-  TransactionWorkload(Cluster cluster, OptionalInt killAtStep, int calmVersion) {
+  TransactionWorkload(Cluster cluster, OptionalInt killAtStep, int calmVersion, Blackouts blackouts) {
     super(cluster);
     this.world = cluster.world();
     this.killAtStep = killAtStep;
     this.calmVersion = calmVersion;
+    this.blackouts = blackouts;
     this.killProbability = isCalm() ? 0 : 0.0005 * world.between(0, 2);
     this.lateCalls = new LateCalls(this, isCalm() ? 0 : 0.02 * world.between(0, 3));
     int sessionMs = (int) sessionTimeoutMs();
@@ -116,6 +122,22 @@ final class TransactionWorkload extends ReplicationWorkload {
   /** Whether the kill point is the only fault. */
   final boolean isCalm() {
     return killAtStep.isPresent();
+  }
+
+  /** Whether committed batches may be lost. Then the logs are only checked at the end. */
+  boolean isLossy() {
+    return blackouts == Blackouts.WITHOUT_FSYNC;
+  }
+
+  long lastBlackoutMicros() {
+    return lastBlackoutMicros;
+  }
+
+  @Override
+  void onTouched(SimulatedBroker broker) {
+    if (!isLossy() || !prepared) {
+      super.onTouched(broker);
+    }
   }
 
   int calmVersion() {
@@ -166,6 +188,12 @@ final class TransactionWorkload extends ReplicationWorkload {
                 asked.brokerId(),
                 TransactionAddresses.TRANSACTION_WRITE_MARKERS,
                 asked.request()));
+    bus.serve(
+        TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE,
+        asked ->
+            ask(broker, asked.brokerId(), TransactionAddresses.TRANSACTION_CLAIM, asked.request()));
+    loop.start(
+        new OrphanVerticle(bus, idOf(broker), new LogShards(1), BrokerConfig.DEFAULTS, broker));
     loop.start(new ProducerIdVerticle(bus, idOf(broker)));
     loop.start(new TransactionRouterVerticle(bus, idOf(broker), new LogShards(1)));
     startCoordinatorWhenPrepared(broker);
@@ -216,6 +244,10 @@ final class TransactionWorkload extends ReplicationWorkload {
   void strike() {
     if (!isCalm()) {
       super.strike();
+      if (blackouts != Blackouts.NONE && prepared && !isHealed() && world.chance(0.3)) {
+        lastBlackoutMicros = world.nowMicros();
+        losePowerEverywhere();
+      }
       if (!isHealed() && world.chance(0.3)) {
         replaceCoordinatorUnnoticed();
       }
@@ -249,7 +281,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   void startClients() {
     TOPICS.forEach(
         (topic, count) ->
-            dataClients().createTopic(Requests.topic(topic, count, 3, topicConfigs())));
+            dataClients().createTopic(Requests.topic(topic, count, 3, configsOf(topic))));
     for (int i = 0; i < (isCalm() ? 1 : JOBS); i++) {
       jobs.add(new TransactionalJob(this, "job-" + i, i == JOBS - 1));
     }
@@ -260,6 +292,14 @@ final class TransactionWorkload extends ReplicationWorkload {
     if (!isCalm()) {
       admin.start();
     }
+  }
+
+  private Map<String, String> configsOf(String topic) {
+    Map<String, String> configs = new TreeMap<>(topicConfigs());
+    if (blackouts == Blackouts.WITH_FSYNC && topic.equals(OUTPUT)) {
+      configs.put(GofkaKeys.DURABILITY, "fsync");
+    }
+    return configs;
   }
 
   /**
@@ -276,7 +316,7 @@ final class TransactionWorkload extends ReplicationWorkload {
     TopicImage topic = topic(TopicImage.TRANSACTION_STATE).orElse(null);
     SimulatedBroker leader =
         topic == null ? null : broker(topic.partitions().get(index).leader()).orElse(null);
-    if (leader == null || leader.isPaused() || isDiskSlow(leader) || replicas(leader).isEmpty()) {
+    if (leader == null || topic(OUTPUT).isEmpty() || leader.isPaused() || isDiskSlow(leader) || replicas(leader).isEmpty()) {
       return;
     }
     PartitionAppend append =
@@ -293,7 +333,9 @@ final class TransactionWorkload extends ReplicationWorkload {
   private void onPrepared() {
     prepared = true;
     jobs.forEach(TransactionalJob::start);
-    readers.forEach(CommittedReader::poll);
+    if (!isLossy()) {
+      readers.forEach(CommittedReader::poll);
+    }
   }
 
   /** The leader of a partition as some broker knows it, which may be outdated. */

@@ -111,7 +111,9 @@ final class TransactionalProducer {
   }
 
   private Void use(ProducerIdAndEpoch given) {
-    workload.transactions().requireStored(job.id(), given);
+    if (!workload.isLossy()) {
+      workload.transactions().requireStored(job.id(), given);
+    }
     if (!identity.equals(Optional.of(given))) {
       sequences.clear();
     }
@@ -348,7 +350,7 @@ final class TransactionalProducer {
           case TRANSACTION_ABORTABLE, INVALID_TXN_STATE -> job.allowsLateEnds();
           default -> false;
         };
-    if (!justified) {
+    if (!justified && !workload.isLossy()) {
       throw new Violation(
           "producers fail only when they are fenced",
           "%s %s gets %s (%s); stored is %s"

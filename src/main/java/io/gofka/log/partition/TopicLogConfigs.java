@@ -56,7 +56,7 @@ public final class TopicLogConfigs {
       current = staticConfig.withDynamic(all, own);
       onBrokerConfig.accept(current);
     }
-    Map<String, String> overrides = image.overrides(ConfigResource.topic(topic));
+    Map<String, String> overrides = InternalDurability.overrides(image, topic);
     if (last != null && sameBroker && overrides.equals(ofTopic)) {
       // Thousands of topics may be created at once, most of them without settings of their own.
       return last;

@@ -407,18 +407,23 @@ public final class ProducerState {
   /** All known producers. */
   public List<ActiveProducer> describe() {
     return producers.entrySet().stream()
-        .map(
-            entry -> {
-              ProducerEntry producer = entry.getValue();
-              return new ActiveProducer(
-                  entry.getKey(),
-                  producer.epoch,
-                  producer.lastSequence(),
-                  producer.lastTimestampMs,
-                  producer.coordinatorEpoch,
-                  producer.transactionFirstOffset);
-            })
+        .map(entry -> describe(entry.getKey(), entry.getValue()))
         .toList();
+  }
+
+  /** Empty when the log doesn't know the producer. */
+  public Optional<ActiveProducer> describe(long producerId) {
+    return Optional.ofNullable(producers.get(producerId)).map(known -> describe(producerId, known));
+  }
+
+  private static ActiveProducer describe(long producerId, ProducerEntry producer) {
+    return new ActiveProducer(
+        producerId,
+        producer.epoch,
+        producer.lastSequence(),
+        producer.lastTimestampMs,
+        producer.coordinatorEpoch,
+        producer.transactionFirstOffset);
   }
 
   /** Removes producers that were inactive for too long, except those with an open transaction. */

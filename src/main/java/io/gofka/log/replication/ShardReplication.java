@@ -15,6 +15,7 @@ import io.gofka.replica.FollowerMessage.Follow;
 import io.gofka.replica.LeaderMessage;
 import io.gofka.replica.LeadershipClaim;
 import io.gofka.replica.StreamChanged;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -195,8 +196,28 @@ public final class ShardReplication {
                 update(partition); // Another write has started meanwhile.
               } else {
                 assume(partition);
+                maybeSync(partition);
               }
             });
+  }
+
+  /**
+   * Syncs what was written before the topic required that. Those records can't be committed until
+   * then, and no later append may come to sync them.
+   */
+  private void maybeSync(ShardPartition partition) {
+    if (partition.state() != LogState.SERVING
+        || !partition.config().fsync()
+        || partition.log().flushedOffset() >= partition.log().logEndOffset()) {
+      return;
+    }
+    try {
+      shard
+          .work()
+          .doInOrder(partition, partition.log().flush(), () -> onLogChanged(partition), () -> {});
+    } catch (IOException failure) {
+      shard.failures().onFailure(partition, failure);
+    }
   }
 
   private void assume(ShardPartition partition) {

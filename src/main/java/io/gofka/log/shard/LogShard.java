@@ -53,6 +53,7 @@ public final class LogShard {
   private final ShardWatermarks watermarks;
   private final ShardAppends appends;
   private final ShardMarkers markers;
+  private final ShardDoubts doubts = new ShardDoubts(this);
   private final ShardReads reads;
   private final ShardQueries queries;
   private final ShardCleaning cleanings;
@@ -147,6 +148,10 @@ public final class LogShard {
 
   ShardMarkers markers() {
     return markers;
+  }
+
+  ShardDoubts doubts() {
+    return doubts;
   }
 
   ShardReads reads() {
@@ -304,6 +309,12 @@ public final class LogShard {
       }
       image.topic(resource.name()).ifPresent(this::updateConfigs);
     }
+    if (!change.changedConfigs().isEmpty() || !change.deletedTopics().isEmpty()) {
+      // Their durability depends on the other topics.
+      TopicImage.INTERNAL.stream()
+          .sorted()
+          .forEach(name -> image.topic(name).ifPresent(this::updateConfigs));
+    }
   }
 
   private void onDeleted(TopicImage topic) {
@@ -345,9 +356,10 @@ public final class LogShard {
   }
 
   private void updateConfig(ShardPartition partition) {
+    LogConfig before = partition.config();
     partition.updateConfig(configs.apply(image, partition.id().topic()));
-    if (!partition.hasSingleReplica()) {
-      replication.update(partition); // min.insync.replicas may have changed.
+    if (partition.config().fsync() != before.fsync() || !partition.hasSingleReplica()) {
+      replication.update(partition); // Durability or min.insync.replicas may have changed.
     }
   }
 

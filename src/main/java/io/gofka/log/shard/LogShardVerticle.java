@@ -264,6 +264,9 @@ public final class LogShardVerticle extends VerticleBase {
         List.of(
             serve(LogAddresses.LOG_APPEND, core.appends()::append),
             serve(LogAddresses.LOG_WRITE_MARKERS, core.markers()::write),
+            serve(
+                LogAddresses.LOG_DOUBTFUL_TRANSACTIONS,
+                (query, reply) -> reply.accept(core.doubts().find())),
             serve(LogAddresses.LOG_READ, core.reads()::read),
             serve(
                 LogAddresses.LOG_COMPLETE_READ,
@@ -364,6 +367,7 @@ public final class LogShardVerticle extends VerticleBase {
             List.of(
                 bus.withdraw(LogAddresses.LOG_APPEND.at(shard)),
                 bus.withdraw(LogAddresses.LOG_WRITE_MARKERS.at(shard)),
+                bus.withdraw(LogAddresses.LOG_DOUBTFUL_TRANSACTIONS.at(shard)),
                 bus.withdraw(LogAddresses.LOG_READ.at(shard)),
                 bus.withdraw(LogAddresses.LOG_COMPLETE_READ.at(shard)),
                 bus.withdraw(LogAddresses.LOG_FIND_OFFSETS.at(shard)),

@@ -152,6 +152,7 @@ public final class QueuedAppend {
       Optional<Duplicate> duplicate = log.duplicateOf(firstBatch());
       if (duplicate.isEmpty() && firstBatch().isTransactional()) {
         checkVerified(log, firstBatch());
+        checkNoOrphan(log, firstBatch(), ErrorCode.NOT_ENOUGH_REPLICAS);
         checkFirstSequence(log, firstBatch());
       }
       return duplicate;
@@ -163,6 +164,7 @@ public final class QueuedAppend {
         log.producers().checkMarker(batch, marker, epochBumped);
       } else if (batch.hasProducerId()) {
         log.producers().checkWithoutSequence(batch);
+        checkNoOrphan(log, batch, ErrorCode.CONCURRENT_TRANSACTIONS);
       }
     }
     return Optional.empty();
@@ -200,6 +202,24 @@ public final class QueuedAppend {
               + " sends sequence "
               + batch.baseSequence()
               + ", but a transaction has to begin with 0");
+    }
+  }
+
+  /**
+   * A transaction of an earlier epoch is only open when its marker was lost. If the batch joined
+   * it, the next marker could commit records that were aborted.
+   *
+   * @param retriable the error after which the sender tries again
+   */
+  private static void checkNoOrphan(PartitionLog log, RecordBatch batch, ErrorCode retriable) {
+    if (!log.producers().isInTransaction(batch)
+        && log.producers()
+            .describe(batch.producerId())
+            .filter(producer -> producer.transactionFirstOffset() >= 0)
+            .isPresent()) {
+      throw new ApiException(
+          retriable,
+          "an earlier transaction of producer " + batch.producerId() + " has to be ended first");
     }
   }
 

@@ -207,6 +207,9 @@ public final class ShardAppends {
               next.batches(), next.sizeBytes(), partition.leaderEpoch(), group.timestampMs()));
       shard.work().runDiskTasks(partition);
     } catch (ApiException refused) {
+      if (refused.errorCode() == ErrorCode.INVALID_PRODUCER_EPOCH) {
+        shard.doubts().onOutdated(partition, next.firstBatch());
+      }
       next.refuse(refused.errorCode(), refused.getMessage());
     } catch (IOException failure) {
       shard.failures().onFailure(partition, failure);

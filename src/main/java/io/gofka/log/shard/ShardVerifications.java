@@ -23,6 +23,10 @@ import java.util.function.Consumer;
  * <p>The transaction may end between the coordinator's answer and the append. So each marker that
  * arrives cancels the verifications of its producer, and {@link QueuedAppend} looks at the
  * verification again right before it is written.
+ *
+ * <p>A transaction that began before this broker's leadership is verified with each of its batches.
+ * After a power failure the coordinator may have lost it, and given its epoch to a new producer,
+ * whose batches would be taken for repetitions.
  */
 final class ShardVerifications {
   /** One question about one partition, shared by the appends that arrive while it is valid. */
@@ -60,12 +64,17 @@ final class ShardVerifications {
 
   private record Key(TopicIdPartition partition, long producerId) {}
 
+  /**
+   * @param inherited such a transaction must be known to the coordinator already
+   */
+  private record Question(ProducerIdAndEpoch producer, boolean inherited) {}
+
   private final ShardHost host;
   private final Consumer<QueuedAppend> enqueue;
   private final Map<Key, List<Verification>> verifications = new LinkedHashMap<>();
 
   /** Those of the request that is being read, by producer. */
-  private final Map<ProducerIdAndEpoch, List<Verification>> unasked = new LinkedHashMap<>();
+  private final Map<Question, List<Verification>> unasked = new LinkedHashMap<>();
 
   /**
    * @param enqueue puts an append into the queue of its partition
@@ -85,12 +94,13 @@ final class ShardVerifications {
     RecordBatch batch = header.get();
     Key key = new Key(queued.id(), batch.producerId());
     Optional<Verification> shared = find(key, batch.producerEpoch(), queued.leaderEpoch());
-    if (shared.isEmpty() && isOpen(queued.partition(), batch)) {
+    boolean open = isOpen(queued.partition(), batch);
+    if (shared.isEmpty() && open && !isInherited(queued.partition(), batch)) {
       enqueue.accept(queued);
       return;
     }
     Verification verification =
-        shared.orElseGet(() -> begin(key, batch.producerEpoch(), queued.leaderEpoch()));
+        shared.orElseGet(() -> begin(key, batch.producerEpoch(), queued.leaderEpoch(), open));
     verification.numAppends++;
     queued.verifyBy(verification);
     if (verification.confirmed) {
@@ -110,11 +120,18 @@ final class ShardVerifications {
     return partition.openLog().filter(log -> log.producers().isInTransaction(batch)).isPresent();
   }
 
-  private Verification begin(Key key, short epoch, int leaderEpoch) {
+  private static boolean isInherited(ShardPartition partition, RecordBatch batch) {
+    return ShardDoubts.isInherited(
+        partition, partition.log().producers().describe(batch.producerId()).orElseThrow());
+  }
+
+  private Verification begin(Key key, short epoch, int leaderEpoch, boolean inherited) {
     Verification verification = new Verification(key, epoch, leaderEpoch);
     verifications.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(verification);
     unasked
-        .computeIfAbsent(new ProducerIdAndEpoch(key.producerId, epoch), unused -> new ArrayList<>())
+        .computeIfAbsent(
+            new Question(new ProducerIdAndEpoch(key.producerId, epoch), inherited),
+            unused -> new ArrayList<>())
         .add(verification);
     return verification;
   }
@@ -122,10 +139,14 @@ final class ShardVerifications {
   /** Asks the coordinator about all partitions of a request at once. */
   void ask(String transactionalId, Mode mode) {
     unasked.forEach(
-        (producer, asked) -> {
+        (question, asked) -> {
           List<TopicIdPartition> partitions = asked.stream().map(one -> one.key.partition).toList();
           host.askTransactionCoordinator(
-              new PartitionsInTransaction(transactionalId, producer, partitions, mode),
+              new PartitionsInTransaction(
+                  transactionalId,
+                  question.producer,
+                  partitions,
+                  question.inherited ? Mode.VERIFY : mode),
               errors -> {
                 for (int i = 0; i < asked.size(); i++) {
                   onAnswer(asked.get(i), errors.get(i));

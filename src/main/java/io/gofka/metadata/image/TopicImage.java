@@ -20,7 +20,7 @@ public record TopicImage(UUID id, String name, List<PartitionImage> partitions) 
   /** The internal topic with what share groups have read. */
   public static final String SHARE_GROUP_STATE = "__share_group_state";
 
-  private static final Set<String> INTERNAL =
+  public static final Set<String> INTERNAL =
       Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE);
 
   public TopicImage {

@@ -3,6 +3,7 @@ package io.gofka.rpc.transaction;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
@@ -10,10 +11,13 @@ import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
 import io.gofka.record.EndTxnMarker;
 import io.gofka.rpc.Forms;
+import io.gofka.rpc.proto.ClaimsRequest;
 import io.gofka.rpc.proto.MarkerResult;
 import io.gofka.rpc.proto.NamedPartition;
 import io.gofka.rpc.proto.PartitionsOfTransaction;
 import io.gofka.rpc.proto.TransactionMarker;
+import io.gofka.rpc.proto.TransactionWriter;
+import io.gofka.transaction.ClaimTransactions;
 
 /**
  * The messages about transactions in the forms of {@code node.proto}. Reading a form throws {@link
@@ -74,6 +78,35 @@ final class TransactionForms {
 
   static Written read(MarkerResult form, PartitionMarker marker) {
     return new Written(marker.partition(), error(form.getErrorCode()), form.getOffset());
+  }
+
+  static ClaimsRequest form(ClaimTransactions asked) {
+    ClaimsRequest.Builder form =
+        ClaimsRequest.newBuilder()
+            .addAllStatePartitions(asked.statePartitions())
+            .setFence(asked.mode() == ClaimTransactions.Mode.FENCE);
+    for (Writer writer : asked.writers()) {
+      form.addWritersBuilder()
+          .setPartition(form(writer.partition()))
+          .setLeaderEpoch(writer.leaderEpoch())
+          .setProducerId(writer.producer().producerId())
+          .setProducerEpoch(writer.producer().epoch());
+    }
+    return form.build();
+  }
+
+  static ClaimTransactions read(ClaimsRequest form) {
+    return new ClaimTransactions(
+        form.getStatePartitionsList(),
+        form.getWritersList().stream().map(TransactionForms::read).toList(),
+        form.getFence() ? ClaimTransactions.Mode.FENCE : ClaimTransactions.Mode.ASK);
+  }
+
+  private static Writer read(TransactionWriter form) {
+    return new Writer(
+        read(form.getPartition()),
+        form.getLeaderEpoch(),
+        new ProducerIdAndEpoch(form.getProducerId(), toShort(form.getProducerEpoch())));
   }
 
   static ErrorCode error(int code) {

@@ -1,10 +1,10 @@
 package io.gofka.log.shard;
 
+import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.config.TopicConfig;
 import io.gofka.disk.MemoryDisk;
 import io.gofka.log.disk.DiskPace;
@@ -22,6 +22,7 @@ import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.partition.Cleanings;
+import io.gofka.log.partition.InternalDurability;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
@@ -152,7 +153,7 @@ public final class SimulatedShard {
 
   private static LogConfig configOf(ClusterImage image, String topic) {
     return LogConfig.of(
-        TopicConfig.of(BrokerConfig.DEFAULTS, image.overrides(ConfigResource.topic(topic))),
+        TopicConfig.of(BrokerConfig.DEFAULTS, InternalDurability.overrides(image, topic)),
         Long.MAX_VALUE);
   }
 
@@ -224,6 +225,10 @@ public final class SimulatedShard {
   }
 
   /** See {@link io.gofka.bus.LogAddresses#LOG_FIND_SUCCESSORS}. */
+  public FindDoubtfulTransactions.Found doubtfulTransactions() {
+    return shard.doubts().find();
+  }
+
   public SortedSet<Integer> successors(LeadershipClaim claim) {
     return shard.replication().successors(claim);
   }

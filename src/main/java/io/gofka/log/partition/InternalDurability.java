@@ -1,0 +1,46 @@
+package io.gofka.log.partition;
+
+import io.gofka.config.ConfigResource;
+import io.gofka.config.GofkaKeys;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.TopicImage;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Syncs the internal topics while any other topic is synced. They say whether its records are
+ * committed, and who has consumed them; any transaction or group may use that topic.
+ *
+ * <p>The rule is not stored, so it holds for internal topics of any age, and ends with the last
+ * topic that needs it. A broker's default needs no rule: internal topics inherit it.
+ */
+public final class InternalDurability {
+  private static final String FSYNC = "fsync";
+
+  private InternalDurability() {}
+
+  /** The settings that a topic's logs follow instead of the broker's defaults. */
+  public static Map<String, String> overrides(ClusterImage image, String topic) {
+    Map<String, String> own = image.overrides(ConfigResource.topic(topic));
+    if (!TopicImage.isInternal(topic) || !hasSyncedTopic(image)) {
+      return own;
+    }
+    Map<String, String> synced = new HashMap<>(own);
+    synced.putIfAbsent(GofkaKeys.DURABILITY, FSYNC);
+    return synced;
+  }
+
+  private static boolean hasSyncedTopic(ClusterImage image) {
+    return image.configs().entrySet().stream()
+        .anyMatch(
+            each ->
+                each.getKey().type() == ConfigResource.Type.TOPIC
+                    && !TopicImage.isInternal(each.getKey().name())
+                    && isSynced(each.getValue()));
+  }
+
+  private static boolean isSynced(Map<String, String> overrides) {
+    return overrides.getOrDefault(GofkaKeys.DURABILITY, "").trim().equalsIgnoreCase(FSYNC)
+        || overrides.getOrDefault("flush.messages", "").trim().equals("1");
+  }
+}

@@ -1,0 +1,80 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.log.message.DescribeProducers.ActiveProducer;
+import io.gofka.log.message.FindDoubtfulTransactions;
+import io.gofka.log.message.FindDoubtfulTransactions.Found;
+import io.gofka.log.message.FindDoubtfulTransactions.Unended;
+import io.gofka.log.message.FindDoubtfulTransactions.Writer;
+import io.gofka.log.producer.ProducerState;
+import io.gofka.record.RecordBatch;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Answers {@link FindDoubtfulTransactions}. */
+final class ShardDoubts {
+  private static final int MOST_OF_A_PARTITION = 100;
+  private static final int MOST_AHEAD = 1_000;
+
+  private final LogShard shard;
+  private final Set<Writer> ahead = new LinkedHashSet<>();
+
+  ShardDoubts(LogShard shard) {
+    this.shard = shard;
+  }
+
+  /** A batch was refused because the log has a later epoch of its producer. */
+  void onOutdated(ShardPartition partition, RecordBatch batch) {
+    if (batch.isTransactional() && !batch.isControl() && ahead.size() < MOST_AHEAD) {
+      partition
+          .log()
+          .producers()
+          .describe(batch.producerId())
+          .ifPresent(known -> ahead.add(writer(partition, known)));
+    }
+  }
+
+  Found find() {
+    List<Unended> unended = new ArrayList<>();
+    for (ShardPartition partition : shard.partitions()) {
+      if (partition.isOpen()
+          && partition.led().isPresent()
+          && partition.log().producers().firstUnstableOffset().isPresent()) {
+        addUnended(partition, unended);
+      }
+    }
+    Found found = new Found(unended, List.copyOf(ahead));
+    ahead.clear();
+    return found;
+  }
+
+  private static void addUnended(ShardPartition partition, List<Unended> to) {
+    ProducerState producers = partition.log().producers();
+    for (var open : producers.oldestOpen(partition.id().topicPartition(), 0, MOST_OF_A_PARTITION)) {
+      ActiveProducer producer = producers.describe(open.producerId()).orElseThrow();
+      to.add(
+          new Unended(
+              writer(partition, producer),
+              open.firstOffset(),
+              producer.coordinatorEpoch(),
+              isInherited(partition, producer)));
+    }
+  }
+
+  /** Whether the producer's open transaction began before this broker's leadership. */
+  static boolean isInherited(ShardPartition partition, ActiveProducer producer) {
+    return partition
+        .led()
+        .filter(led -> producer.transactionFirstOffset() < led.replica().epochStartOffset())
+        .isPresent();
+  }
+
+  private static Writer writer(ShardPartition partition, ActiveProducer producer) {
+    return new Writer(
+        partition.id(),
+        partition.leaderEpoch(),
+        new ProducerIdAndEpoch(producer.producerId(), producer.epoch()));
+  }
+}

@@ -1,0 +1,207 @@
+package io.gofka.system;
+
+import static io.gofka.system.KafkaClients.get;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.common.MovableClock;
+import io.gofka.node.GofkaNode;
+import io.gofka.node.Machine;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.system.process.Await;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** A node in memory loses everything that it has not synced. */
+@Timeout(120)
+class PowerFailureTest {
+  private static final Duration LIMIT = Duration.ofSeconds(40);
+  private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
+  private static final Map<String, String> FSYNC = Map.of("gofka.durability", "fsync");
+
+  private final Machine machine = Machine.inMemory(new MovableClock(), 1, 64 << 20);
+  private final List<KafkaProducer<String, String>> producers = new ArrayList<>();
+  private String bootstrap;
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  @BeforeEach
+  void start() throws Exception {
+    Map<String, String> settings = new HashMap<>();
+    settings.put("server.data_dir", "/in/memory");
+    settings.put("http.port", "-1");
+    settings.put("kafka.listeners", "PLAINTEXT://127.0.0.1:0");
+    settings.put("kafka.offsets.topic.num.partitions", "1");
+    settings.put("kafka.transaction.state.log.num.partitions", "2");
+    settings.put("kafka.share.coordinator.state.topic.num.partitions", "1");
+    settings.put("kafka.group.share.min.heartbeat.interval.ms", "100");
+    settings.put("kafka.group.share.heartbeat.interval.ms", "100");
+    settings.put("kafka.group.share.assignment.interval.ms", "0");
+    bootstrap =
+        await(GofkaNode.start(NodeConfigReader.read(settings), machine))
+            .bootstrapAddresses()
+            .get(0);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    producers.forEach(producer -> producer.close(Duration.ZERO));
+    await(machine.kill());
+    machine.close();
+  }
+
+  private void failPower() throws Exception {
+    await(machine.kill());
+    producers.forEach(producer -> producer.close(Duration.ZERO));
+    machine.losePower();
+    start();
+  }
+
+  @Test
+  void fsyncOfATopicCoversItsTransactionsAndTheirOffsets() throws Exception {
+    createTopic(ORDERS.topic(), Map.of());
+    var before = producer("billing");
+    commit(before, "first", 1); // The internal topics exist before anybody wants fsync.
+    try (Admin admin = KafkaClients.admin(bootstrap)) {
+      var fsync =
+          new AlterConfigOp(new ConfigEntry("gofka.durability", "fsync"), AlterConfigOp.OpType.SET);
+      var topic = new ConfigResource(ConfigResource.Type.TOPIC, ORDERS.topic());
+      get(admin.incrementalAlterConfigs(Map.of(topic, List.of(fsync))).all());
+    }
+    commit(before, "second", 2);
+    begin(before, "open");
+
+    failPower();
+
+    try (Admin admin = KafkaClients.admin(bootstrap)) {
+      var offsets = get(admin.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata());
+      assertEquals(Map.of(ORDERS, new OffsetAndMetadata(2)), offsets);
+    }
+    commit(producer("billing"), "third", 3);
+    assertEquals(List.of("first", "second", "third"), committedUpTo("third"));
+  }
+
+  @Test
+  void transactionThatItsCoordinatorHasLostIsAborted() throws Exception {
+    // The second record takes the first to the disk, as the operating system may at any time.
+    createTopic(ORDERS.topic(), Map.of("flush.messages", "2"));
+    var before = producer("billing");
+    begin(before, "open");
+    before.send(new ProducerRecord<>(ORDERS.topic(), "open too")).get();
+
+    failPower();
+
+    commit(producer("shipping"), "later", 1);
+    assertEquals(List.of("later"), committedUpTo("later"));
+  }
+
+  @Test
+  void fsyncOfATopicCoversWhatItsShareGroupHasAccepted() throws Exception {
+    String name;
+    try (var queue = new ShareQueue(bootstrap).create(FSYNC)) {
+      name = queue.name;
+      queue.send("done");
+      ShareQueue.accept(queue.member(ShareQueue.EXPLICIT), 1);
+    }
+
+    failPower();
+
+    assertEquals(List.of("new#1"), deliveriesAfterSending(name, "new"));
+  }
+
+  @Test
+  void shareGroupThatWasResetToALostEndGetsTheNewRecords() throws Exception {
+    createTopic("other", FSYNC); // The reset is on disk, and the records are not.
+    String name;
+    try (var queue = new ShareQueue(bootstrap).create(Map.of())) {
+      name = queue.name;
+      queue.send("lost", "lost");
+      get(queue.admin.alterShareGroupOffsets(name, Map.of(queue.partition(), 2L)).all());
+    }
+
+    failPower();
+
+    assertEquals(List.of("a#1", "b#1", "c#1"), deliveriesAfterSending(name, "a", "b", "c"));
+  }
+
+  private List<String> deliveriesAfterSending(String queue, String... values) throws Exception {
+    try (var producer = KafkaClients.producer(bootstrap, Map.of("linger.ms", "10000"));
+        var member = ShareQueue.subscribe(bootstrap, queue, ShareQueue.EXPLICIT)) {
+      KafkaClients.send(producer, new TopicPartition(queue, 0), List.of(values));
+      return ShareQueue.deliveries(ShareQueue.next(member));
+    }
+  }
+
+  private void createTopic(String name, Map<String, String> settings) throws Exception {
+    try (Admin admin = KafkaClients.admin(bootstrap)) {
+      KafkaClients.createTopic(admin, name, 1, settings);
+    }
+  }
+
+  private KafkaProducer<String, String> producer(String transactionalId) {
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", bootstrap, "transactional.id", transactionalId);
+    var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
+    producers.add(producer);
+    producer.initTransactions();
+    return producer;
+  }
+
+  private static void begin(KafkaProducer<String, String> producer, String value) throws Exception {
+    producer.beginTransaction();
+    producer.send(new ProducerRecord<>(ORDERS.topic(), value)).get();
+  }
+
+  @SuppressWarnings("removal") // There is no consumer that could give the group's metadata.
+  private static void commit(KafkaProducer<String, String> producer, String value, long offset)
+      throws Exception {
+    begin(producer, value);
+    producer.sendOffsetsToTransaction(
+        Map.of(ORDERS, new OffsetAndMetadata(offset)), new ConsumerGroupMetadata("billing"));
+    producer.commitTransaction();
+  }
+
+  private List<String> committedUpTo(String last) {
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed");
+    List<String> values = new ArrayList<>();
+    try (var consumer =
+        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+      consumer.assign(List.of(ORDERS));
+      consumer.seek(ORDERS, 0);
+      Await.until(
+          () -> last + " is read after " + values,
+          LIMIT,
+          () -> {
+            consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+            return values.contains(last);
+          });
+    }
+    return values;
+  }
+}

@@ -1,5 +1,6 @@
 package io.gofka.bus;
 
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
@@ -12,6 +13,7 @@ import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOpenTransactions;
+import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.MeasureDirectories;
 import io.gofka.log.message.MeasureLogs;
@@ -81,6 +83,13 @@ public final class LogAddresses {
    */
   public static final Address<FindEpochEnds, List<FindEpochEnds.EpochEnd>> LOG_FIND_EPOCH_ENDS =
       new Address<>("log.find-epoch-ends");
+
+  /**
+   * The leader epochs in the log of one partition. Answered by LogShardVerticle. Errors:
+   * NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH.
+   */
+  public static final Address<ListLeaderEpochs, List<OffsetAndEpoch>> LOG_LIST_EPOCHS =
+      new Address<>("log.list-epochs");
 
   /**
    * Moves the log start offsets of partitions of one shard forward. Answered by LogShardVerticle.

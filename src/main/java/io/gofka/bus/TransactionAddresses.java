@@ -1,9 +1,9 @@
 package io.gofka.bus;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers;
-import io.gofka.transaction.ClaimTransactions;
 import io.gofka.transaction.DescribeTransactions;
 import io.gofka.transaction.EndTransaction;
 import io.gofka.transaction.InitProducer;

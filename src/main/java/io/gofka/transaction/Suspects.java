@@ -1,5 +1,6 @@
 package io.gofka.transaction;
 
+import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.FindDoubtfulTransactions.Unended;
 import java.util.HashMap;
 import java.util.List;

@@ -8,6 +8,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.Deadlines;
 import io.gofka.coordinator.StateMachine;
 import io.gofka.coordinator.Step;
+import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;

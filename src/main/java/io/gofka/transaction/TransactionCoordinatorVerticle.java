@@ -8,6 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.CoordinatorSettings;
 import io.gofka.coordinator.CoordinatorVerticle;
+import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;

@@ -22,26 +22,36 @@ public final class AllGroupsSimulation {
   private final AllGroupsWorkload workload;
 
   record Result(
-      long seed, long hash, Map<Tally, Long> tallies, Optional<Violation> violation, String trace) {
+      long seed,
+      boolean hasBlackouts,
+      long hash,
+      Map<Tally, Long> tallies,
+      Optional<Violation> violation,
+      String trace) {
 
     /** The failure, and the command that repeats it. */
     String replay() {
       return "seed %d: %s%n".formatted(seed, violation.orElseThrow().getMessage())
           + "replay: mvn test -Dtest=AllGroupsSimulationTest#seedFromTheCommandLine"
           + " -Dgofka.sim.seed="
-          + seed;
+          + seed
+          + (hasBlackouts ? " -Dgofka.sim.blackouts=" + Blackouts.WITH_FSYNC : "");
     }
   }
 
-  private AllGroupsSimulation(long seed, boolean tracing) {
+  private AllGroupsSimulation(long seed, boolean hasBlackouts, boolean tracing) {
     this.mix = FaultMix.ofReplication(new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 31));
     this.world = new World(seed, tracing);
-    this.cluster = new Cluster(world, mix, AllGroupsWorkload::new);
+    this.cluster = new Cluster(world, mix, around -> new AllGroupsWorkload(around, hasBlackouts));
     this.workload = (AllGroupsWorkload) cluster.workload();
   }
 
   static Result run(long seed, boolean tracing) {
-    AllGroupsSimulation simulation = new AllGroupsSimulation(seed, tracing);
+    return run(seed, false, tracing);
+  }
+
+  static Result run(long seed, boolean hasBlackouts, boolean tracing) {
+    AllGroupsSimulation simulation = new AllGroupsSimulation(seed, hasBlackouts, tracing);
     Optional<Violation> violation = Optional.empty();
     try {
       simulation.run();
@@ -52,6 +62,7 @@ public final class AllGroupsSimulation {
     }
     return new Result(
         seed,
+        hasBlackouts,
         simulation.world.hash(),
         simulation.workload.tallies(),
         violation,

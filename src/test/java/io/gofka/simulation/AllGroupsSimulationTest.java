@@ -69,6 +69,16 @@ class AllGroupsSimulationTest {
   }
 
   @Test
+  void fsyncOfTheQueueAloneKeepsEveryPromiseThroughPowerFailuresOfAllBrokers() {
+    long from = Long.getLong("gofka.sim.from", 1);
+    assertNoneFailed(
+        LongStream.range(from, from + SEEDS)
+            .parallel()
+            .mapToObj(seed -> AllGroupsSimulation.run(seed, true, false))
+            .toList());
+  }
+
+  @Test
   @InLongRuns
   void sameSeedIsTheSameRun() {
     for (long seed = 0; seed < SEEDS_RUN_TWICE; seed++) {
@@ -101,7 +111,11 @@ class AllGroupsSimulationTest {
   @Test
   @EnabledIfSystemProperty(named = "gofka.sim.seed", matches = "-?[0-9]+")
   void seedFromTheCommandLine() {
-    Result result = AllGroupsSimulation.run(Long.getLong("gofka.sim.seed"), true);
+    Result result =
+        AllGroupsSimulation.run(
+            Long.getLong("gofka.sim.seed"),
+            System.getProperty("gofka.sim.blackouts") != null,
+            true);
     System.out.println(result.trace());
     if (result.violation().isPresent()) {
       throw result.violation().get();

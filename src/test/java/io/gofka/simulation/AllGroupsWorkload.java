@@ -1,32 +1,22 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.bus.ShareAddresses;
 import io.gofka.bus.ShareStateAddresses;
-import io.gofka.common.ApiException;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.config.DeadLetterKeys;
+import io.gofka.config.GofkaKeys;
 import io.gofka.group.table.GroupSettings;
-import io.gofka.log.message.LogShards;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
-import io.gofka.share.deadletter.AppendDeadLetters;
-import io.gofka.share.deadletter.DeadLetterVerticle;
-import io.gofka.share.partition.SharePartitionCount;
-import io.gofka.share.partition.SharePartitionsVerticle;
-import io.gofka.share.state.ShareCoordinatorVerticle;
-import io.gofka.share.state.ShareStateRouterVerticle;
 import io.gofka.share.state.StateRequest;
 import io.gofka.simulation.group.AllGroups;
 import io.gofka.simulation.group.Tally;
 import io.gofka.support.Requests;
-import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -57,9 +47,15 @@ final class AllGroupsWorkload extends ReplicationWorkload {
   private final BrokerConfig config;
   private final DataAdmin admin;
   private final double killProbability;
+  private final boolean hasBlackouts;
+  private boolean started;
 
-  AllGroupsWorkload(Cluster cluster) {
+  /**
+   * @param hasBlackouts as {@link Blackouts#WITH_FSYNC}, for the queue and its dead letters
+   */
+  AllGroupsWorkload(Cluster cluster, boolean hasBlackouts) {
     super(cluster);
+    this.hasBlackouts = hasBlackouts;
     this.world = cluster.world();
     this.lateCalls = new LateCalls(this, 0.01 * world.between(0, 3));
     this.surroundings = new GroupSurroundings(this, lateCalls);
@@ -108,43 +104,8 @@ final class AllGroupsWorkload extends ReplicationWorkload {
   @Override
   void onLogsOpened(SimulatedBroker broker) {
     SimulatedBus bus = broker.services().bus();
-    SimulatedLoop loop = broker.services().loop();
-    int id = idOf(broker);
-    LogShards shards = new LogShards(1);
     bus.observe((address, message, answer) -> onRequest(broker, address, message, answer));
-    bus.serve(
-        ShareStateAddresses.SHARE_STATE_ELSEWHERE,
-        asked ->
-            ask(broker, asked.brokerId(), ShareStateAddresses.SHARE_STATE_HERE, asked.request()));
-    bus.serve(
-        GroupAddresses.END_OFFSETS_ELSEWHERE,
-        asked -> ask(broker, asked.brokerId(), GroupAddresses.END_OFFSETS_HERE, asked.question()));
-    bus.serve(
-        ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE,
-        asked -> ask(broker, asked.brokerId(), ShareAddresses.DEAD_LETTERS_APPEND, copy(asked)));
-    loop.start(new ShareCoordinatorVerticle(new FarBus(bus, broker), id, shards, config, broker));
-    loop.start(
-        new ShareStateRouterVerticle(new FarBus(bus, broker), id, broker, image -> noCreation()));
-    loop.start(
-        new DeadLetterVerticle(bus, id, shards, config, broker, (topic, now) -> noCreation()));
-    loop.start(
-        new SharePartitionsVerticle(bus, 0, shards, id, config, broker, new SharePartitionCount()));
-  }
-
-  private static Future<Void> noCreation() {
-    return Future.failedFuture(
-        new ApiException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "the clients create all topics"));
-  }
-
-  /** The sender releases its buffer when the call fails, which may be before it arrives. */
-  private static AppendDeadLetters copy(AppendDeadLetters asked) {
-    return new AppendDeadLetters(
-        asked.brokerId(), asked.partition(), Unpooled.copiedBuffer(asked.batch()));
-  }
-
-  private <Q, R> Future<R> ask(SimulatedBroker from, int toId, Address<Q, R> address, Q message) {
-    SimulatedBroker to = broker(toId).orElseThrow();
-    return lateCalls.ask(from, to, () -> to.services().bus().request(address, message));
+    new ShareServices(this, lateCalls, config).start(broker);
   }
 
   /** Brokers also crash while they wait for the share coordinator, and just after its answer. */
@@ -157,6 +118,14 @@ final class AllGroupsWorkload extends ReplicationWorkload {
       }
     } else if (world.tracing() && address.equals(ShareAddresses.DEAD_LETTERS_WRITE)) {
       answer.onComplete(done -> broker.trace("answers %s with %s", message, done));
+    }
+  }
+
+  @Override
+  void strike() {
+    super.strike();
+    if (hasBlackouts && started && !isHealed() && world.chance(0.2)) {
+      losePowerEverywhere();
     }
   }
 
@@ -196,7 +165,7 @@ final class AllGroupsWorkload extends ReplicationWorkload {
 
   @Override
   void startClients() {
-    Map<String, String> deadLetters = new TreeMap<>(topicConfigs());
+    Map<String, String> deadLetters = queueConfigs();
     deadLetters.put(DeadLetterKeys.TOPIC_ENABLE, "true");
     DataClients clients = dataClients();
     clients.createTopic(Requests.topic(AllGroups.DEAD_LETTERS, 1, 3, deadLetters));
@@ -211,12 +180,20 @@ final class AllGroupsWorkload extends ReplicationWorkload {
     replaceLeaderSoon(world.between(2, 5) * World.SECONDS);
   }
 
+  private Map<String, String> queueConfigs() {
+    Map<String, String> configs = new TreeMap<>(topicConfigs());
+    if (hasBlackouts) {
+      configs.put(GofkaKeys.DURABILITY, "fsync");
+    }
+    return configs;
+  }
+
   /** Before the queue is created, so that each of its leaders knows the settings. */
   private void configureShareGroup() {
     if (!agreed().image().overrides(ConfigResource.group(AllGroups.SHARE_GROUP)).isEmpty()) {
       dataClients()
           .createTopic(
-              Requests.topic(AllGroups.QUEUE, AllGroups.QUEUE_PARTITIONS, 3, topicConfigs()));
+              Requests.topic(AllGroups.QUEUE, AllGroups.QUEUE_PARTITIONS, 3, queueConfigs()));
       startWhenTopicsExist();
       return;
     }
@@ -248,6 +225,7 @@ final class AllGroupsWorkload extends ReplicationWorkload {
     for (int partition = 0; partition < AllGroups.QUEUE_PARTITIONS; partition++) {
       dataClients().produce(partition, DataProducer.Kind.IDEMPOTENT, 100 + partition, 1);
     }
+    started = true;
     groups.start();
   }
 }

@@ -1,6 +1,5 @@
 package io.gofka.simulation;
 
-import io.gofka.record.RecordBatch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.disk.MemoryDisk;
 import io.gofka.group.table.GroupSettings;
@@ -9,6 +8,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

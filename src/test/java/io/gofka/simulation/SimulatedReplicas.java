@@ -109,6 +109,10 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
         bus,
         LogAddresses.LOG_DOUBTFUL_TRANSACTIONS,
         (request, reply) -> reply.accept(shard.doubtfulTransactions()));
+    serve(
+        bus,
+        LogAddresses.LOG_LIST_EPOCHS,
+        (request, reply) -> reply.accept(shard.listEpochs(request)));
     serve(bus, LogAddresses.LOG_READ, shard::read);
     serve(bus, LogAddresses.LOG_FIND_OFFSETS, shard::findOffsets);
     serve(

@@ -1,7 +1,5 @@
 package io.gofka.simulation;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicPartition;
 import io.gofka.group.SimulatedCoordinator;
@@ -15,10 +13,12 @@ import io.gofka.transaction.TransactionState;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 

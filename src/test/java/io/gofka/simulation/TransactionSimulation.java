@@ -53,12 +53,16 @@ final class TransactionSimulation {
     }
   }
 
-  private TransactionSimulation(long seed, OptionalInt killAtStep, Blackouts blackouts, boolean tracing) {
+  private TransactionSimulation(
+      long seed, OptionalInt killAtStep, Blackouts blackouts, boolean tracing) {
     this.mix = FaultMix.ofReplication(new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 29));
     this.world = new World(seed, tracing);
     int calmVersion = 1 + Math.floorMod(seed, 2);
     this.cluster =
-        new Cluster(world, mix, around -> new TransactionWorkload(around, killAtStep, calmVersion, blackouts));
+        new Cluster(
+            world,
+            mix,
+            around -> new TransactionWorkload(around, killAtStep, calmVersion, blackouts));
     this.workload = (TransactionWorkload) cluster.workload();
   }
 
@@ -71,7 +75,8 @@ final class TransactionSimulation {
   }
 
   static Result run(long seed, OptionalInt killAtStep, Blackouts blackouts, boolean tracing) {
-    TransactionSimulation simulation = new TransactionSimulation(seed, killAtStep, blackouts, tracing);
+    TransactionSimulation simulation =
+        new TransactionSimulation(seed, killAtStep, blackouts, tracing);
     Optional<Violation> violation = Optional.empty();
     try {
       simulation.run();

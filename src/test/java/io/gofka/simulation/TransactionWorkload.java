@@ -1,14 +1,13 @@
 package io.gofka.simulation;
 
-import io.gofka.config.GofkaKeys;
-import io.gofka.config.BrokerConfig;
-import io.gofka.transaction.OrphanVerticle;
 import io.gofka.bus.Address;
 import io.gofka.bus.Addresses;
 import io.gofka.bus.GroupAddresses;
 import io.gofka.bus.LogAddresses;
 import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.TopicPartition;
+import io.gofka.config.BrokerConfig;
+import io.gofka.config.GofkaKeys;
 import io.gofka.coordinator.CoordinatorPartitions;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -18,6 +17,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.support.Requests;
+import io.gofka.transaction.OrphanVerticle;
 import io.gofka.transaction.SimulatedTransactionLog;
 import io.gofka.transaction.TransactionCoordinatorVerticle;
 import io.gofka.transaction.TransactionRouterVerticle;
@@ -90,7 +90,8 @@ final class TransactionWorkload extends ReplicationWorkload {
    * @param killAtStep if present, there is one producer, and no fault but this
    * @param calmVersion the transaction version of that one producer
    */
-  TransactionWorkload(Cluster cluster, OptionalInt killAtStep, int calmVersion, Blackouts blackouts) {
+  TransactionWorkload(
+      Cluster cluster, OptionalInt killAtStep, int calmVersion, Blackouts blackouts) {
     super(cluster);
     this.world = cluster.world();
     this.killAtStep = killAtStep;
@@ -316,7 +317,11 @@ final class TransactionWorkload extends ReplicationWorkload {
     TopicImage topic = topic(TopicImage.TRANSACTION_STATE).orElse(null);
     SimulatedBroker leader =
         topic == null ? null : broker(topic.partitions().get(index).leader()).orElse(null);
-    if (leader == null || topic(OUTPUT).isEmpty() || leader.isPaused() || isDiskSlow(leader) || replicas(leader).isEmpty()) {
+    if (leader == null
+        || topic(OUTPUT).isEmpty()
+        || leader.isPaused()
+        || isDiskSlow(leader)
+        || replicas(leader).isEmpty()) {
       return;
     }
     PartitionAppend append =

@@ -84,7 +84,11 @@ public final class EndOffsetsShell {
     return bus.request(
             LogAddresses.LOG_FIND_OFFSETS.at(shard),
             new FindOffsets(queries, IsolationLevel.READ_UNCOMMITTED))
-        .map(all -> all.stream().map(one -> new EndOffset(one.error(), one.offset())).toList());
+        .map(
+            all ->
+                all.stream()
+                    .map(one -> new EndOffset(one.error(), one.offset(), one.leaderEpoch()))
+                    .toList());
   }
 
   /** Asks about each partition where it belongs, and puts the answers in the order of all. */

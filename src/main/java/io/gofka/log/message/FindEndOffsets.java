@@ -15,10 +15,11 @@ public record FindEndOffsets(List<PartitionId> partitions) {
 
   /**
    * @param offset -1 after an error
+   * @param leaderEpoch of the leader that has answered; -1 when unknown
    */
-  public record EndOffset(ErrorCode error, long offset) {
+  public record EndOffset(ErrorCode error, long offset, int leaderEpoch) {
     public static EndOffset failed(ErrorCode error) {
-      return new EndOffset(error, -1);
+      return new EndOffset(error, -1, -1);
     }
   }
 

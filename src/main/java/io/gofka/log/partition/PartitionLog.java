@@ -219,6 +219,11 @@ public final class PartitionLog {
     return epochs.epochAt(offset);
   }
 
+  /** The first offset of each leader epoch, ascending. */
+  public List<OffsetAndEpoch> epochStarts() {
+    return epochs.entries();
+  }
+
   public Optional<OffsetAndEpoch> epochEnd(int leaderEpoch) {
     return epochs.endOf(leaderEpoch, logEndOffset());
   }

@@ -267,6 +267,9 @@ public final class LogShardVerticle extends VerticleBase {
             serve(
                 LogAddresses.LOG_DOUBTFUL_TRANSACTIONS,
                 (query, reply) -> reply.accept(core.doubts().find())),
+            serve(
+                LogAddresses.LOG_LIST_EPOCHS,
+                (query, reply) -> reply.accept(core.queries().listEpochs(query))),
             serve(LogAddresses.LOG_READ, core.reads()::read),
             serve(
                 LogAddresses.LOG_COMPLETE_READ,
@@ -368,6 +371,7 @@ public final class LogShardVerticle extends VerticleBase {
                 bus.withdraw(LogAddresses.LOG_APPEND.at(shard)),
                 bus.withdraw(LogAddresses.LOG_WRITE_MARKERS.at(shard)),
                 bus.withdraw(LogAddresses.LOG_DOUBTFUL_TRANSACTIONS.at(shard)),
+                bus.withdraw(LogAddresses.LOG_LIST_EPOCHS.at(shard)),
                 bus.withdraw(LogAddresses.LOG_READ.at(shard)),
                 bus.withdraw(LogAddresses.LOG_COMPLETE_READ.at(shard)),
                 bus.withdraw(LogAddresses.LOG_FIND_OFFSETS.at(shard)),

@@ -16,6 +16,7 @@ import io.gofka.log.message.FindEpochEnds.EpochEnd;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOffsets.Found;
 import io.gofka.log.message.FindOffsets.Replica;
+import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.MeasureDirectories.Directory;
 import io.gofka.log.message.MeasureDirectories.Used;
 import io.gofka.log.message.MeasureLogs.Condition;
@@ -428,6 +429,10 @@ final class ShardQueries {
       ends.add(epochEnd(query));
     }
     return ends;
+  }
+
+  List<OffsetAndEpoch> listEpochs(ListLeaderEpochs query) {
+    return leaderLog(query.partition(), query.currentLeaderEpoch()).epochStarts();
   }
 
   private EpochEnd epochEnd(FindEpochEnds.Query query) {

@@ -78,7 +78,11 @@ public final class EndOffsetCalls {
     }
     return IntStream.range(0, expected)
         .mapToObj(
-            i -> new EndOffset(ErrorCode.of((short) reply.getErrorCodes(i)), reply.getOffsets(i)))
+            i ->
+                new EndOffset(
+                    ErrorCode.of((short) reply.getErrorCodes(i)),
+                    reply.getOffsets(i),
+                    i < reply.getLeaderEpochsCount() ? reply.getLeaderEpochs(i) : -1))
         .toList();
   }
 
@@ -111,7 +115,12 @@ public final class EndOffsetCalls {
 
   private static EndOffsetsReply reply(List<EndOffset> ends) {
     EndOffsetsReply.Builder reply = EndOffsetsReply.newBuilder();
-    ends.forEach(end -> reply.addErrorCodes(end.error().code()).addOffsets(end.offset()));
+    ends.forEach(
+        end ->
+            reply
+                .addErrorCodes(end.error().code())
+                .addOffsets(end.offset())
+                .addLeaderEpochs(end.leaderEpoch()));
     return reply.build();
   }
 }

@@ -4,10 +4,12 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.PartitionId;
 import io.gofka.rpc.Forms;
+import io.gofka.rpc.proto.EpochStart;
 import io.gofka.rpc.proto.ShareOperation;
 import io.gofka.rpc.proto.ShareResult;
 import io.gofka.rpc.proto.ShareStateBatch;
 import io.gofka.rpc.proto.ShareValues;
+import io.gofka.share.state.LogEpochs;
 import io.gofka.share.state.ShareKey;
 import io.gofka.share.state.ShareState;
 import io.gofka.share.state.StateBatch;
@@ -18,6 +20,7 @@ import io.gofka.share.state.StateOperation.Read;
 import io.gofka.share.state.StateOperation.ReadSummary;
 import io.gofka.share.state.StateOperation.Write;
 import io.gofka.share.state.StateResult;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,7 +40,9 @@ final class ShareStateForms {
     ShareValues.Builder values = ShareValues.newBuilder();
     if (operation instanceof Initialize one) {
       form.setInitialize(values.setStateEpoch(one.stateEpoch()).setStartOffset(one.startOffset()));
+      form.addAllLogEpochs(form(one.epochs()));
     } else if (operation instanceof Read one) {
+      form.addAllLogEpochs(form(one.epochs()));
       form.setRead(values.setLeaderEpoch(one.leaderEpoch()));
       one.epochEnd()
           .ifPresent(
@@ -70,8 +75,11 @@ final class ShareStateForms {
     return switch (form.getKindCase()) {
       case INITIALIZE ->
           new Initialize(
-              key, form.getInitialize().getStateEpoch(), form.getInitialize().getStartOffset());
-      case READ -> new Read(key, form.getRead().getLeaderEpoch(), epochEnd(form));
+              key,
+              form.getInitialize().getStateEpoch(),
+              form.getInitialize().getStartOffset(),
+              epochs(form));
+      case READ -> new Read(key, form.getRead().getLeaderEpoch(), epochEnd(form), epochs(form));
       case WRITE -> write(key, read(form.getWrite()));
       case DELETE -> new Delete(key, form.getDelete().getStateEpoch());
       case READ_SUMMARY -> new ReadSummary(key);
@@ -84,6 +92,24 @@ final class ShareStateForms {
     return form.hasEpochEnd() && end.getStartOffset() >= 0
         ? Optional.of(new OffsetAndEpoch(end.getStartOffset(), end.getLeaderEpoch()))
         : Optional.empty();
+  }
+
+  private static List<EpochStart> form(LogEpochs epochs) {
+    return epochs.starts().stream()
+        .map(
+            start ->
+                EpochStart.newBuilder()
+                    .setLeaderEpoch(start.leaderEpoch())
+                    .setStartOffset(start.offset())
+                    .build())
+        .toList();
+  }
+
+  private static LogEpochs epochs(ShareOperation form) {
+    return new LogEpochs(
+        form.getLogEpochsList().stream()
+            .map(start -> new OffsetAndEpoch(start.getStartOffset(), start.getLeaderEpoch()))
+            .toList());
   }
 
   private static Write write(ShareKey key, ShareState values) {

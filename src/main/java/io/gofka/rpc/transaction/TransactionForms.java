@@ -3,6 +3,7 @@ package io.gofka.rpc.transaction;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
@@ -17,7 +18,6 @@ import io.gofka.rpc.proto.NamedPartition;
 import io.gofka.rpc.proto.PartitionsOfTransaction;
 import io.gofka.rpc.proto.TransactionMarker;
 import io.gofka.rpc.proto.TransactionWriter;
-import io.gofka.transaction.ClaimTransactions;
 
 /**
  * The messages about transactions in the forms of {@code node.proto}. Reading a form throws {@link

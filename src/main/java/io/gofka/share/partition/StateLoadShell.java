@@ -5,8 +5,9 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.ListLeaderEpochs;
+import io.gofka.share.state.LogEpochs;
 import io.gofka.share.state.ShareKey;
 import io.gofka.share.state.ShareState;
 import io.gofka.share.state.StateOperation;
@@ -35,9 +36,11 @@ final class StateLoadShell {
 
   /** One attempt; fails with the error of the share coordinator or of the log. */
   Future<Loaded> load(ShareRules rules) {
-    return ask(new StateOperation.ReadSummary(key))
-        .compose(summary -> endOfEpoch(summary.leaderEpoch()))
-        .compose(epochEnd -> ask(new StateOperation.Read(key, leaderEpoch, epochEnd)))
+    return broker
+        .askLog(
+            LogAddresses.LOG_LIST_EPOCHS, partition, new ListLeaderEpochs(partition, leaderEpoch))
+        .map(LogEpochs::new)
+        .compose(this::read)
         .compose(
             state ->
                 state.startOffset() == ShareState.NOT_SET
@@ -46,24 +49,24 @@ final class StateLoadShell {
   }
 
   /**
-   * The leader that last wrote the state knew no records beyond the end of its epoch, unless an
-   * unclean election has removed them. Those that have replaced them must not count as done.
+   * An unclean election or a power failure may have replaced records that the state knows. Those
+   * that have their offsets must not count as done; the coordinator finds them by the epochs. One
+   * of an earlier release needs the end of the last reader's epoch instead.
    */
-  private Future<Optional<OffsetAndEpoch>> endOfEpoch(int earlierEpoch) {
-    if (earlierEpoch == ShareState.NOT_SET || earlierEpoch >= leaderEpoch) {
-      return Future.succeededFuture(Optional.empty());
-    }
-    var query = new FindEpochEnds.Query(partition, leaderEpoch, earlierEpoch);
-    return broker
-        .askLog(LogAddresses.LOG_FIND_EPOCH_ENDS, partition, new FindEpochEnds(List.of(query)))
-        .map(
-            all -> {
-              FindEpochEnds.EpochEnd end = all.get(0);
-              checkLog(end.error());
-              return end.endOffset() < 0
-                  ? Optional.empty()
-                  : Optional.of(new OffsetAndEpoch(end.endOffset(), earlierEpoch));
-            });
+  private Future<ShareState> read(LogEpochs epochs) {
+    return ask(new StateOperation.ReadSummary(key))
+        .map(summary -> endOf(summary.leaderEpoch(), epochs))
+        .compose(
+            end ->
+                ask(
+                    new StateOperation.Read(
+                        key, leaderEpoch, end, epochs.latest(LogEpochs.MAX_SENT))));
+  }
+
+  private static Optional<OffsetAndEpoch> endOf(int earlierEpoch, LogEpochs epochs) {
+    return earlierEpoch == ShareState.NOT_SET
+        ? Optional.empty()
+        : epochs.endOf(earlierEpoch).map(offset -> new OffsetAndEpoch(offset, earlierEpoch));
   }
 
   private static void checkLog(ErrorCode error) {

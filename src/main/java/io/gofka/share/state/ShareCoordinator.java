@@ -123,7 +123,8 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
             startOffset == NOT_SET ? NOT_SET : 0,
             List.of());
     int snapshotEpoch = entry.map(known -> known.snapshotEpoch() + 1).orElse(0);
-    return Decision.writing(new Snapshot(key, snapshotEpoch, empty, timestampMs, timestampMs));
+    return Decision.writing(
+        new Snapshot(key, snapshotEpoch, empty, timestampMs, timestampMs, initialize.epochs()));
   }
 
   private Decision read(Read read, long timestampMs) {
@@ -132,6 +133,9 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
     checkNoLaterLeader(read.key(), read.leaderEpoch(), stored);
     if (read.leaderEpoch() <= stored.leaderEpoch()) {
       return new Decision(List.of(), StateResult.of(stored));
+    }
+    if (read.epochs().isKnown()) {
+      return readWithEpochs(read, entry, timestampMs);
     }
     checkEpochEnd(read, stored);
     Optional<ShareState> truncated =
@@ -145,16 +149,43 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
           List.of(entry.nextSnapshot(read.key(), truncated.get(), timestampMs)),
           StateResult.of(truncated.get()));
     }
-    Update fence =
-        new Update(
-            read.key(),
-            entry.snapshotEpoch(),
-            read.leaderEpoch(),
-            NOT_SET,
-            stored.deliveryCompleteCount(),
-            List.of());
+    Update fence = fence(read, entry);
     ShareState next = fence.appliedTo(stored);
     return new Decision(List.of(recordOf(entry, fence, next, timestampMs)), StateResult.of(next));
+  }
+
+  /** Removes what the state says of offsets at which the new leader has other records. */
+  private static Decision readWithEpochs(Read read, Entry entry, long timestampMs) {
+    ShareState stored = entry.state();
+    if (read.leaderEpoch() < entry.epochs().lastEpoch()) {
+      throw refusal(
+          ErrorCode.FENCED_LEADER_EPOCH,
+          read.key(),
+          "it was reset in leader epoch " + entry.epochs().lastEpoch());
+    }
+    long shared = Long.MAX_VALUE;
+    if (entry.epochs().isKnown()) {
+      shared = entry.epochs().sharedWith(read.epochs());
+    } else if (stored.leaderEpoch() != NOT_SET) {
+      shared = read.epochs().endOf(stored.leaderEpoch()).orElse(shared);
+    }
+    ShareState next =
+        stored.endOffset() > shared
+            ? stored.truncatedAt(shared, read.leaderEpoch())
+            : fence(read, entry).appliedTo(stored);
+    LogEpochs epochs = read.epochs().latest(LogEpochs.MAX_STORED);
+    return new Decision(
+        List.of(entry.nextSnapshot(read.key(), next, epochs, timestampMs)), StateResult.of(next));
+  }
+
+  private static Update fence(Read read, Entry entry) {
+    return new Update(
+        read.key(),
+        entry.snapshotEpoch(),
+        read.leaderEpoch(),
+        NOT_SET,
+        entry.state().deliveryCompleteCount(),
+        List.of());
   }
 
   private Decision write(Write write, long timestampMs) {

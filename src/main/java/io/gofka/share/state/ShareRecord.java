@@ -11,13 +11,15 @@ sealed interface ShareRecord {
    *
    * @param snapshotEpoch counts the snapshots of the key
    * @param createTimestampMs when the share partition was initialized
+   * @param epochs of the log that the state is about
    */
   record Snapshot(
       ShareKey key,
       int snapshotEpoch,
       ShareState state,
       long createTimestampMs,
-      long writeTimestampMs)
+      long writeTimestampMs,
+      LogEpochs epochs)
       implements ShareRecord {}
 
   /**

@@ -1,9 +1,11 @@
 package io.gofka.share.state;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.RecordCodec;
 import io.gofka.protocol.CoordinatorRecords;
+import io.gofka.protocol.RawTaggedField;
 import io.gofka.protocol.WireException;
 import io.gofka.protocol.message.ShareSnapshotKey;
 import io.gofka.protocol.message.ShareSnapshotValue;
@@ -14,15 +16,24 @@ import io.gofka.share.state.ShareRecord.Tombstone;
 import io.gofka.share.state.ShareRecord.Update;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.Unpooled;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Records of {@code __share_group_state} in the bytes of Kafka 4.3. */
+/**
+ * Records of {@code __share_group_state} in the bytes of Kafka 4.3.
+ *
+ * <p>One tagged field of a snapshot is our own, and Kafka's tools skip it: the {@link LogEpochs},
+ * each as an int32 epoch and an int64 offset.
+ */
 final class ShareRecordCodec implements RecordCodec<ShareRecord> {
   private static final short SNAPSHOT_KEY = 0;
   private static final short UPDATE_KEY = 1;
   private static final short VALUE_VERSION = 0;
+  private static final int EPOCHS_TAG = 10_000;
+  private static final int EPOCH_BYTES = Integer.BYTES + Long.BYTES;
 
   @Override
   public ByteBuf key(ByteBufAllocator allocator, ShareRecord record) {
@@ -67,7 +78,28 @@ final class ShareRecordCodec implements RecordCodec<ShareRecord> {
                   .deliveryState(batch.deliveryState().id())
                   .deliveryCount((short) batch.deliveryCount()));
     }
+    if (snapshot.epochs().isKnown()) {
+      value.unknownTaggedFields(List.of(new RawTaggedField(EPOCHS_TAG, stored(snapshot.epochs()))));
+    }
     return value;
+  }
+
+  private static ByteBuf stored(LogEpochs epochs) {
+    ByteBuf bytes = Unpooled.wrappedBuffer(new byte[epochs.starts().size() * EPOCH_BYTES]).clear();
+    epochs.starts().forEach(start -> bytes.writeInt(start.leaderEpoch()).writeLong(start.offset()));
+    return bytes;
+  }
+
+  private static LogEpochs epochs(ShareSnapshotValue value) {
+    List<OffsetAndEpoch> starts = new ArrayList<>();
+    for (RawTaggedField field : value.unknownTaggedFields()) {
+      ByteBuf bytes = field.data().slice();
+      while (field.tag() == EPOCHS_TAG && bytes.isReadable(EPOCH_BYTES)) {
+        int leaderEpoch = bytes.readInt();
+        starts.add(new OffsetAndEpoch(bytes.readLong(), leaderEpoch));
+      }
+    }
+    return new LogEpochs(starts);
   }
 
   private static ShareUpdateValue stored(Update update) {
@@ -130,7 +162,12 @@ final class ShareRecordCodec implements RecordCodec<ShareRecord> {
             value.deliveryCompleteCount(),
             StateBatches.normalized(batches));
     return new Snapshot(
-        key, value.snapshotEpoch(), state, value.createTimestamp(), value.writeTimestamp());
+        key,
+        value.snapshotEpoch(),
+        state,
+        value.createTimestamp(),
+        value.writeTimestamp(),
+        epochs(value));
   }
 
   private static ShareRecord readUpdate(ByteBuf keyBytes, ByteBuf valueBytes) {

@@ -72,9 +72,13 @@ public final class ShareStateRouterVerticle extends VerticleBase {
               size, unavailable(numOperations + " operations wait for share coordinators")));
     }
     numOperations += size;
-    Routing routing = new Routing(request.operations());
+    return ResetEpochsShell.withEpochs(bus, request.operations()).compose(this::begin);
+  }
+
+  private Future<List<StateResult>> begin(List<StateOperation> operations) {
+    Routing routing = new Routing(operations);
     routing.attempt(
-        IntStream.range(0, size).boxed().toList(),
+        IntStream.range(0, operations.size()).boxed().toList(),
         Backoff.withoutJitter(FIRST_PAUSE_MS, MAX_PAUSE_MS));
     return routing.done.future();
   }

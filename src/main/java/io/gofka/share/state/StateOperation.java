@@ -18,8 +18,15 @@ public sealed interface StateOperation {
    * FENCED_STATE_EPOCH when the stored one is higher.
    *
    * @param startOffset {@link ShareState#NOT_SET} leaves it to the partition's leader
+   * @param epochs of a log that has reached the start offset. If it loses its end, the start offset
+   *     moves back with it. The router looks them up.
    */
-  record Initialize(ShareKey key, int stateEpoch, long startOffset) implements StateOperation {}
+  record Initialize(ShareKey key, int stateEpoch, long startOffset, LogEpochs epochs)
+      implements StateOperation {
+    public Initialize(ShareKey key, int stateEpoch, long startOffset) {
+      this(key, stateEpoch, startOffset, LogEpochs.UNKNOWN);
+    }
+  }
 
   /**
    * Returns the whole state, for the partition's leader. The leader epoch is committed before the
@@ -30,9 +37,15 @@ public sealed interface StateOperation {
    *     read with that epoch, what it says from that offset on is removed: it is about records that
    *     an unclean election has lost, and other records have their offsets now. If it has been read
    *     with a later epoch, the error is FENCED_STATE_EPOCH: ask again with the end of that
+   * @param epochs of the reader's log. They serve the same purpose, and also when that log doesn't
+   *     have the earlier epoch. Brokers before version 6 of the node protocol know only the end.
    */
-  record Read(ShareKey key, int leaderEpoch, Optional<OffsetAndEpoch> epochEnd)
+  record Read(ShareKey key, int leaderEpoch, Optional<OffsetAndEpoch> epochEnd, LogEpochs epochs)
       implements StateOperation {
+    public Read(ShareKey key, int leaderEpoch, Optional<OffsetAndEpoch> epochEnd) {
+      this(key, leaderEpoch, epochEnd, LogEpochs.UNKNOWN);
+    }
+
     public Read(ShareKey key, int leaderEpoch) {
       this(key, leaderEpoch, Optional.empty());
     }

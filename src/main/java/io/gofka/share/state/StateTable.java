@@ -20,17 +20,28 @@ final class StateTable {
   private static final int BATCH_BYTES = 44;
 
   /**
+   * @param epochs of the log that the state is about
    * @param snapshotOffset no record of this key below this offset is needed
    * @param numUpdates since that snapshot
    */
   record Entry(
       ShareState state,
+      LogEpochs epochs,
       int snapshotEpoch,
       long createTimestampMs,
       long snapshotOffset,
       int numUpdates) {
     Snapshot nextSnapshot(ShareKey key, ShareState next, long timestampMs) {
-      return new Snapshot(key, snapshotEpoch + 1, next, createTimestampMs, timestampMs);
+      return nextSnapshot(key, next, epochsAfter(next), timestampMs);
+    }
+
+    Snapshot nextSnapshot(ShareKey key, ShareState next, LogEpochs ofLog, long timestampMs) {
+      return new Snapshot(key, snapshotEpoch + 1, next, createTimestampMs, timestampMs, ofLog);
+    }
+
+    /** A later leader that hasn't told its epochs may have another log. */
+    private LogEpochs epochsAfter(ShareState next) {
+      return next.leaderEpoch() > epochs.lastEpoch() ? LogEpochs.UNKNOWN : epochs;
     }
   }
 
@@ -54,6 +65,7 @@ final class StateTable {
             snapshot.key(),
             new Entry(
                 snapshot.state(),
+                snapshot.epochs(),
                 snapshot.snapshotEpoch(),
                 snapshot.createTimestampMs(),
                 endOffset,
@@ -64,8 +76,10 @@ final class StateTable {
   }
 
   private static Entry updated(Entry entry, Update update) {
+    ShareState next = update.appliedTo(entry.state);
     return new Entry(
-        update.appliedTo(entry.state),
+        next,
+        entry.epochsAfter(next),
         entry.snapshotEpoch,
         entry.createTimestampMs,
         entry.snapshotOffset,

@@ -215,9 +215,9 @@ class ShareOffsetsTest {
     driver.replyTo(
         0,
         List.of(
-            new EndOffset(ErrorCode.NONE, 60),
+            new EndOffset(ErrorCode.NONE, 60, 0),
             EndOffset.failed(ErrorCode.LEADER_NOT_AVAILABLE),
-            new EndOffset(ErrorCode.NONE, 60)));
+            new EndOffset(ErrorCode.NONE, 60, 0)));
 
     List<Offset> offsets = driver.answer(request, DescribeShareOffsets.Result.class).offsets();
     assertEquals(List.of(50L, 20L, 500L, -1L), offsets.stream().map(Offset::startOffset).toList());

@@ -1,8 +1,8 @@
 package io.gofka.log.shard;
 
-import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.TopicConfig;
@@ -13,8 +13,10 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.DeleteRecordsBefore;
+import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.PartitionsInTransaction;
@@ -227,6 +229,10 @@ public final class SimulatedShard {
   /** See {@link io.gofka.bus.LogAddresses#LOG_FIND_SUCCESSORS}. */
   public FindDoubtfulTransactions.Found doubtfulTransactions() {
     return shard.doubts().find();
+  }
+
+  public List<OffsetAndEpoch> listEpochs(ListLeaderEpochs query) {
+    return shard.queries().listEpochs(query);
   }
 
   public SortedSet<Integer> successors(LeadershipClaim claim) {

@@ -47,6 +47,7 @@ class SharePartitionsVerticleTest {
                     any -> Future.succeededFuture(world.metadata().image())),
                 forward(ShareStateAddresses.SHARE_STATE),
                 forward(LogAddresses.LOG_READ.at(0)),
+                forward(LogAddresses.LOG_LIST_EPOCHS.at(0)),
                 forward(LogAddresses.LOG_COMPLETE_READ.at(0)),
                 forward(LogAddresses.LOG_FIND_OFFSETS.at(0)));
     get(vertx.deployVerticle(others));

@@ -3,11 +3,12 @@ package io.gofka.share.partition;
 import io.gofka.bus.Address;
 import io.gofka.bus.Bus;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
-import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.metadata.image.ClusterImage;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * What share partitions talk to, in memory and with virtual time: a topic with two partitions, one
@@ -108,12 +110,12 @@ final class ShareWorld extends Bus {
       return Future.succeededFuture(
           List.of(new FindOffsets.Found(query.partition(), ErrorCode.NONE, offset, -1, -1)));
     }
-    FindEpochEnds.Query query = ((FindEpochEnds) message).queries().get(0);
-    long end = log(query.partition()).epochEnds.get(query.leaderEpoch());
+    ListLeaderEpochs list = (ListLeaderEpochs) message;
+    Map<Integer, Long> ends = log(list.partition()).epochEnds;
     return Future.succeededFuture(
-        List.of(
-            new FindEpochEnds.EpochEnd(
-                query.partition(), ErrorCode.NONE, query.leaderEpoch(), end)));
+        IntStream.rangeClosed(0, list.currentLeaderEpoch())
+            .mapToObj(epoch -> new OffsetAndEpoch(ends.getOrDefault(epoch - 1, 0L), epoch))
+            .toList());
   }
 
   private MemoryLog log(TopicIdPartition partition) {

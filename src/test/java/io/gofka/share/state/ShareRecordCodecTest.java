@@ -88,7 +88,8 @@ class ShareRecordCodecTest {
   void snapshotUpdateAndTombstoneHaveKafkasBytes() {
     assertSameBytes(
         ShareCoordinatorRecordHelpers.newShareSnapshotRecord(GROUP, TOPIC, 7, kafkas(4)),
-        new Snapshot(KEY, 2, new ShareState(3, 4, 100, 12, BATCHES), 1_000, 2_000));
+        new Snapshot(
+            KEY, 2, new ShareState(3, 4, 100, 12, BATCHES), 1_000, 2_000, LogEpochs.UNKNOWN));
     assertSameBytes(
         ShareCoordinatorRecordHelpers.newShareUpdateRecord(GROUP, TOPIC, 7, kafkas(4)),
         new Update(KEY, 2, 4, 100, 12, BATCHES));

@@ -89,6 +89,7 @@ final class CheckShell {
   /** Also after a failure: the checker doesn't mind what comes again. */
   private void read(String topic, UUID id) {
     Instant from = Instant.ofEpochMilli(checker.readFromMs(topic, Clock.SYSTEM.timestampMs()));
+    checker.onReadingBegins(topic);
     Cancellable subscription =
         client()
             .read(Topic.of(topic, Codec.bytes(), Codec.bytes()), Position.at(from))
@@ -124,6 +125,14 @@ final class CheckShell {
   private void askForLate() {
     long nowMs = Clock.SYSTEM.nowMs();
     Map<TopicPartition, Long> late = checker.late(nowMs - LATE_MS);
+    checker
+        .quiet()
+        .forEach(
+            (partition, nextOffset) -> {
+              if (readings.containsKey(partition.topic())) {
+                late.put(partition, nextOffset);
+              }
+            });
     if (asking || late.isEmpty()) {
       return;
     }

@@ -4,6 +4,7 @@ import io.gofka.client.TopicPartition;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,7 +16,9 @@ import java.util.stream.Stream;
  *
  * <p>An acknowledged record is lost when a later one of its partition was read and it was not, or
  * when its partition ends before it and stays so. It is not lost when it was deleted, or when it is
- * only late.
+ * only late. One that was read is lost when the log is truncated before it: the reader then goes
+ * back, or the partition ends too early and stays so. A lost record that is read after all is no
+ * longer counted.
  *
  * <p>The memory that it needs grows with the records that were sent and not read yet: whoever sends
  * has to wait while {@link #isFull()}.
@@ -32,18 +35,23 @@ final class Checker {
 
   private static final long NOT_ACKED = -2;
   private static final long UNKNOWN = -1;
+  private static final long NOT_READ = -1;
 
   /** A record on its way. */
   private static final class Sent {
+    private final String producer;
     private final String topic;
     private final long sentAtMs;
     private TopicPartition partition;
     private long offset = NOT_ACKED;
     private long ackedAtMs;
     private long beyondEndSinceMs = -1;
-    private boolean read;
 
-    Sent(String topic, long sentAtMs) {
+    /** Where it was read while its acknowledgement is on its way. */
+    private long readAt = NOT_READ;
+
+    Sent(String producer, String topic, long sentAtMs) {
+      this.producer = producer;
       this.topic = topic;
       this.sentAtMs = sentAtMs;
     }
@@ -51,16 +59,27 @@ final class Checker {
 
   /** How far a partition was read. */
   private static final class Read {
+    private final TopicPartition partition;
     private long nextOffset;
-    private final Map<String, Long> lastNumbers = new HashMap<>();
+
+    /** The same for the present reader, which may have begun earlier. */
+    private long position;
+
+    private Map<String, Long> lastNumbers = new HashMap<>();
+    private boolean moved;
+    private long beyondEndSinceMs = -1;
+
+    Read(TopicPartition partition) {
+      this.partition = partition;
+    }
   }
 
   private final Map<String, Map<Long, Sent>> producers = new HashMap<>();
   private final Map<TopicPartition, Read> partitions = new HashMap<>();
   private final Latencies latencies = new Latencies();
+  private final Findings findings = new Findings();
   private int unread;
   private long acked;
-  private long lost;
   private long duplicates;
 
   boolean isFull() {
@@ -73,7 +92,7 @@ final class Checker {
   void onSent(String producer, long number, String topic, long sentAtMs) {
     producers
         .computeIfAbsent(producer, name -> new HashMap<>())
-        .put(number, new Sent(topic, sentAtMs));
+        .put(number, new Sent(producer, topic, sentAtMs));
     unread++;
   }
 
@@ -86,7 +105,8 @@ final class Checker {
     if (record == null) {
       return;
     }
-    if (record.read) {
+    if (record.readAt != NOT_READ) {
+      findings.onFound(record.producer, number, record.partition, record.readAt);
       forget(producer, number);
     } else {
       record.partition = partition;
@@ -117,13 +137,20 @@ final class Checker {
     }
   }
 
+  /** A new reader of the topic begins, at any offsets. */
+  void onReadingBegins(String topic) {
+    partitions.values().stream()
+        .filter(read -> read.partition.topic().equals(topic))
+        .forEach(read -> read.position = 0);
+  }
+
   /** A record was read, perhaps not for the first time. */
   void onRead(String producer, long number, TopicPartition partition, long offset) {
-    Read read = partitions.computeIfAbsent(partition, key -> new Read());
-    if (offset < read.nextOffset) {
-      return; // The reader has begun again.
+    Read read = partitions.computeIfAbsent(partition, Read::new);
+    Sent record = find(producer, number);
+    if (!advance(read, offset, record != null && record.readAt == NOT_READ)) {
+      return;
     }
-    read.nextOffset = offset + 1;
     // The records of a producer keep their order in each partition.
     Long last = read.lastNumbers.get(producer);
     if (last != null && number <= last) {
@@ -131,21 +158,46 @@ final class Checker {
       return;
     }
     read.lastNumbers.put(producer, number);
-    Sent record = find(producer, number);
     if (record == null) {
-      return;
-    }
-    if (record.offset == NOT_ACKED) {
-      record.read = true; // Its acknowledgement is still on its way.
+      findings.onUnexpected(producer, number, read.partition, offset);
+    } else if (record.offset == NOT_ACKED) {
+      record.partition = read.partition;
+      record.readAt = offset;
     } else {
+      findings.onFound(record.producer, number, read.partition, offset);
       forget(producer, number);
     }
   }
 
   /** A record of somebody else was read. */
   void onOther(TopicPartition partition, long offset) {
-    Read read = partitions.computeIfAbsent(partition, key -> new Read());
+    advance(partitions.computeIfAbsent(partition, Read::new), offset, false);
+  }
+
+  /**
+   * Whether this is the first time that the record at an offset is read.
+   *
+   * @param isAwaited such a record at an offset that was read before has replaced another one
+   */
+  private boolean advance(Read read, long offset, boolean isAwaited) {
+    if (offset < read.position || (isAwaited && offset < read.nextOffset)) {
+      onTruncated(read, offset);
+    }
+    read.position = offset + 1;
+    read.moved = true;
+    boolean isNew = offset >= read.nextOffset;
     read.nextOffset = Math.max(read.nextOffset, offset + 1);
+    return isNew;
+  }
+
+  private void onTruncated(Read read, long offset) {
+    read.nextOffset = Math.min(read.nextOffset, offset);
+    read.position = Math.min(read.position, offset);
+    read.beyondEndSinceMs = -1;
+    read.lastNumbers = findings.onTruncated(read.partition, offset);
+    all()
+        .filter(record -> record.readAt >= offset && read.partition.equals(record.partition))
+        .forEach(record -> record.readAt = NOT_READ);
   }
 
   /** The time of the oldest record of a topic that was not read yet, or the current time. */
@@ -178,6 +230,23 @@ final class Checker {
     return late;
   }
 
+  /**
+   * The partitions in which nothing was read since the last call, and up to which offset. Ask for
+   * their ranges too: the reader shows a truncation only with the next record.
+   */
+  Map<TopicPartition, Long> quiet() {
+    Map<TopicPartition, Long> quiet = new HashMap<>();
+    for (Read read : partitions.values()) {
+      if (read.moved) {
+        read.moved = false;
+        read.beyondEndSinceMs = -1;
+      } else {
+        quiet.put(read.partition, read.nextOffset);
+      }
+    }
+    return quiet;
+  }
+
   private long nextOffset(TopicPartition partition) {
     Read read = partitions.get(partition);
     return read == null ? 0 : read.nextOffset;
@@ -192,10 +261,14 @@ final class Checker {
    * @param askedMs when the question was sent
    */
   void onRange(TopicPartition partition, long nextOffset, long start, long end, long askedMs) {
+    long passed = Math.min(nextOffset, nextOffset(partition)); // It may have gone back since.
+    Optional.ofNullable(partitions.get(partition))
+        .ifPresent(read -> checkEnd(read, passed, end, askedMs));
     for (Map<Long, Sent> records : producers.values()) {
-      Iterator<Sent> each = records.values().iterator();
+      Iterator<Map.Entry<Long, Sent>> each = records.entrySet().iterator();
       while (each.hasNext()) {
-        Sent record = each.next();
+        Map.Entry<Long, Sent> entry = each.next();
+        Sent record = entry.getValue();
         if (record.offset == NOT_ACKED
             || record.ackedAtMs >= askedMs
             || !partition.equals(record.partition)) {
@@ -205,12 +278,24 @@ final class Checker {
           record.offset = end - 1; // There or before.
         }
         boolean deleted = record.offset < start;
-        if (deleted || record.offset < nextOffset || isBeyond(record, end, askedMs)) {
+        if (deleted || record.offset < passed || isBeyond(record, end, askedMs)) {
+          if (!deleted) {
+            findings.onLost(record.producer, entry.getKey());
+          }
           each.remove();
           unread--;
-          lost += deleted ? 0 : 1;
         }
       }
+    }
+  }
+
+  private void checkEnd(Read read, long passed, long end, long askedMs) {
+    if (passed <= end) {
+      read.beyondEndSinceMs = -1;
+    } else if (read.beyondEndSinceMs < 0) {
+      read.beyondEndSinceMs = askedMs;
+    } else if (askedMs - read.beyondEndSinceMs >= SHORT_MS) {
+      onTruncated(read, end);
     }
   }
 
@@ -226,6 +311,7 @@ final class Checker {
   /** A topic was deleted with its records; one of the same name may follow. */
   void onTopicGone(String topic) {
     partitions.keySet().removeIf(partition -> partition.topic().equals(topic));
+    findings.onTopicGone(topic);
     for (Map<Long, Sent> records : producers.values()) {
       int before = records.size();
       records.values().removeIf(record -> record.topic.equals(topic));
@@ -264,7 +350,7 @@ final class Checker {
    */
   long pendingMs(long timestampMs) {
     return all()
-        .filter(record -> record.offset == NOT_ACKED && !record.read)
+        .filter(record -> record.offset == NOT_ACKED && record.readAt == NOT_READ)
         .mapToLong(record -> Math.max(0, timestampMs - record.sentAtMs))
         .max()
         .orElse(0);
@@ -276,7 +362,7 @@ final class Checker {
   }
 
   long lost() {
-    return lost;
+    return findings.numLost();
   }
 
   long duplicates() {

@@ -121,6 +121,7 @@ class CheckerSimulationTest {
     /** The reader begins again; or old records that were read are deleted. */
     private void disturb(int partition) {
       if (random.nextBoolean()) {
+        checker.onReadingBegins("orders");
         int oldest = (int) starts[partition];
         positions[partition] = oldest + random.nextInt(positions[partition] - oldest + 1);
       } else {

@@ -105,9 +105,57 @@ class CheckerTest {
     sendAndAck(0, 0);
     sendAndAck(1, 1);
     read(0, 0);
+    checker.onReadingBegins("orders");
     read(0, 0);
     read(1, 1);
     assertEquals(0, checker.duplicates());
+    assertEquals(0, checker.lost());
+  }
+
+  private void sendAndRead(int firstNumber, int firstOffset, int count) {
+    for (int i = 0; i < count; i++) {
+      sendAndAck(firstNumber + i, firstOffset + i);
+      read(firstNumber + i, firstOffset + i);
+    }
+  }
+
+  @Test
+  void recordsThatWereReadAreLostWhenOthersReplaceThemAndThoseAreNot() {
+    sendAndRead(0, 0, 10);
+    sendAndRead(10, 4, 2);
+    ask(0, 6);
+    assertEquals(6, checker.lost());
+    assertEquals(0, checker.duplicates());
+  }
+
+  @Test
+  void truncationIsNoticedByAReaderThatBeginsAfterIt() {
+    sendAndRead(0, 0, 10);
+    checker.onReadingBegins("orders");
+    read(3, 3);
+    sendAndRead(10, 4, 2);
+    assertEquals(6, checker.lost());
+  }
+
+  @Test
+  void recordsThatComeBackAreNeitherLostNorRepeated() {
+    sendAndRead(0, 0, 5);
+    sendAndRead(5, 2, 1);
+    for (int number = 2; number < 5; number++) {
+      read(number, number);
+    }
+    assertEquals(1, checker.lost());
+    assertEquals(0, checker.duplicates());
+  }
+
+  @Test
+  void truncationIsNoticedWithoutNewRecordsWhenTheEndStaysTooLow() {
+    sendAndRead(0, 0, 10);
+    for (long endMs = nowMs + Checker.SHORT_MS + 2_000; nowMs < endMs; nowMs += 1_000) {
+      assertEquals(0, checker.lost());
+      checker.quiet().forEach((partition, next) -> checker.onRange(partition, next, 0, 7, nowMs));
+    }
+    assertEquals(3, checker.lost());
   }
 
   @Test

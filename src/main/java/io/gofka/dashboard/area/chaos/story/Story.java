@@ -258,8 +258,13 @@ public final class Story {
           "Nobody has counted lost records: no producer of the dashboard was sending.");
     } else if (now.check().get().sureUntilMs() > calmSinceMs) {
       long missing = now.check().get().lost() - checkBefore.map(Moment.Check::lost).orElse(0L);
-      lost = OptionalLong.of(missing);
-      if (missing == 0) {
+      lost = missing < 0 ? OptionalLong.empty() : OptionalLong.of(missing);
+      if (missing < 0) {
+        finish(
+            Outcome.UNCHECKED,
+            "info",
+            "Records that were lost earlier have come back; others may be lost in their place.");
+      } else if (missing == 0) {
         finish(
             Outcome.RECOVERED,
             "ok",

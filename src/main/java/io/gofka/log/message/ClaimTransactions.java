@@ -1,4 +1,4 @@
-package io.gofka.transaction;
+package io.gofka.log.message;
 
 import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import java.util.Comparator;
@@ -48,7 +48,7 @@ public record ClaimTransactions(List<Integer> statePartitions, List<Writer> writ
   public record Elsewhere(int brokerId, ClaimTransactions request) {}
 
   /** One answer in place of those of several coordinators to the same question. */
-  static List<Claim> together(List<List<Claim>> answers, int numWriters) {
+  public static List<Claim> together(List<List<Claim>> answers, int numWriters) {
     return IntStream.range(0, numWriters)
         .mapToObj(
             i ->

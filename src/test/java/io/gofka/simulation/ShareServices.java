@@ -1,0 +1,61 @@
+package io.gofka.simulation;
+
+import io.gofka.bus.Address;
+import io.gofka.bus.GroupAddresses;
+import io.gofka.bus.ShareAddresses;
+import io.gofka.bus.ShareStateAddresses;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.config.BrokerConfig;
+import io.gofka.log.message.LogShards;
+import io.gofka.share.deadletter.AppendDeadLetters;
+import io.gofka.share.deadletter.DeadLetterVerticle;
+import io.gofka.share.partition.SharePartitionCount;
+import io.gofka.share.partition.SharePartitionsVerticle;
+import io.gofka.share.state.ShareCoordinatorVerticle;
+import io.gofka.share.state.ShareStateRouterVerticle;
+import io.netty.buffer.Unpooled;
+import io.vertx.core.Future;
+
+/** What a simulated broker runs for share groups, besides the group coordinator. */
+record ShareServices(ReplicationWorkload workload, LateCalls lateCalls, BrokerConfig config) {
+  void start(SimulatedBroker broker) {
+    SimulatedBus bus = broker.services().bus();
+    SimulatedLoop loop = broker.services().loop();
+    int id = workload.idOf(broker);
+    LogShards shards = new LogShards(1);
+    bus.serve(
+        ShareStateAddresses.SHARE_STATE_ELSEWHERE,
+        asked ->
+            ask(broker, asked.brokerId(), ShareStateAddresses.SHARE_STATE_HERE, asked.request()));
+    bus.serve(
+        GroupAddresses.END_OFFSETS_ELSEWHERE,
+        asked -> ask(broker, asked.brokerId(), GroupAddresses.END_OFFSETS_HERE, asked.question()));
+    bus.serve(
+        ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE,
+        asked -> ask(broker, asked.brokerId(), ShareAddresses.DEAD_LETTERS_APPEND, copy(asked)));
+    loop.start(new ShareCoordinatorVerticle(new FarBus(bus, broker), id, shards, config, broker));
+    loop.start(
+        new ShareStateRouterVerticle(new FarBus(bus, broker), id, broker, image -> noCreation()));
+    loop.start(
+        new DeadLetterVerticle(bus, id, shards, config, broker, (topic, now) -> noCreation()));
+    loop.start(
+        new SharePartitionsVerticle(bus, 0, shards, id, config, broker, new SharePartitionCount()));
+  }
+
+  private static Future<Void> noCreation() {
+    return Future.failedFuture(
+        new ApiException(ErrorCode.COORDINATOR_NOT_AVAILABLE, "the clients create all topics"));
+  }
+
+  /** The sender releases its buffer when the call fails, which may be before it arrives. */
+  private static AppendDeadLetters copy(AppendDeadLetters asked) {
+    return new AppendDeadLetters(
+        asked.brokerId(), asked.partition(), Unpooled.copiedBuffer(asked.batch()));
+  }
+
+  private <Q, R> Future<R> ask(SimulatedBroker from, int toId, Address<Q, R> address, Q message) {
+    SimulatedBroker to = workload.broker(toId).orElseThrow();
+    return lateCalls.ask(from, to, () -> to.services().bus().request(address, message));
+  }
+}

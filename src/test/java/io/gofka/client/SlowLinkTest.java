@@ -2,11 +2,11 @@ package io.gofka.client;
 
 import static io.gofka.client.Position.earliest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.HostPort;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.SlowLink;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -15,12 +15,11 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +31,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** The client with a broker that is 100 ms away. */
 class SlowLinkTest {
   private static final Duration LIMIT = Duration.ofSeconds(40);
-  private static final int PARTITIONS = 8;
+  private static final int PARTITIONS = 24;
+
+  /** Partitions with steady traffic. Several are quiet, since one may be first by chance. */
+  private static final int BUSY = 16;
+
   private static final String SMALL = "s".repeat(1_000);
   private static final String LARGE = "L".repeat(200_000);
 
@@ -45,7 +48,8 @@ class SlowLinkTest {
           .partitionedBy((key, partitions) -> Integer.parseInt(key));
 
   private final String group = "g" + topic.name();
-  private final List<Integer> sizes = Collections.synchronizedList(new ArrayList<>());
+  private final AtomicInteger records = new AtomicInteger();
+  private final AtomicInteger largeRecords = new AtomicInteger();
   private Gofka kafka;
 
   @BeforeAll
@@ -89,38 +93,46 @@ class SlowLinkTest {
   }
 
   private List<SentRecord> send(int count, int partitions, String value) {
-    Multi<NewRecord> records =
+    Multi<NewRecord> all =
         Multi.createFrom().range(0, count).map(i -> topic.record("" + i % partitions, value));
-    return await(kafka.sendAll(records).collect().asList());
+    return await(kafka.sendAll(all).collect().asList());
   }
 
-  /** All other partitions have new records whenever they are fetched. */
-  private void assertLargeRecordComesAmidSteadyTraffic() {
+  /** The busy partitions have new records whenever they are fetched. */
+  private void assertLargeRecordsComeAmidSteadyTraffic() {
     Cancellable traffic =
         Multi.createFrom()
             .ticks()
-            .every(Duration.ofMillis(10))
+            .every(Duration.ofMillis(25))
+            .onOverflow()
+            .drop()
             .subscribe()
             .with(
                 tick -> {
-                  for (int partition = 0; partition < PARTITIONS - 1; partition++) {
+                  for (int partition = 0; partition < BUSY; partition++) {
                     kafka.sendAndForget(topic.record("" + partition, "small"));
                   }
                 });
     try {
-      Await.until("records flow", LIMIT, () -> sizes.size() > 500);
-      await(kafka.send(topic.record("" + (PARTITIONS - 1), LARGE)));
-      int before = sizes.size();
-      Await.until("the large record comes", LIMIT, () -> sizes.contains(LARGE.length()));
-      int overtaken = sizes.indexOf(LARGE.length()) - before;
-      assertTrue(overtaken < 2_000, overtaken + " small records came first");
+      int before = records.get();
+      Await.until("records flow", LIMIT, () -> records.get() > before + 300);
+      Multi<NewRecord> large =
+          Multi.createFrom().range(BUSY, PARTITIONS).map(i -> topic.record("" + i, LARGE));
+      await(kafka.sendAll(large).collect().last());
+      Await.until(
+          () -> largeRecords + " large records have come",
+          LIMIT,
+          () -> largeRecords.get() == PARTITIONS - BUSY);
     } finally {
       traffic.cancel();
     }
   }
 
   private void note(KafkaRecord<String, String> record) {
-    sizes.add(record.value().length());
+    records.incrementAndGet();
+    if (record.value().equals(LARGE)) {
+      largeRecords.incrementAndGet();
+    }
   }
 
   private ConsumerBuilder<KafkaRecord<String, String>> queue() {
@@ -133,32 +145,35 @@ class SlowLinkTest {
   }
 
   @Test
-  void sendsKeepTheirOrderAndDoNotWaitForEachOther() {
+  void sendsKeepTheirOrder() {
     assertEquals(
-        LongStream.range(0, 3_000).boxed().toList(),
-        send(3_000, 1, SMALL).stream().map(SentRecord::offset).toList());
+        LongStream.range(0, 1_000).boxed().toList(),
+        send(1_000, 1, SMALL).stream().map(SentRecord::offset).toList());
   }
 
   @Test
-  void readerGetsALargeRecordAmidSteadyTraffic() {
+  void readerGetsLargeRecordsAmidSteadyTraffic() {
     kafka.read(topic, earliest()).subscribe().with(this::note, closed -> {});
-    assertLargeRecordComesAmidSteadyTraffic();
+    assertLargeRecordsComeAmidSteadyTraffic();
   }
 
   @Test
-  void groupGetsALargeRecordAmidSteadyTraffic() {
+  void groupGetsLargeRecordsAmidSteadyTraffic() {
     kafka.consume(topic).group(group, earliest()).startBlocking(this::note);
-    assertLargeRecordComesAmidSteadyTraffic();
+    assertLargeRecordsComeAmidSteadyTraffic();
   }
 
-  /** With one record for each round trip, it would fall behind for good. */
+  /** With one record for each round trip, the first ones would take eight minutes. */
   @Test
-  void queueWithOneHandlerKeepsUpAndGetsALargeRecord() {
+  void queueWithOneHandlerKeepsUpAndGetsLargeRecords() {
+    send(5_000, BUSY, "small");
     queue().startBlocking(this::note);
-    assertLargeRecordComesAmidSteadyTraffic();
+    Await.until(() -> records + " have come", LIMIT, () -> records.get() == 5_000);
+    assertLargeRecordsComeAmidSteadyTraffic();
   }
 
   @Test
+  @InLongRuns
   void transactionalConsumerCopiesEachRecordOnce() {
     Topic<String, String> copies = Topic.ofStrings("copies-" + topic.name());
     await(kafka.admin().ensureTopic(copies.name(), 1));

@@ -92,6 +92,7 @@ final class BitnamiImage {
 
   void read() {
     readControllers();
+    StoredSingleNode.keep(given);
     readTls();
     Optional<String> jaas = isMeant() ? find("kafka_jaas.conf") : Optional.empty();
     // The JVM's option may name the copy that the image makes of the mounted file.

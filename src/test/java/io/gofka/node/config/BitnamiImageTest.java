@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.config.JaasText;
 import io.gofka.config.ListenerConfig;
 import io.gofka.config.SaslConfig;
+import io.gofka.node.directory.FileDataDirectory;
+import io.gofka.node.directory.FileLogDirs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -195,6 +197,21 @@ class BitnamiImageTest {
         image.read(PLAIN + "CLUSTER_ID" + id).server().newClusterId(),
         config.server().newClusterId());
     assertEquals(List.of(Path.of("/x/y")), config.server().logDirs());
+  }
+
+  @Test
+  void singleNodeThatHasStoredDataWithoutTheseVariablesKeepsItsIdAndItsRecords() {
+    Path own = image.root().resolve("gofka");
+    String variables = PLAIN + "SERVER_VOLUMES=%s\nKAFKA_CFG_LOG_DIRS=%1$s-logs".formatted(own);
+    assertEquals(OptionalInt.of(0), image.read(variables).server().id());
+    try (FileDataDirectory data = FileDataDirectory.open(own)) {
+      data.claimFor("gofka-1");
+      FileLogDirs.open(data, List.of(own)).close();
+    }
+    NodeConfig config = image.read(variables);
+    assertEquals(OptionalInt.of(1), config.server().id());
+    assertEquals(List.of(own), config.server().logDirs());
+    assertNoted(config, "KAFKA_CFG_NODE_ID is ignored: the node in " + own + " has the id 1");
   }
 
   @Test

@@ -37,7 +37,8 @@ async function look() {
   const note = document.getElementById('obstacle');
   if (note.textContent !== (obstacle ?? '')) note.textContent = obstacle ?? '';
   note.hidden = !obstacle;
-  form.hidden = Boolean(obstacle);
+  form.hidden = document.querySelector('h1 .rest').hidden = Boolean(obstacle);
+  document.querySelector('h1 .said').textContent = obstacle ? 'This page is closed.' : 'Log in.';
   if (obstacle) setTimeout(look, LOOK_AGAIN_MS);
   else form.elements.user.focus();
 }

@@ -8,7 +8,6 @@ import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -52,7 +51,7 @@ public final class EmbeddedNode implements AutoCloseable {
 
   /** The same with a configuration file. */
   public static EmbeddedNode start(Path configFile) throws InterruptedException {
-    return start(NodeConfigReader.read(Optional.of(configFile), Map.of()));
+    return start(NodeConfigReader.read(configFile));
   }
 
   private static EmbeddedNode start(NodeConfig config) throws InterruptedException {

@@ -60,7 +60,19 @@ public final class NodeConfigReader {
   }
 
   /**
-   * The same for a node inside another program.
+   * The file of a node inside another program. That program's variables and JAAS file are no
+   * settings of the node, but the file may refer to variables.
+   */
+  public static NodeConfig read(Path file) {
+    NodeConfigReader reader = new NodeConfigReader();
+    FileSettings.read(file, reader.mistakes, reader.notes).forEach(reader::takeOrOverride);
+    StraySettings.drop(new GivenSettings(reader.settings, reader.mistakes, reader.notes));
+    reader.expand(System.getenv());
+    return reader.checked(Map.of());
+  }
+
+  /**
+   * The settings of a node inside another program.
    *
    * @param settings by their full names, such as {@code server.port}
    */

@@ -65,8 +65,23 @@ final class StraySettings {
           when(
               Names.CONFLUENTS_REPORTERS.matcher(setting.value()).matches(),
               "Gofka sends no metrics to Confluent's tools, and shows them at /metrics");
-      default -> when(isOfClients(name) && isProtected(), "Kafka's brokers have no such setting");
+      case KafkaQuorum.VOTERS, KafkaQuorum.BOOTSTRAP_SERVERS ->
+          when(setting.value().isBlank(), "it is empty");
+      case "super.users" ->
+          when(
+              given.kafka("authorizer.class.name").orElse("").isBlank(),
+              "without authorizer.class.name, everybody who may connect may do everything");
+      default ->
+          when(
+              (isOfClients(name) && isProtected()) || repeatsProtocol(name, protocol),
+              "Kafka's brokers have no such setting");
     };
+  }
+
+  private boolean repeatsProtocol(String name, String protocol) {
+    return name.endsWith(".security.protocol")
+        && given.listeners(it -> it.name().equals(protocol)).stream()
+            .anyMatch(it -> name.equals(GivenSettings.ofListener(it, "security.protocol")));
   }
 
   /** Defaults of the image, which are in YAML, don't count. */

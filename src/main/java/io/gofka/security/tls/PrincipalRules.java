@@ -18,7 +18,7 @@ public final class PrincipalRules {
   private static final String PART = "((?:[^/\\\\]|\\\\.)*+)";
 
   private static final Pattern RULE =
-      Pattern.compile("\\s*(?:DEFAULT|RULE:" + PART + "/" + PART + "/([LU]?))\\s*(?:,\\s*|$)");
+      Pattern.compile("\\s*(?:DEFAULT|RULE:" + PART + "/" + PART + "/([LU]?))\\s*(?:,[,\\s]*|$)");
 
   private static final Rule DEFAULT = new Rule(Pattern.compile("(?s)^.*$"), "$0", "");
 

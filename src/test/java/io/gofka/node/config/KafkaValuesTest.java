@@ -51,7 +51,7 @@ class KafkaValuesTest {
   private static final List<String> USELESS =
       List.of(
           "broker\\.(heartbeat\\.interval|session\\.timeout)\\.ms=.*", // Brokers are fenced.
-          "controller\\.quorum\\.bootstrap\\.servers=",
+          "metadata\\.log\\.dir=",
           "default\\.replication\\.factor=(0|-.*)",
           "group\\.max\\.session\\.timeout\\.ms=(-.*|\\d{1,4})", // Less than the minimum.
           "group\\.min\\.session\\.timeout\\.ms=2147483647",
@@ -184,6 +184,8 @@ class KafkaValuesTest {
         "metrics.jmx.exclude=.*",
         "max.request.size=1000",
         "log.message.timestamp.difference.max.ms=5",
+        "super.users=User:admin",
+        SASL + "listener.name.plaintext.security.protocol=SASL_PLAINTEXT",
         "listener.name.plaintext.ssl.client.auth=required",
         "listener.name.controller.sasl.enabled.mechanisms=PLAIN",
       })

@@ -26,6 +26,7 @@ class PrincipalRulesTest {
         "RULE:^CN=(.*)$/$1-$2/",
         "RULE:CN=(.*)/$1/",
         "RULE:(.*)/x$1/",
+        "RULE:^O=.*$/o/ , ,DEFAULT,",
         "RULE:^O=.*$//"
       })
   void namesAreThoseOfKafka(String rules) {

@@ -37,8 +37,8 @@ final class GroupMutants {
           new Mutant(
               "what is deleted comes back when the log is read",
               OFFSETS,
-              "offsets.remove(record.partition());",
-              "if (nowMs != Retention.BEFORE_LOADING) offsets.remove(record.partition());"),
+              "heapBytes -= bytesOf(record.partition(), offsets.remove(record.partition()));",
+              "if (nowMs != Retention.BEFORE_LOADING) heapBytes -= bytesOf(record.partition(), offsets.remove(record.partition()));"),
           new Mutant(
               "offsets expire by the clock on the wall",
               "coordinator/Retention.java",

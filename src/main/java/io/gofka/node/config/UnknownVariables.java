@@ -76,7 +76,7 @@ final class UnknownVariables {
     Optional<String> near = similar(name);
     if (near.isPresent()) {
       String question = "did you mean " + writtenLike(variable.name(), near.get()) + "?";
-      if (isVitalAndUnset(near.get())) {
+      if (differsAtOnePlace(name, near.get()) && isVitalAndUnset(near.get())) {
         given.refuse(variable.where(), "there is no such setting; " + question);
       } else {
         given.note("The environment variable " + variable + " is ignored; " + question);
@@ -95,6 +95,17 @@ final class UnknownVariables {
     keys.keySet().forEach(known -> lowerCase.put(known.toLowerCase(Locale.ROOT), known));
     BitnamiUsers.VARIABLES.forEach(known -> lowerCase.put(known.toLowerCase(Locale.ROOT), known));
     return SimilarName.among(lowerCase.keySet(), name.toLowerCase(Locale.ROOT)).map(lowerCase::get);
+  }
+
+  /** By at most two letters; a name with another word in it is meant for something else. */
+  private static boolean differsAtOnePlace(String one, String other) {
+    int shorter = Math.min(one.length(), other.length());
+    int start = 0;
+    while (start < shorter && one.charAt(start) == other.charAt(start)) {
+      start++;
+    }
+    int rest = Math.max(one.length(), other.length()) - start - 2;
+    return rest <= 0 || one.regionMatches(one.length() - rest, other, other.length() - rest, rest);
   }
 
   private String writtenLike(String written, String known) {

@@ -183,6 +183,7 @@ class KafkaImagesTest {
         "KAFKA_SASL_MECHANISM=PLAIN",
         "KAFKA_LISTENER_NAME_IN_SASL_MECHANISM=PLAIN",
         "KAFKA_SSL_ENABLED_MECHANISMS=PLAIN",
+        "KAFKA_LOCAL_ENABLED_MECHANISMS=PLAIN",
         "KAFKA_ADVERTISED_HOST_NAME=kafka",
         "KAFKA_ZOOKEEPER_CONNECT=unused",
         "KAFKA_METRIC_REPORTERS=io.confluent.metrics.reporter.ConfluentMetricsReporter"

@@ -114,7 +114,13 @@ class KafkaImagesIT {
   @Test
   void scriptsStartANodeFromAFileAndPrepareIt() throws IOException {
     Path file = container.mount("/kafka/own.properties", "listeners=PLAINTEXT://" + address);
+    container.mount("/bitnami/kafka/config/.keep", "");
+    container.mount("/docker-entrypoint-initdb.d/rack.sh", "export KAFKA_BROKER_RACK=north");
     container.start("", "kafka-server-start.sh", file.toString(), "--override", "num.partitions=3");
+
+    assertEquals(
+        address + " (id: 1 rack: north)",
+        container.output("kafka-broker-api-versions" + bootstrap));
 
     container.output("cub kafka-ready -b PLAINTEXT://" + address + " 1 30");
     assertEquals(1, container.exec("cub kafka-ready 2 1 -b " + address).exitCode());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ClusterSecret;
-import io.gofka.node.listener.NodeListeners;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -168,13 +167,6 @@ class KafkaQuorumTest {
     assertEquals(
         Optional.of(id),
         read("controller", THREE, "server.cluster.id=" + id).server().newClusterId());
-  }
-
-  @Test
-  void controllerLeavesThePortOfBrokersAlone() {
-    NodeConfig config = new ConfigFiles(folder).read("a.yaml", "server.roles: controller");
-    assertEquals(
-        List.of(), NodeListeners.of(config.kafka(), config.server().roles()).controllers());
   }
 
   @ParameterizedTest

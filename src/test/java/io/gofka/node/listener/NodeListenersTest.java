@@ -6,6 +6,7 @@ import io.gofka.common.Role;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.Listener;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,15 @@ class NodeListenersTest {
   void controllerServesToolsWhereABrokerServesClients() {
     assertEquals(new NodeListeners(CONFIGURED, List.of()), of(Role.BROKER));
     assertEquals(new NodeListeners(CONFIGURED, List.of()), of(Role.BROKER, Role.CONTROLLER));
-    assertEquals(new NodeListeners(List.of(), CONFIGURED), of(Role.CONTROLLER));
+    BrokerConfig written = BrokerConfig.of(Map.of("listeners", CONFIGURED.get(0).toString()));
+    assertEquals(
+        new NodeListeners(List.of(), CONFIGURED),
+        NodeListeners.of(written, Set.of(Role.CONTROLLER)));
+  }
+
+  @Test
+  void controllerLeavesTheDefaultPortToBrokers() {
+    assertEquals(new NodeListeners(List.of(), List.of()), of(Role.CONTROLLER));
   }
 
   /** Otherwise it wouldn't start while another program has the default port. */

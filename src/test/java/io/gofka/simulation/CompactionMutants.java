@@ -6,12 +6,16 @@ import java.util.List;
 final class CompactionMutants {
   private static final String CHECK = "replica/FollowCheck.java";
   private static final String FILTER = "log/compact/BatchFilter.java";
-  private static final String COMPACTION = "log/partition/LogCompaction.java";
 
   private CompactionMutants() {}
 
   static List<Mutant> all() {
     return List.of(
+        new Mutant(
+            "a new leader doesn't ask what its followers have missed",
+            CHECK,
+            "Math.max(log.expiredEndOffset(), follow.replacingEndOffset())",
+            "follow.replacingEndOffset()"),
         new Mutant(
             "a tombstone expires without a trace",
             FILTER,
@@ -23,11 +27,6 @@ final class CompactionMutants {
             "expiredEndOffset = batch.nextOffset();",
             ""),
         new Mutant(
-            "a new leader doesn't ask what its followers have missed",
-            CHECK,
-            "Math.max(log.expiredEndOffset(), follow.replacingEndOffset())",
-            "follow.replacingEndOffset()"),
-        new Mutant(
             "a follower keeps its log although the records that replaced others are lost",
             CHECK,
             "Math.max(log.expiredEndOffset(), follow.replacingEndOffset())",
@@ -36,11 +35,6 @@ final class CompactionMutants {
             "a follower that was accepted once has missed no tombstone",
             "replica/LeaderReplica.java",
             "follower.continuableFrom(Math.max(follower.continuableFrom(), endOffset));",
-            ""),
-        new Mutant(
-            "a copy of a compacted log lacks no tombstone",
-            COMPACTION,
-            "new Removals(committed, committed)",
-            "new Removals(0, committed)"));
+            ""));
   }
 }

@@ -51,6 +51,8 @@ final class CompactionWorkload extends ReplicationWorkload {
   private final World world;
   private final boolean uncleanElections;
   private final long deleteRetentionMs;
+  private final double tombstoneShare;
+  private final double transactionShare;
   private final Map<Place, Seen> tables = new HashMap<>();
   private final Map<SimulatedBroker, Place> compared = new HashMap<>();
   private long committedEnd;
@@ -62,6 +64,10 @@ final class CompactionWorkload extends ReplicationWorkload {
     this.world = cluster.world();
     this.uncleanElections = world.chance(0.4);
     this.deleteRetentionMs = world.between(0, sessionTimeoutMs());
+    // Some seeds have only one kind, since each expiry also protects what is before it.
+    long kinds = world.between(0, 2);
+    this.tombstoneShare = kinds == 0 ? 0 : 0.35;
+    this.transactionShare = kinds == 1 ? 0 : 0.3;
     watchOnly(Map.of(TABLE, List.of()));
   }
 
@@ -120,7 +126,7 @@ final class CompactionWorkload extends ReplicationWorkload {
       return;
     }
     long producerId = world.between(1, PRODUCERS);
-    if (world.chance(0.2)) {
+    if (world.chance(transactionShare)) {
       EndTxnMarker.Type type =
           world.chance(0.5) ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT;
       PartitionMarker marker =
@@ -133,9 +139,11 @@ final class CompactionWorkload extends ReplicationWorkload {
       builder.add(
           broker.timestampMs(),
           Optional.of(Batches.utf8("k" + world.between(1, KEYS))),
-          world.chance(0.35) ? Optional.empty() : Optional.of(Batches.utf8("v" + nextValue++)));
+          world.chance(tombstoneShare)
+              ? Optional.empty()
+              : Optional.of(Batches.utf8("v" + nextValue++)));
     }
-    if (world.chance(0.2)) {
+    if (world.chance(transactionShare)) {
       builder.producer(producerId, (short) 0, RecordBatch.NO_SEQUENCE).transactional();
     }
     ByteBuf built = builder.build();

@@ -1,6 +1,7 @@
 package io.gofka.node;
 
 import io.gofka.api.BrokerApis;
+import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.bus.LogAddresses;
 import io.gofka.config.BrokerConfig;
@@ -95,9 +96,15 @@ final class NodeBroker {
                   .map(registration::asStartException)
                   .onSuccess(refusal -> node.broken().tryComplete(refusal.getMessage()));
               return startParts(brokerId, broker.registration().brokerEpoch())
-                  .compose(
-                      opened -> broker.serve(registration.endpoints(opened), security(opened)));
+                  .compose(opened -> broker.serve(registration.endpoints(opened), security(opened)))
+                  .onSuccess(serving -> warnOfMinIsr(brokerId));
             });
+  }
+
+  private void warnOfMinIsr(int brokerId) {
+    node.bus()
+        .request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+        .onSuccess(image -> MinIsrWarning.of(config.kafka(), brokerId, image).ifPresent(LOG::warn));
   }
 
   private Future<Void> startAlone(int brokerId) {

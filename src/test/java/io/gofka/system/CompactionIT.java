@@ -269,14 +269,16 @@ class CompactionIT {
     }
   }
 
-  /** The topic is created automatically, with the replicas that only the controller asks for. */
+  /**
+   * The topic is created automatically, with the replicas that only the controller asks for, and
+   * with the controller's min.insync.replicas of 1.
+   */
   @Test
   void keyThatWasDeletedWhileAReplicaWasAwayStaysDeletedWhenItLeads() throws Exception {
     BrokerSettings settings =
         BrokerSettings.ofCluster("deleted-keys", "256m").with("log.cleaner.backoff.ms", "100");
     TopicPartition partition = new TopicPartition("table", 0);
-    try (Cluster cluster =
-        Cluster.separate(1, 2, settings, CompactionIT::replicatingIfController)) {
+    try (Cluster cluster = Cluster.separate(1, 2, settings, CompactionIT::withOwnDefaults)) {
       cluster.start();
       Broker stays = cluster.node(Cluster.FIRST_BROKER_ID);
       Broker away = cluster.node(Cluster.FIRST_BROKER_ID + 1);
@@ -300,14 +302,17 @@ class CompactionIT {
         Await.until("the replica is in sync again", LIMIT, () -> inSync(admin, partition) == 2);
       }
       stays.stop();
+      assertTrue(stays.log().contains("min.insync.replicas=2 has no effect"), stays::log);
       assertEquals(Map.of("kept", "old"), latest(read(away, partition)));
     }
   }
 
-  private static Broker replicatingIfController(BrokerSettings settings) {
+  private static Broker withOwnDefaults(BrokerSettings settings) {
     boolean isController = settings.place().orElseThrow().roles().contains("controller");
     return new GofkaProcess(
-        isController ? settings.with("default.replication.factor", "2") : settings);
+        isController
+            ? settings.with("default.replication.factor", "2")
+            : settings.with("min.insync.replicas", "2"));
   }
 
   private static int inSync(Admin admin, TopicPartition partition) throws Exception {

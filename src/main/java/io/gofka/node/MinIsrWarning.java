@@ -1,0 +1,37 @@
+package io.gofka.node;
+
+import io.gofka.config.BrokerConfig;
+import io.gofka.config.ConfigResource;
+import io.gofka.metadata.image.ClusterImage;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Says that a broker's own min.insync.replicas promises more than holds. The first controller
+ * stores its value for the whole cluster (KIP-966), also when it is only the default.
+ */
+final class MinIsrWarning {
+  private MinIsrWarning() {}
+
+  /**
+   * @param own of the broker's file and environment
+   */
+  static Optional<String> of(BrokerConfig own, int brokerId, ClusterImage image) {
+    int holds =
+        own.withDynamic(
+                image.overrides(ConfigResource.ALL_BROKERS),
+                image.overrides(ConfigResource.broker(brokerId)))
+            .minInsyncReplicas();
+    if (holds >= own.minInsyncReplicas()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        String.format(
+            Locale.ROOT,
+            "This broker's min.insync.replicas=%1$d has no effect: the controllers have stored %2$d"
+                + " for the whole cluster. To change that: kafka-configs.sh --alter --entity-type"
+                + " brokers --entity-default --add-config min.insync.replicas=%1$d",
+            own.minInsyncReplicas(),
+            holds));
+  }
+}

@@ -26,6 +26,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitions;
@@ -148,6 +149,7 @@ class ClientStartingPointsIT {
     beginWithOneTopic(classic);
     start(bothTopics());
     awaitCommitted(topic, 1);
+    awaitMember();
     restart(classic);
     createTopic(admin, other, 1, Map.of());
     send(other, 0, "new");
@@ -165,6 +167,7 @@ class ClientStartingPointsIT {
     send(other, 0, "history");
     start(oneTopic());
     awaitCommitted(topic, 1);
+    awaitMember();
     restart(false);
 
     start(bothTopics());
@@ -215,30 +218,40 @@ class ClientStartingPointsIT {
     assertEquals(Set.of("old", "new 1", "new 2", "new 3"), handled);
   }
 
-  @Test
-  void classicGroupCommitsNoOldOffsetForATopicThatWasCreatedAgain() throws Exception {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void classicGroupCommitsNoOldOffsetForATopicThatWasCreatedAgain(boolean transactional)
+      throws Exception {
     createTopic(admin, topic, 1, Map.of());
-    send(topic, 0, "old 1", "old 2");
+    // More than is fetched ahead, so that no request for records finds out what happens.
+    send(topic, 0, "old", "x".repeat(100_000), "x".repeat(100_000));
     restart(true);
     var slow = new CompletableFuture<Void>();
+    Function<KafkaRecord<String, String>, Uni<Void>> handler =
+        record -> {
+          handled.add(record.value());
+          return Uni.createFrom().completionStage(slow);
+        };
+    var described = oneTopic().group(group, earliest());
     RunningConsumer consumer =
-        oneTopic()
-            .group(group, earliest())
-            .start(
-                record -> {
-                  handled.add(record.value());
-                  return Uni.createFrom().completionStage(slow);
-                });
-    Await.until("the handler runs", LIMIT, () -> handled.contains("old 1"));
-    consumer.pause();
+        transactional
+            ? described.startTransactional((record, tx) -> handler.apply(record))
+            : described.start(handler);
+    Await.until("the handler runs", LIMIT, () -> handled.contains("old"));
     createAgain();
     send(topic, 0, "new 1", "new 2", "new 3");
-    kafka.admin().topic(topic).await().atMost(LIMIT); // The client knows the new one.
 
-    slow.complete(null);
-    consumer.close();
+    // On an event loop, closing doesn't wait for the handler.
+    kafka
+        .admin()
+        .brokers()
+        .invoke(consumer::close)
+        .invoke(() -> slow.complete(null))
+        .chain(consumer::closed)
+        .await()
+        .atMost(LIMIT);
 
-    assertEquals(Map.of(), committed());
+    committed().values().forEach(stored -> assertEquals(0, stored.offset()));
   }
 
   @ParameterizedTest

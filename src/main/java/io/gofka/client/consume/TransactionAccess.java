@@ -56,6 +56,11 @@ final class TransactionAccess {
     return member.committer(offsets);
   }
 
+  /** As {@link GroupMember#checkTopics}. */
+  Future<Void> checkTopics(Set<TopicPartition> partitions) {
+    return member.checkTopics(partitions);
+  }
+
   /** As {@link GroupMember#metadata}. */
   String metadata() {
     return member.metadata();

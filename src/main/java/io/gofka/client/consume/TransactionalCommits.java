@@ -50,6 +50,9 @@ final class TransactionalCommits implements Committing {
   /** Time to abort what is open when the consumer has stopped. */
   private static final long CLOSE_MS = 3_000;
 
+  /** How often a commit waits for the ids of its topics. */
+  private static final long TOPIC_CHECK_MS = 1_000;
+
   /** Runs one call of a handler in a transaction. May be used from any thread. */
   @FunctionalInterface
   interface Calls {
@@ -71,6 +74,7 @@ final class TransactionalCommits implements Committing {
   private boolean isStopped;
   private boolean working;
   private boolean moreWork;
+  private long nextTopicCheckMs = Long.MIN_VALUE;
   private long timer = NO_TIMER;
   private long timerMs = Long.MAX_VALUE;
 
@@ -149,6 +153,7 @@ final class TransactionalCommits implements Committing {
       return Future.succeededFuture();
     }
     Future<Void> next = settled.future();
+    nextTopicCheckMs = Long.MIN_VALUE; // It may be the last commit, which no later one corrects.
     cycle.requestCommit();
     work();
     return next;
@@ -262,7 +267,18 @@ final class TransactionalCommits implements Committing {
     String metadata = ("transaction " + UUID.randomUUID() + " " + access.metadata()).strip();
     committing =
         Optional.of(new ConsumedOffsets(group, offsets, metadata, () -> committer(offsets)));
-    transaction.commit(committing.get());
+    ConsumedOffsets consumed = committing.get();
+    Transaction open = transaction;
+    maybeCheckTopics(offsets.keySet()).onSuccess(checked -> open.commit(consumed));
+  }
+
+  /** A transaction only names its topics, so the broker can't refuse offsets of a deleted one. */
+  private Future<Void> maybeCheckTopics(Set<TopicPartition> partitions) {
+    if (nowMs() < nextTopicCheckMs) {
+      return Future.succeededFuture();
+    }
+    nextTopicCheckMs = nowMs() + TOPIC_CHECK_MS;
+    return access.checkTopics(partitions);
   }
 
   private Committer committer(Map<TopicPartition, StartingPoint> offsets) {

@@ -222,6 +222,11 @@ public final class GroupMember {
     return beginning.metadata(nowMs());
   }
 
+  /** Finds out whether their topics were created again, for {@link #committer}. Never fails. */
+  public Future<Void> checkTopics(Set<TopicPartition> partitions) {
+    return topicIds.renew(partitions);
+  }
+
   /**
    * Who commits these offsets in a transaction now.
    *

@@ -4,6 +4,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.MetadataRequest;
@@ -76,6 +77,18 @@ final class TopicIds {
               }
               return ids;
             });
+  }
+
+  /** Asks for the topics of these partitions again. Never fails. */
+  Future<Void> renew(Set<TopicPartition> partitions) {
+    return Future.join(
+            partitions.stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .map(cluster::refreshNow)
+                .toList())
+        .otherwiseEmpty()
+        .mapEmpty();
   }
 
   /** The topic that an offset belongs to. */

@@ -148,6 +148,9 @@ final class KafkaQuorum {
       ofOneAmongSeveral(own.get(0));
     } else if (!own.get(0).address.isLoopback() && acceptsBrokers()) {
       derive(NodeKeys.ADDRESS, own.get(0).address.host());
+      if (!values.isWritten(NodeKeys.ADDRESS)) {
+        bindLikeControllerListener();
+      }
     }
   }
 
@@ -178,6 +181,23 @@ final class KafkaQuorum {
     require(NodeKeys.NODE_ID, name(own));
     require(NodeKeys.ADDRESS, addresses.get(own).host());
     require(NodeKeys.PORT, Integer.toString(addresses.get(own).port()));
+    if (!own.address.isLoopback()) {
+      bindLikeControllerListener();
+    }
+  }
+
+  private void bindLikeControllerListener() {
+    values
+        .kafka("controller.listener.names")
+        .ifPresent(names -> bindLike(names.split(",", -1)[0].trim()));
+  }
+
+  /** A listener without logins may be protected by the network that it is bound to. */
+  private void bindLike(String listenerName) {
+    listenersOnly().listeners().stream()
+        .filter(listener -> listener.name().equalsIgnoreCase(listenerName))
+        .filter(listener -> !listener.anyInterface())
+        .forEach(listener -> derive(NodeKeys.BIND_ADDRESS, listener.host()));
   }
 
   /** Without ids, the address is all that controllers know of each other. */
@@ -194,6 +214,13 @@ final class KafkaQuorum {
         join(nodeAddresses().values().stream().map(HostPort::toString)));
     HostPort own = new HostPort(brokerHost(), FIRST_PORT);
     derive(NodeKeys.ADDRESS, own.host());
+    BrokerConfig config = listenersOnly();
+    String between = config.interBrokerListenerName();
+    if (!own.isLoopback()
+        && withHosts(config).stream()
+            .anyMatch(it -> it.name().equals(between) && it.host().equals(own.host()))) {
+      bindLike(between);
+    }
     if (voters.stream().anyMatch(voter -> isOneMachine(voter.address, own))) {
       derive(NodeKeys.PORT, Integer.toString(FIRST_BROKER_PORT + values.id().orElse(0) % 1_000));
     }
@@ -223,12 +250,7 @@ final class KafkaQuorum {
       return values.address().host();
     }
     BrokerConfig config = listenersOnly();
-    List<Listener> named =
-        Stream.concat(
-                config.advertisedListeners().orElse(List.of()).stream(),
-                config.listeners().stream())
-            .filter(listener -> !listener.anyInterface())
-            .toList();
+    List<Listener> named = withHosts(config);
     Optional<String> host =
         named.stream()
             .filter(listener -> listener.name().equals(config.interBrokerListenerName()))
@@ -242,6 +264,14 @@ final class KafkaQuorum {
         .or(ThisMachine::address)
         .or(() -> host)
         .orElse("localhost");
+  }
+
+  /** The advertised ones first. */
+  private static List<Listener> withHosts(BrokerConfig config) {
+    return Stream.concat(
+            config.advertisedListeners().orElse(List.of()).stream(), config.listeners().stream())
+        .filter(listener -> !listener.anyInterface())
+        .toList();
   }
 
   /**

@@ -102,6 +102,30 @@ class KafkaQuorumTest {
     assertEquals(false, read("broker,controller", "voters=" + voter, "").opensNodePort());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          controller        | 1@a:9093,2@b:9093 | PLAINTEXT://:9092,CONTROLLER://10.0.0.2:9093   |                  | 10.0.0.2
+          broker,controller | 1@a:9093,2@b:9093 | PLAINTEXT://:9092,CONTROLLER://b:9093          |                  | b
+          broker,controller | 2@b:9093          | PLAINTEXT://:9092,CONTROLLER://127.0.1.1:9093  |                  | 127.0.1.1
+          broker,controller | 1@a:9093,2@b:9093 | PLAINTEXT://10.0.0.2:9092,CONTROLLER://:9093   |                  | 0.0.0.0
+          broker,controller | 2@b:9093          | PLAINTEXT://:9092,CONTROLLER://localhost:9093  | server.address=b | 0.0.0.0
+          controller        | 1@a:9093,2@b:9093 | PLAINTEXT://:9092,CONTROLLER://b:9093          | server.bind_address=c | c
+          broker            | 1@a:9093          | PLAINTEXT://10.0.0.2:9092                      |                  | 10.0.0.2
+          broker            | 1@a:9093          | PLAINTEXT://10.0.0.2:9092                      | server.address=b | 0.0.0.0
+          broker            | 1@a:9093          | PLAINTEXT://:9092                              |                  | 0.0.0.0
+          """)
+  void portForNodesIsOpenOnlyWhereTheListenerThatItReplacesIs(
+      String roles, String voters, String listeners, String more, String host) {
+    String text =
+        file(roles, "voters=" + voters, more == null ? "" : more)
+            .replace("PLAINTEXT://:9092,CONTROLLER://:9093", listeners);
+    NodeConfig config = new ConfigFiles(folder).read("server.properties", text);
+    assertEquals(host, config.server().bindAddress().host());
+  }
+
   @Test
   void securedNodeAcceptsOthersOnlyWhenItsTopicsNeedThem() {
     assertEquals(false, read("broker,controller", "voters=2@b:9093", KEYS).opensNodePort());

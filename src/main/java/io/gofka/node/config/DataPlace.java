@@ -65,7 +65,8 @@ final class DataPlace {
   private Path withLogDirs() {
     List<Path> logDirs = values.logDirs();
     Path wanted = logDirs.get(0);
-    if (!mounted.isEmpty() && mounts.stream().noneMatch(wanted::startsWith)) {
+    boolean inVolume = mounts.stream().anyMatch(wanted::startsWith);
+    if (!mounted.isEmpty() && !inVolume) {
       notes.add(
           "The volume at %s is not used, because log.dirs is %s."
               .formatted(mounted.get(0), wanted));
@@ -76,7 +77,9 @@ final class DataPlace {
     boolean belongTogether = logDirs.stream().anyMatch(it -> FileVolumes.hasUsed(first(), it));
     boolean complete =
         !values.roles().contains(Role.BROKER) || FileVolumes.hasUsed(first(), first());
-    if (belongTogether || (complete && FileVolumes.owner(wanted).isEmpty())) {
+    // Unlike a folder of the container, a volume isn't emptied when the container is replaced.
+    boolean lacksDisk = inVolume && FileVolumes.lists(first(), wanted);
+    if (belongTogether || ((complete || lacksDisk) && FileVolumes.owner(wanted).isEmpty())) {
       notes.add(
           "The node's metadata is in %s, apart from log.dirs. A new container needs both."
               .formatted(first()));

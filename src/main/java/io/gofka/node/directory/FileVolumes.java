@@ -47,6 +47,12 @@ public final class FileVolumes {
     return !id.isEmpty() && text(dataDir.resolve(FileLogDirs.LIST_FILE)).contains(id + " ");
   }
 
+  /** Whether the node of a data directory has had a log directory at this path. */
+  public static boolean lists(Path dataDir, Path logDir) {
+    String ending = " " + logDir.toAbsolutePath().normalize();
+    return text(dataDir.resolve(FileLogDirs.LIST_FILE)).lines().anyMatch(it -> it.endsWith(ending));
+  }
+
   /** Empty for a file that can't be read: whoever opens the directory says why. */
   private static String text(Path file) {
     try {

@@ -1,8 +1,10 @@
 package io.gofka.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.StartException;
 import io.gofka.node.directory.FileDataDirectory;
 import io.gofka.node.directory.FileLogDirs;
 import java.io.IOException;
@@ -90,6 +92,16 @@ class DataPlaceTest {
     assertEquals(logs, dataDirWith(own));
     nodeHasRun(logs, logs);
     assertEquals(logs, dataDirWith(own));
+  }
+
+  @Test
+  void volumeThatHadRecordsAndIsEmptyBeginsNoNewCluster() throws IOException {
+    set("kafka.log.dirs", logs);
+    nodeHasRun(own, logs);
+    Files.move(logs, logs.resolveSibling("not-mounted"));
+    Path chosen = dataDirWith(own, logs);
+    StartException refused = assertThrows(StartException.class, () -> nodeHasRun(chosen, logs));
+    assertTrue(refused.getMessage().contains("Is its disk mounted?"), refused.getMessage());
   }
 
   @Test

@@ -297,6 +297,17 @@
       <artifactId>japicmp</artifactId>
       <version>${japicmp.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- Only its reports need them, and their versions would replace those of Kafka Connect. -->
+        <exclusion>
+          <groupId>jakarta.xml.bind</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.glassfish.jaxb</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- The types of the manifests in k8s/. -->
     <dependency>

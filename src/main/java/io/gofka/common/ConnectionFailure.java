@@ -1,9 +1,11 @@
 package io.gofka.common;
 
+import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.TimeoutException;
 
 /**
  * Describes for users why a connection failed; messages of libraries contain names of system
@@ -27,6 +29,12 @@ public final class ConnectionFailure {
   public static String reason(Throwable cause) {
     if (cause instanceof UnknownHostException) {
       return "there is no host of that name"; // Its message is about DNS queries.
+    }
+    if (cause instanceof NoRouteToHostException) {
+      return "no route to host"; // Netty's native transport gives it no message.
+    }
+    if (cause instanceof TimeoutException) {
+      return "no answer";
     }
     String message = cause.getMessage();
     if (message == null) {

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +26,16 @@ class ConnectionFailureTest {
           """)
   void wordsOfLibrariesAreLeftOut(String message, String told) {
     assertEquals(told, ConnectionFailure.reason(new ConnectException(message)));
+  }
+
+  @Test
+  void hostThatIsDownIsDescribedWithoutTheWordsOfLibraries() {
+    // Netty's native transport gives this exception no message, and then appends the address.
+    assertEquals(
+        "no route to host",
+        ConnectionFailure.reason(new NoRouteToHostException("null: c4/10.0.0.4:42069")));
+    assertEquals(
+        "no answer", ConnectionFailure.reason(new TimeoutException("Timeout 2000 (ms) fired")));
   }
 
   @Test

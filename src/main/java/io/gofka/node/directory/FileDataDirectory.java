@@ -96,7 +96,9 @@ public final class FileDataDirectory implements AutoCloseable {
   static String reason(Path path, IOException failure) {
     if (failure instanceof AccessDeniedException) {
       return Files.isDirectory(path)
-          ? "is not writable for " + thisUser()
+          ? "is not writable for "
+              + thisUser()
+              + "; use chown -R, or run the node as the directory's owner"
           : "can't be created: " + thisUser() + " must not write to " + existingParent(path);
     }
     if (failure instanceof FileAlreadyExistsException) {

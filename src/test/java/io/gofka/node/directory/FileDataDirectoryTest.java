@@ -131,7 +131,9 @@ class FileDataDirectoryTest {
   void userWhoMustNotWriteIsNamedByNumber() throws IOException {
     Object owner = Files.getAttribute(folder, "unix:uid");
     assertEquals(
-        "is not writable for this user (id " + owner + ")",
+        "is not writable for this user (id "
+            + owner
+            + "); use chown -R, or run the node as the directory's owner",
         FileDataDirectory.reason(folder, new AccessDeniedException(folder.toString())));
   }
 

@@ -140,13 +140,29 @@ final class KafkaQuorum {
     return quorum.derived;
   }
 
+  /** For a broker that would wait for ever if its only controller has the same settings. */
+  static Optional<String> note(NodeValues values) {
+    return list(values)
+        .filter(list -> !values.isController() && voters(list.value()).size() == 1)
+        .flatMap(
+            list -> {
+              HostPort only = voters(list.value()).get(0).address;
+              return only.isLoopback() || !acceptsBrokers(values)
+                  ? Optional.of(
+                      "If the controller at %s is a broker, too, it accepts this one only with %s."
+                          .formatted(
+                              only, list.form().assignment(NodeKeys.ADDRESS.name(), only.host())))
+                  : Optional.empty();
+            });
+  }
+
   private void ofController() {
     List<Voter> own = voters.stream().filter(this::isSelf).toList();
     if (own.size() != 1) {
       mistakes.add(Mistake.badValue(setting, listWithThisNode()));
     } else if (voters.size() > 1) {
       ofOneAmongSeveral(own.get(0));
-    } else if (!own.get(0).address.isLoopback() && acceptsBrokers()) {
+    } else if (!own.get(0).address.isLoopback() && acceptsBrokers(values)) {
       derive(NodeKeys.ADDRESS, own.get(0).address.host());
       if (!values.isWritten(NodeKeys.ADDRESS)) {
         bindLikeControllerListener();
@@ -167,7 +183,7 @@ final class KafkaQuorum {
    * Nothing tells the only controller whether there are other brokers. If it protects its clients,
    * it doesn't open another port for a mere possibility.
    */
-  private boolean acceptsBrokers() {
+  private static boolean acceptsBrokers(NodeValues values) {
     return !values.roles().contains(Role.BROKER)
         || !ClusterSecurityKeys.protectsClients(values)
         || values.kafka().entrySet().stream()

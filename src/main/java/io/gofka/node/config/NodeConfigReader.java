@@ -142,6 +142,7 @@ public final class NodeConfigReader {
     noteAboutNoEffect(values, understood.values()).ifPresent(notes::add);
     notes.addAll(IdleProtection.notes(broker));
     ClusterSecurityKeys.note(values).ifPresent(notes::add);
+    KafkaQuorum.note(values).ifPresent(notes::add);
     if (values.kafka("advertised.listeners").isPresent()) {
       AdvertisedOnly.note(values).ifPresent(notes::add);
     }

@@ -127,6 +127,18 @@ class KafkaQuorumTest {
   }
 
   @Test
+  void brokerIsToldWhatOpensItsOnlyController() {
+    assertEquals(
+        List.of(
+            "If the controller at a:9093 is a broker, too, it accepts this one only with"
+                + " server.address=a."),
+        read("broker", "voters=1@a:9093", KEYS).notes().stream()
+            .filter(note -> note.startsWith("If"))
+            .toList());
+    assertEquals(List.of(), read("broker", "voters=1@a:9093", "").notes());
+  }
+
+  @Test
   void securedNodeAcceptsOthersOnlyWhenItsTopicsNeedThem() {
     assertEquals(false, read("broker,controller", "voters=2@b:9093", KEYS).opensNodePort());
     String replicated = KEYS + "offsets.topic.replication.factor=2";

@@ -147,7 +147,7 @@ final class KafkaQuorum {
         .flatMap(
             list -> {
               HostPort only = voters(list.value()).get(0).address;
-              return only.isLoopback() || !acceptsBrokers(values)
+              return !acceptsBrokers(only, values)
                   ? Optional.of(
                       "If the controller at %s is a broker, too, it accepts this one only with %s."
                           .formatted(
@@ -162,7 +162,7 @@ final class KafkaQuorum {
       mistakes.add(Mistake.badValue(setting, listWithThisNode()));
     } else if (voters.size() > 1) {
       ofOneAmongSeveral(own.get(0));
-    } else if (!own.get(0).address.isLoopback() && acceptsBrokers(values)) {
+    } else if (acceptsBrokers(own.get(0).address, values)) {
       derive(NodeKeys.ADDRESS, own.get(0).address.host());
       if (!values.isWritten(NodeKeys.ADDRESS)) {
         bindLikeControllerListener();
@@ -180,12 +180,12 @@ final class KafkaQuorum {
   }
 
   /**
-   * Nothing tells the only controller whether there are other brokers. If it protects its clients,
-   * it doesn't open another port for a mere possibility.
+   * Nothing tells the only controller whether there are other brokers. If it protects its clients
+   * or is called localhost, it doesn't open another port for a mere possibility.
    */
-  private static boolean acceptsBrokers(NodeValues values) {
+  private static boolean acceptsBrokers(HostPort only, NodeValues values) {
     return !values.roles().contains(Role.BROKER)
-        || !ClusterSecurityKeys.protectsClients(values)
+        || !(only.isLoopback() || ClusterSecurityKeys.protectsClients(values))
         || values.kafka().entrySet().stream()
             .filter(entry -> entry.getKey().endsWith(".replication.factor"))
             .anyMatch(entry -> Integer.parseInt(entry.getValue().trim()) > 1);

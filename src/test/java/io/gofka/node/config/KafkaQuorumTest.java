@@ -98,8 +98,12 @@ class KafkaQuorumTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2@localhost:9093", "2@:9093", "2@0.0.0.0:9093"})
-  void controllerThatOnlyThisMachineReachesAcceptsNoOtherNodes(String voter) {
+  void controllerAtLocalhostAcceptsOthersOnlyWhenItsTopicsNeedThem(String voter) {
     assertEquals(false, read("broker,controller", "voters=" + voter, "").opensNodePort());
+    NodeConfig replicated =
+        read("broker,controller", "voters=" + voter, "default.replication.factor=2");
+    assertTrue(replicated.opensNodePort());
+    assertEquals("localhost:42069", replicated.server().bindAddress().toString());
   }
 
   @ParameterizedTest

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Clients of librdkafka beside a {@link ReplicatedLoad}, in the same topic: a producer that is
@@ -40,7 +41,7 @@ final class KcatLoad implements AutoCloseable {
     feeder = new Thread(() -> feed(pipe), "lines for kcat");
     feeder.start();
     producer =
-        Kcat.start(
+        start(
             bootstrap,
             pipe,
             "-P",
@@ -49,15 +50,9 @@ final class KcatLoad implements AutoCloseable {
             "-p",
             Integer.toString(PARTITION),
             "-X",
-            "enable.idempotence=true",
-            // librdkafka makes connections when it needs them and goes on without any; kcat ends
-            // as soon as there is none. So it shall have one to each broker, and soon again.
-            "-X",
-            "enable.sparse.connections=false",
-            "-X",
-            "reconnect.backoff.max.ms=500");
+            "enable.idempotence=true");
     consumer =
-        Kcat.start(
+        start(
             bootstrap,
             null,
             "-C",
@@ -69,6 +64,17 @@ final class KcatLoad implements AutoCloseable {
             "-u",
             "-f",
             "%p %o %s\n");
+  }
+
+  /**
+   * librdkafka makes connections when it needs them and goes on without any; kcat ends as soon as
+   * there is none. So it shall have one to each broker, and soon again.
+   */
+  private static ForkedProcess start(String bootstrap, Path in, String... args) {
+    Stream<String> connected =
+        Stream.of("-X", "enable.sparse.connections=false", "-X", "reconnect.backoff.max.ms=500");
+    return Kcat.start(
+        bootstrap, in, Stream.concat(Stream.of(args), connected).toArray(String[]::new));
   }
 
   private static Path pipe() {

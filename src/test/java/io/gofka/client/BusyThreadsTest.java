@@ -4,6 +4,8 @@ import static io.gofka.client.Position.earliest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.EmbeddedNode;
+import io.gofka.security.tls.TestCertificates;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;
@@ -14,6 +16,9 @@ import io.vertx.core.Future;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.net.ClientSSLOptions;
+import io.vertx.core.net.PemTrustOptions;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -24,6 +29,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The client doesn't depend on the worker threads of its user's Vert.x, which has only one. */
 class BusyThreadsTest {
@@ -107,6 +113,42 @@ class BusyThreadsTest {
             new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
         .await(1, TimeUnit.MINUTES);
     assertEquals(1, cluster.records(topic.name()).size());
+  }
+
+  @Test
+  void clientConnectsWithTlsAndScramWhileTheWorkerPoolIsFull(@TempDir Path folder)
+      throws Exception {
+    TestCertificates ca = new TestCertificates("CA");
+    Path keys = TestCertificates.write(folder.resolve("n.pem"), TestCertificates.pem(ca.node("n")));
+    Path trusted = TestCertificates.write(folder.resolve("ca.pem"), ca.ca().chainPem());
+    Map<String, String> settings =
+        Map.of(
+            "server.data_dir", folder.resolve("data").toString(),
+            "http.port", "-1",
+            "login.users.shop", "shop-secret",
+            "kafka.listeners", "SASL_SSL://127.0.0.1:0",
+            "kafka.ssl.keystore.location", keys.toString());
+    var unused =
+        vertx.executeBlocking(
+            () -> {
+              begun.incrementAndGet();
+              return released.join();
+            });
+    assertRunAtOnce(1);
+    try (EmbeddedNode node = EmbeddedNode.start(settings);
+        Gofka secured =
+            Gofka.builder(node.bootstrapServers())
+                .vertx(vertx)
+                .tls(
+                    new ClientSSLOptions()
+                        .setTrustOptions(new PemTrustOptions().addCertPath(trusted.toString())))
+                .login("shop", "shop-secret")
+                .properties(Map.of("sasl.mechanism", "SCRAM-SHA-512"))
+                .connect()) {
+      Topic<String, String> topic = Topic.ofStrings("orders");
+      secured.send(topic.record("paid")).await().atMost(LIMIT);
+      assertEquals("paid", secured.read(topic, earliest()).toUni().await().atMost(LIMIT).value());
+    }
   }
 
   private void block(KafkaRecord<String, String> record) {

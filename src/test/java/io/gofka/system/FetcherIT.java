@@ -27,6 +27,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -131,6 +134,67 @@ class FetcherIT {
     }
     assertEquals(sent, read(ours(partition), 0, sent.size()));
     assertEquals(sent.subList(12_345, 12_350), read(ours(partition), 12_345, 5));
+  }
+
+  /** Takes the values of several partitions, until it has so many in all. */
+  private static final class PartitionsCollector implements FetchListener {
+    private final Map<TopicPartition, List<String>> values = new HashMap<>();
+    private final Promise<Map<TopicPartition, List<String>>> done = Promise.promise();
+    private int missing;
+    private Fetcher fetcher;
+
+    Future<Map<TopicPartition, List<String>>> read(
+        Collection<TopicPartition> partitions, int count, FetchSettings settings) {
+      missing = count;
+      fetcher = new Fetcher(cluster, settings, this);
+      partitions.forEach(partition -> fetcher.seek(partition, 0));
+      return done.future().eventually(fetcher::close);
+    }
+
+    @Override
+    public void onRecords(TopicPartition partition) {
+      StoredRecord record;
+      while ((record = fetcher.take(partition)) != null) {
+        values
+            .computeIfAbsent(partition, first -> new ArrayList<>())
+            .add(new String(record.value(), StandardCharsets.UTF_8));
+        missing--;
+      }
+      if (missing <= 0) {
+        done.tryComplete(values);
+      }
+    }
+
+    @Override
+    public void onOutOfRange(TopicPartition partition, long offset) {
+      done.fail(partition + " has no offset " + offset);
+    }
+
+    @Override
+    public void onFailure(TopicPartition partition, Throwable cause) {
+      done.fail(cause);
+    }
+  }
+
+  /** The partitions of two topics take turns, and an answer has room for only some of them. */
+  @Test
+  void requestsThatNameATopicSeveralTimesGetAllRecordsInTheirOrder() throws Exception {
+    List<String> topics = List.of(fresh("left"), fresh("right"));
+    for (String topic : topics) {
+      createTopic(admin, topic, 3, Map.of());
+      run(() -> cluster.topic(topic)); // So that the first request has all partitions.
+    }
+    Map<TopicPartition, List<String>> sent = new LinkedHashMap<>();
+    try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), Map.of("batch.size", "1000"))) {
+      for (int i = 0; i < 6; i++) {
+        var partition = new org.apache.kafka.common.TopicPartition(topics.get(i % 2), i / 2);
+        List<String> values = values(partition + "-".repeat(50), 200);
+        KafkaClients.send(producer, partition, values);
+        sent.put(ours(partition), values);
+      }
+    }
+    FetchSettings small = new FetchSettings(1, 4_000, 500, 1_000, true, "");
+    assertEquals(sent, run(() -> new PartitionsCollector().read(sent.keySet(), 1_200, small)));
   }
 
   @Test

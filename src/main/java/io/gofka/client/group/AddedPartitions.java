@@ -16,9 +16,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Finds the partitions that were added while a group was stopped, where no offset has a {@link
- * BeginningMark} to tell it. Brokers don't say when a partition was created, so this goes by the
- * traces that the group has left. Asked before the member joins, since that changes them.
+ * Finds the partitions that were added while a group was stopped or waited for them, where no
+ * offset has a {@link BeginningMark} to tell it. Brokers don't say when a partition was created, so
+ * this goes by the traces that the group has left. Asked before the member joins, since that
+ * changes them.
  */
 final class AddedPartitions {
   /**
@@ -54,7 +55,9 @@ final class AddedPartitions {
         .compose(
             members -> {
               if (survey.offsets().isEmpty()) {
-                return members == Members.GONE ? findCreatedAgain() : Future.succeededFuture();
+                return members == Members.GONE || members == Members.WAITING
+                    ? findCreatedLater()
+                    : Future.succeededFuture();
               }
               return members == Members.NEVER ? Future.succeededFuture() : findNewerThanConsumed();
             })
@@ -77,8 +80,11 @@ final class AddedPartitions {
                                 each.getKey().topic(), each.getKey().partition() - 1))));
   }
 
-  /** A group that has had members, and has no offsets at all, has lost them with its topics. */
-  private Future<Void> findCreatedAgain() {
+  /**
+   * A group that has had members, and has no offsets at all, has lost them with its topics, or has
+   * waited for its topics: a member that finds topics commits before it joins.
+   */
+  private Future<Void> findCreatedLater() {
     return cluster
         .hasOffsets()
         .compose(exist -> exist ? Future.succeededFuture() : findYoungTopics());

@@ -17,6 +17,11 @@ interface BeginningAccess {
     NEVER,
     /** It has had members, and has none but this one's predecessor with the same instance id. */
     GONE,
+    /**
+     * It has members of the consumer protocol, and none of them has a partition. In a classic group
+     * the leader tells what was added.
+     */
+    WAITING,
     PRESENT
   }
 

@@ -139,7 +139,7 @@ record BeginningRequests(
             response ->
                 response.groups().stream()
                     .filter(group -> isFound(group.errorCode()))
-                    .map(group -> of(group.members().stream().map(each -> each.instanceId())))
+                    .map(this::of)
                     .findFirst()
                     .orElse(Members.NEVER))
         .recover(
@@ -157,6 +157,15 @@ record BeginningRequests(
       throw new ApiException(error, "the group can't be described now: " + error);
     }
     return error == ErrorCode.NONE;
+  }
+
+  private Members of(ConsumerGroupDescribeResponse.DescribedGroup group) {
+    Members found = of(group.members().stream().map(each -> each.instanceId()));
+    boolean hasPartitions =
+        group.members().stream()
+            .flatMap(each -> each.assignment().topicPartitions().stream())
+            .anyMatch(topic -> !topic.partitions().isEmpty());
+    return found == Members.PRESENT && !hasPartitions ? Members.WAITING : found;
   }
 
   /**

@@ -85,9 +85,10 @@ class GroupMemberTest {
         new MemberListener() {
           @Override
           public void onAssigned(Map<TopicPartition, StartingPoint> assigned) {
-            assigned.forEach((partition, point) -> positions.put(partition, point.offset()));
             points.putAll(assigned);
             everAssigned.addAll(assigned.keySet());
+            // Last, because tests wait for these and then look at the others.
+            assigned.forEach((partition, point) -> positions.put(partition, point.offset()));
           }
 
           @Override

@@ -228,7 +228,9 @@ class MachineTest {
           "records are accepted again",
           LIMIT,
           () -> {
-            createTopic(bootstrap, Map.of());
+            if (!admin.listTopics().names().get().contains(PARTITION.topic())) {
+              createTopic(bootstrap, Map.of());
+            }
             return producer.send(large).get().hasOffset();
           });
     }

@@ -18,7 +18,6 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
-import io.gofka.bus.Addresses;
 import io.gofka.common.Clock;
 import io.gofka.protocol.ApiKey;
 import java.nio.file.NoSuchFileException;
@@ -386,7 +385,6 @@ class ArchitectureTest {
           .that()
           .resideOutsideOfPackages(
               "io.gofka", "io.gofka.dashboard..", "io.gofka.node..", "io.gofka.cli..")
-          .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Addresses.class)))
           .should()
           .dependOnClassesThat()
           .resideInAPackage("io.gofka.dashboard..");

@@ -2,7 +2,6 @@ package io.gofka.api;
 
 import io.gofka.api.audit.RequestAudit;
 import io.gofka.api.cluster.EndpointType;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.config.BrokerConfig;
@@ -10,6 +9,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.quota.ClientQuotas;
 import io.gofka.security.Authorizer;
@@ -85,7 +85,7 @@ public record BrokerContext(
    * An event loop reads its sockets before it takes in a new image that arrives at the same time.
    */
   private Future<Void> imageDelivered() {
-    return bus.delivered(Addresses.METADATA_CHANGED)
+    return bus.delivered(ImageAddresses.METADATA_CHANGED)
         .timeout(MAX_DELIVERY_MS, TimeUnit.MILLISECONDS)
         .otherwiseEmpty();
   }

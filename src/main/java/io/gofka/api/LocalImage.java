@@ -1,10 +1,10 @@
 package io.gofka.api;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.vertx.core.Future;
 import java.util.Set;
@@ -33,8 +33,10 @@ public final class LocalImage {
 
   /** Begins to follow the metadata; completes when there is an image. Call it on the loop. */
   public Future<Void> follow() {
-    return bus.listen(Addresses.METADATA_CHANGED, this::onChange)
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .map(
             current -> {
               if (current.metadataOffset() >= image.metadataOffset()) {

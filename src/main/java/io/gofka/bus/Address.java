@@ -4,7 +4,13 @@ import java.util.Objects;
 
 /**
  * Where one kind of request is answered. The type parameters make the compiler check the message
- * and its reply. {@link Addresses} lists all addresses of the node.
+ * and its reply.
+ *
+ * <p>The javadoc of each address says, in this order: what is requested or announced, which class
+ * answers or announces it, and which errors there are. A request that fails does so with an {@link
+ * io.gofka.common.ApiException}. Any request can fail with the two errors of {@link Bus}:
+ * REQUEST_TIMED_OUT and COORDINATOR_NOT_AVAILABLE. "Errors in the results" are error codes of
+ * single partitions, groups or members in a reply that succeeds.
  *
  * @param <Q> message
  * @param <R> reply

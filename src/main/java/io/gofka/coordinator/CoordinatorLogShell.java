@@ -1,7 +1,6 @@
 package io.gofka.coordinator;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -11,6 +10,7 @@ import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.IsolationLevel;

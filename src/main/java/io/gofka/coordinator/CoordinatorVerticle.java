@@ -1,7 +1,6 @@
 package io.gofka.coordinator;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
@@ -13,9 +12,11 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.replica.LeadershipClaim;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -308,11 +309,12 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   @Override
   public Future<?> start() {
     serveRequests();
-    registrations.add(bus.listen(Addresses.BROKER_LEASE, leadership::onLease));
-    registrations.add(bus.listen(Addresses.METADATA_CHANGED, this::onMetadataChanged));
-    registrations.add(bus.listen(Addresses.CLOCK_MOVED, this::onClockMoved));
+    registrations.add(bus.listen(ImageAddresses.BROKER_LEASE, leadership::onLease));
+    registrations.add(bus.listen(ImageAddresses.METADATA_CHANGED, this::onMetadataChanged));
+    registrations.add(bus.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved));
     return Future.all(registrations)
-        .compose(done -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+        .compose(
+            done -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(this::onImage);
   }
 

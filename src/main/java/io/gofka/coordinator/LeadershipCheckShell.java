@@ -1,13 +1,13 @@
 package io.gofka.coordinator;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.replica.LeadershipClaim;
 import io.gofka.replica.LeadershipClaim.Verdict;
+import io.gofka.replica.ReplicaAddresses;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.Set;

@@ -46,7 +46,7 @@ public interface StateMachine<R> {
 
   /**
    * Topics, partitions or brokers have changed. Changes that came before {@link #onLoaded} aren't
-   * reported later; a state machine that needs them asks for {@code Addresses.METADATA_IMAGE}
+   * reported later; a state machine that needs them asks for {@code ImageAddresses.METADATA_IMAGE}
    * there.
    */
   default void onMetadataChanged(Step<R> step, ImageChange change) {}

@@ -1,6 +1,5 @@
 package io.gofka.dashboard;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.call.Permissions;
@@ -11,6 +10,7 @@ import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
 import io.gofka.demo.Processes;
 import io.gofka.log.message.LogShards;
+import io.gofka.security.sasl.LoginAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -111,7 +111,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
                   rule.restrict(security.authorizer()),
                   () -> memory.image().acls(),
                   security.chaosUsers()),
-              check -> bus.request(Addresses.CHECK_PASSWORD, check),
+              check -> bus.request(LoginAddresses.CHECK_PASSWORD, check),
               security.audit(),
               Clock.SYSTEM);
     }

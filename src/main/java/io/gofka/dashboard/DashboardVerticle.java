@@ -1,12 +1,14 @@
 package io.gofka.dashboard;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.dashboard.cluster.NodeLinks;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.network.NetworkAddresses;
 import io.gofka.rpc.RpcSettings;
+import io.gofka.rpc.report.ReportAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.Optional;
@@ -38,9 +40,10 @@ public final class DashboardVerticle extends VerticleBase {
   private Future<Void> remember() {
     ClusterMemory memory = dashboard.memory();
     return bus.listen(
-            Addresses.METADATA_CHANGED,
+            ImageAddresses.METADATA_CHANGED,
             change -> memory.onChange(change, Clock.SYSTEM.timestampMs()))
-        .compose(next -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+        .compose(
+            next -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(image -> memory.begin(image, Clock.SYSTEM.timestampMs()))
         .mapEmpty();
   }
@@ -49,13 +52,13 @@ public final class DashboardVerticle extends VerticleBase {
     dashboard.connect(() -> NodeLinks.of(vertx, bus, otherNodes.orElseThrow()));
     return Future.all(
             bus.serve(
-                Addresses.DASHBOARD_REPORT,
+                ReportAddresses.DASHBOARD_REPORT,
                 asked -> dashboard.load().compose(loaded -> loaded.cluster().report(asked))),
             bus.serve(
-                Addresses.DASHBOARD_CALL,
+                ReportAddresses.DASHBOARD_CALL,
                 call ->
                     call.name().equals(ClusterShell.KAFKA_REQUEST)
-                        ? bus.request(Addresses.RELAYED_REQUEST, call.request())
+                        ? bus.request(NetworkAddresses.RELAYED_REQUEST, call.request())
                         : dashboard.load().compose(loaded -> loaded.cluster().answer(call))))
         .mapEmpty();
   }
@@ -63,8 +66,8 @@ public final class DashboardVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     return Future.join(
-        bus.withdraw(Addresses.DASHBOARD_REPORT),
-        bus.withdraw(Addresses.DASHBOARD_CALL),
+        bus.withdraw(ReportAddresses.DASHBOARD_REPORT),
+        bus.withdraw(ReportAddresses.DASHBOARD_CALL),
         dashboard.close());
   }
 }

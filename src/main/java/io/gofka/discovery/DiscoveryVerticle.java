@@ -1,11 +1,11 @@
 package io.gofka.discovery;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.FoundNode;
 import io.gofka.common.FoundNodes;
+import io.gofka.platform.PlatformAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds other nodes by Hazelcast, and announces them as {@link Addresses#NODES_FOUND}. Its start
- * doesn't wait for them. While Hazelcast can't start, for example because this node's name has no
- * address yet, it tries again.
+ * Finds other nodes by Hazelcast, and announces them as {@link PlatformAddresses#NODES_FOUND}. Its
+ * start doesn't wait for them. While Hazelcast can't start, for example because this node's name
+ * has no address yet, it tries again.
  */
 public final class DiscoveryVerticle extends VerticleBase {
   private static final Logger LOG = LoggerFactory.getLogger(DiscoveryVerticle.class);
@@ -151,7 +151,7 @@ public final class DiscoveryVerticle extends VerticleBase {
     news.found().forEach(DiscoveryVerticle::tell);
     if (news.all().isPresent()) {
       announced = news.all().get();
-      bus.announce(Addresses.NODES_FOUND, announced);
+      bus.announce(PlatformAddresses.NODES_FOUND, announced);
     }
   }
 
@@ -190,7 +190,7 @@ public final class DiscoveryVerticle extends VerticleBase {
 
   private void repeat() {
     if (joined) {
-      bus.announce(Addresses.NODES_FOUND, announced);
+      bus.announce(PlatformAddresses.NODES_FOUND, announced);
       alone.onLook(announced.nodes().isEmpty()).ifPresent(LOG::info);
     }
   }

@@ -1,12 +1,12 @@
 package io.gofka.fault;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.NodeFaults;
 import io.gofka.disk.DiskFaults;
+import io.gofka.platform.PlatformAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class FaultVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.serve(Addresses.FAULTS, this::onCommand);
+    return bus.serve(FaultAddresses.FAULTS, this::onCommand);
   }
 
   /** Ends all faults: the verticles that stop after this one need working disks and links. */
@@ -41,7 +41,7 @@ public final class FaultVerticle extends VerticleBase {
   public Future<?> stop() {
     faults.end(java.util.Optional.empty());
     apply();
-    return bus.withdraw(Addresses.FAULTS);
+    return bus.withdraw(FaultAddresses.FAULTS);
   }
 
   private Future<List<RunningFault>> onCommand(FaultCommand command) {
@@ -82,7 +82,7 @@ public final class FaultVerticle extends VerticleBase {
     NodeFaults now = faults.node();
     if (!now.equals(announced)) {
       announced = now;
-      bus.announce(Addresses.FAULTS_CHANGED, now);
+      bus.announce(PlatformAddresses.FAULTS_CHANGED, now);
     }
     vertx.cancelTimer(timer);
     long dueMs = faults.nextDeadlineMs();

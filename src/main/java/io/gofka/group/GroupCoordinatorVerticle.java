@@ -1,7 +1,6 @@
 package io.gofka.group;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.CoordinatorSettings;
@@ -15,6 +14,7 @@ import io.gofka.group.message.DeleteGroups;
 import io.gofka.group.message.DeleteOffsets;
 import io.gofka.group.message.DescribeGroups;
 import io.gofka.group.message.FetchOffsets;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.message.Heartbeat;
 import io.gofka.group.message.JoinGroup;
 import io.gofka.group.message.LeaveGroup;

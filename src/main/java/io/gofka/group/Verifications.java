@@ -1,10 +1,10 @@
 package io.gofka.group;
 
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.Step;
 import io.gofka.group.message.CommitInTransaction;
 import io.gofka.group.table.GroupRecord;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import java.util.ArrayDeque;
@@ -39,7 +39,7 @@ final class Verifications {
     byProducerId
         .computeIfAbsent(question.producer().producerId(), id -> new ArrayDeque<>())
         .add(verification);
-    step.ask(TransactionAddresses.TRANSACTION_PARTITIONS_ANYWHERE, question, verification);
+    step.ask(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, question, verification);
   }
 
   /** A marker has arrived, and is written before all offsets that are being verified. */

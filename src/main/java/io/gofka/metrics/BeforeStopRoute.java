@@ -1,8 +1,8 @@
 package io.gofka.metrics;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.metadata.command.AskToStop;
+import io.gofka.metadata.command.CommandAddresses;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -66,7 +66,8 @@ final class BeforeStopRoute {
               }
             });
     return bus.request(
-            Addresses.BEFORE_STOP, new AskToStop.Await(seconds.getAsInt() * 1_000, kind(request)))
+            CommandAddresses.BEFORE_STOP,
+            new AskToStop.Await(seconds.getAsInt() * 1_000, kind(request)))
         .map(BeforeStopRoute::answer)
         .otherwise(cause -> new Answer(503, "not known: " + cause.getMessage()))
         .onComplete(done -> vertx.cancelTimer(signs));

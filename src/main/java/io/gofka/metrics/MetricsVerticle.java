@@ -1,22 +1,24 @@
 package io.gofka.metrics;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ShareAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.Clock;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.story.MeasureGroups;
 import io.gofka.log.message.FindOpenTransactions;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureLogs;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.network.MeasureTraffic;
 import io.gofka.network.MeasureTraffic.Latency;
 import io.gofka.network.MeasureTraffic.Traffic;
+import io.gofka.network.NetworkAddresses;
+import io.gofka.quota.QuotaAddresses;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.partition.message.MeasureShares;
 import io.gofka.telemetry.ListPushed;
+import io.gofka.telemetry.TelemetryAddresses;
 import io.gofka.transaction.MeasureTransactions;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -209,7 +211,7 @@ public final class MetricsVerticle extends VerticleBase {
     Future<List<Traffic>> traffic = traffic();
     Future<TransactionMetrics> transactions = transactions();
     Future<String> quotas =
-        bus.request(Addresses.QUOTA_MEASURE, QuotaMetrics.QUESTION)
+        bus.request(QuotaAddresses.QUOTA_MEASURE, QuotaMetrics.QUESTION)
             .map(QuotaMetrics::text)
             .otherwise(""); // A node without Kafka listeners.
     Future<String> pushed = pushed();
@@ -248,7 +250,7 @@ public final class MetricsVerticle extends VerticleBase {
 
   /** Empty on a node that isn't a broker. Many series are written on a worker thread. */
   private Future<String> pushed() {
-    return bus.request(Addresses.TELEMETRY_LIST, new ListPushed())
+    return bus.request(TelemetryAddresses.TELEMETRY_LIST, new ListPushed())
         .compose(
             pushed ->
                 pushed.clients().isEmpty()
@@ -299,12 +301,12 @@ public final class MetricsVerticle extends VerticleBase {
   /** What the clients on each data loop did. */
   private Future<List<Traffic>> traffic() {
     MeasureTraffic question = new MeasureTraffic(Latency.AS_BEFORE, false);
-    return bus.request(Addresses.NODE_PARTS, new Addresses.AskParts())
+    return bus.request(NetworkAddresses.NODE_PARTS, new NetworkAddresses.AskParts())
         .compose(
             parts -> {
               List<Future<Traffic>> asked = new ArrayList<>();
               for (int loop = 0; loop < parts.dataLoops(); loop++) {
-                asked.add(bus.request(Addresses.TRAFFIC_MEASURE.at(loop), question));
+                asked.add(bus.request(NetworkAddresses.TRAFFIC_MEASURE.at(loop), question));
               }
               return Future.all(asked).map(all -> all.<Traffic>list());
             });

@@ -1,13 +1,13 @@
 package io.gofka.metrics;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.Clock;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.metadata.image.BrokerLease;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.replica.LeadershipClaim.Verdict;
+import io.gofka.replica.ReplicaAddresses;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class ReadinessShell {
   }
 
   Future<Void> listen() {
-    return bus.listen(Addresses.BROKER_LEASE, announced -> lease = announced);
+    return bus.listen(ImageAddresses.BROKER_LEASE, announced -> lease = announced);
   }
 
   /**
@@ -52,8 +52,10 @@ final class ReadinessShell {
     sync = initialSync;
     return sync.isEmpty()
         ? Future.succeededFuture()
-        : bus.listen(Addresses.METADATA_CHANGED, change -> sync.get().onImage(change.image()))
-            .compose(next -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+        : bus.listen(ImageAddresses.METADATA_CHANGED, change -> sync.get().onImage(change.image()))
+            .compose(
+                next ->
+                    bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
             .onSuccess(sync.get()::onImage)
             .mapEmpty();
   }

@@ -1,14 +1,14 @@
 package io.gofka.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.MovableClock;
 import io.gofka.demo.Processes;
 import io.gofka.fault.FaultVerticle;
 import io.gofka.log.message.CleanLog;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.command.AskToStop;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.node.BeforeStopVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataFollowerVerticle;
@@ -16,7 +16,9 @@ import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.login.LoginVerticle;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.rpc.report.PassedCall;
+import io.gofka.rpc.report.ReportAddresses;
 import io.gofka.security.audit.AuditLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -245,8 +247,8 @@ public final class GofkaNode implements RunningNode {
 
   /** Completes when all who wait for a date have done what is due then. */
   private CompletionStage<Void> onClockMoved(MovableClock.Moved moved) {
-    context.bus().announce(Addresses.CLOCK_MOVED, moved);
-    Future<Void> told = context.bus().delivered(Addresses.CLOCK_MOVED);
+    context.bus().announce(PlatformAddresses.CLOCK_MOVED, moved);
+    Future<Void> told = context.bus().delivered(PlatformAddresses.CLOCK_MOVED);
     return (config.server().isBroker() ? told.compose(v -> compacted()) : told).toCompletionStage();
   }
 
@@ -262,7 +264,7 @@ public final class GofkaNode implements RunningNode {
   public Future<JsonObject> ask(String call, JsonObject request) {
     return context
         .bus()
-        .request(Addresses.DASHBOARD_CALL, new PassedCall(call, request.toBuffer()))
+        .request(ReportAddresses.DASHBOARD_CALL, new PassedCall(call, request.toBuffer()))
         .map(JsonObject::new);
   }
 
@@ -303,7 +305,7 @@ public final class GofkaNode implements RunningNode {
     }
     return context
         .bus()
-        .request(Addresses.STOPPING, new AskToStop.Stopping())
+        .request(CommandAddresses.STOPPING, new AskToStop.Stopping())
         .<Void>mapEmpty()
         .otherwiseEmpty();
   }

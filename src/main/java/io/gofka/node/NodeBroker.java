@@ -1,19 +1,19 @@
 package io.gofka.node;
 
 import io.gofka.api.BrokerApis;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.Listener;
 import io.gofka.group.GroupCoordinatorVerticle;
 import io.gofka.group.table.GroupSettings;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.shard.LogCleanerVerticle;
 import io.gofka.log.shard.LogShardVerticle;
 import io.gofka.metadata.image.BrokerSecurity;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.InternalTopicGrowthVerticle;
@@ -103,7 +103,7 @@ final class NodeBroker {
 
   private void warnOfMinIsr(int brokerId) {
     node.bus()
-        .request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+        .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .onSuccess(image -> MinIsrWarning.of(config.kafka(), brokerId, image).ifPresent(LOG::warn));
   }
 

@@ -5,10 +5,11 @@ import io.gofka.api.BrokerContext;
 import io.gofka.api.ControllerApis;
 import io.gofka.api.LocalImage;
 import io.gofka.api.audit.RequestAudit;
-import io.gofka.bus.Addresses;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.config.Listener;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.network.NetworkAddresses;
 import io.gofka.network.RequestRelay;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.BrokerListeners;
@@ -112,7 +113,7 @@ final class NodeClients {
     List<Listener> all =
         Stream.concat(ofBrokers.stream(), configured.controllers().stream()).toList();
     node.bus()
-        .request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+        .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .onSuccess(
             image -> {
               BrokerConfig now =
@@ -178,7 +179,7 @@ final class NodeClients {
             () ->
                 node.bus()
                     .serve(
-                        Addresses.RELAYED_REQUEST,
+                        NetworkAddresses.RELAYED_REQUEST,
                         request -> new RequestRelay(ofFirstLoop).answer(request)));
   }
 

@@ -1,9 +1,8 @@
 package io.gofka.node;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.controller.ControllerVerticle;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.raft.ReplicaKey;
@@ -11,6 +10,7 @@ import io.gofka.raft.ReplicatedLog;
 import io.gofka.raft.core.RaftSettings;
 import io.gofka.raft.shell.FileMetadataDirectory;
 import io.gofka.raft.shell.FormationVerticle;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.raft.shell.RaftShell;
 import io.gofka.raft.storage.RaftStorage;
 import io.gofka.raft.storage.ReplicaIdentity;
@@ -72,7 +72,7 @@ final class NodeController {
   private Future<Void> followClusterId() {
     return node.bus()
         .listen(
-            Addresses.METADATA_CHANGED,
+            ImageAddresses.METADATA_CHANGED,
             change ->
                 formation
                     .onClusterId(change.image().clusterId())

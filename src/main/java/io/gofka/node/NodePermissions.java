@@ -1,6 +1,5 @@
 package io.gofka.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -9,6 +8,7 @@ import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.protocol.message.CreatePartitionsRequest;
@@ -95,8 +95,10 @@ final class NodePermissions {
   }
 
   private Future<Void> follow() {
-    return bus.listen(Addresses.METADATA_CHANGED, this::onChange)
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             image ->
                 vertx

@@ -1,6 +1,5 @@
 package io.gofka.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Principal;
@@ -13,6 +12,7 @@ import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
@@ -82,7 +82,7 @@ final class NodeRegistration {
    */
   Future<Void> keepOnlyBrokerRegistered(int brokerId, Supplier<List<Listener>> listeners) {
     return bus.listen(
-        Addresses.METADATA_CHANGED,
+        ImageAddresses.METADATA_CHANGED,
         change -> {
           if (!registering && !change.image().brokers().containsKey(brokerId)) {
             registering = true;

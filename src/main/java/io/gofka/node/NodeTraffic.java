@@ -1,10 +1,10 @@
 package io.gofka.node;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.Addresses.NodeParts;
 import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.network.LoopTraffic;
+import io.gofka.network.NetworkAddresses;
+import io.gofka.network.NetworkAddresses.NodeParts;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +37,7 @@ final class NodeTraffic {
     List<Future<?>> served = new ArrayList<>();
     served.add(
         loops.callOnControlLoop(
-            () -> bus.serve(Addresses.NODE_PARTS, asked -> Future.succeededFuture(parts))));
+            () -> bus.serve(NetworkAddresses.NODE_PARTS, asked -> Future.succeededFuture(parts))));
     for (int i = 0; i < loops.dataLoops(); i++) {
       int loop = i;
       LoopTraffic counted = byLoop.get(loop);
@@ -46,7 +46,7 @@ final class NodeTraffic {
               loop,
               () ->
                   bus.serve(
-                      Addresses.TRAFFIC_MEASURE.at(loop),
+                      NetworkAddresses.TRAFFIC_MEASURE.at(loop),
                       asked ->
                           Future.succeededFuture(counted.measure(asked, Clock.SYSTEM.nowMs())))));
     }

@@ -1,8 +1,6 @@
 package io.gofka.replica;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.Principal;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.Commands;
@@ -10,6 +8,7 @@ import io.gofka.metadata.command.ReplicasFailed;
 import io.gofka.metadata.command.ReplicasFailed.Replica;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -56,8 +55,10 @@ public final class FailedReplicasVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.listen(Addresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(this::onImage)
         .compose(known -> bus.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable));
   }

@@ -1,8 +1,6 @@
 package io.gofka.replica;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
@@ -11,6 +9,7 @@ import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -51,7 +50,7 @@ public final class IsrVerticle extends VerticleBase {
   }
 
   private Future<List<ErrorCode>> change(ChangeIsrs wanted) {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .map(this::brokerEpoch)
         .compose(brokerEpoch -> ask(command(wanted, brokerEpoch)));
   }

@@ -1,13 +1,12 @@
 package io.gofka.replica;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ReplicaAddresses;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.replica.ClaimQuestions.Answer;
 import io.gofka.replica.ClaimQuestions.Ask;
@@ -114,7 +113,7 @@ public final class LeadershipVerticle extends VerticleBase {
         waiting.remove(answer.requestId()).complete(answer.verdict());
       } else if (effect instanceof Ask ask) {
         bus.request(
-                Addresses.FIND_LEADER_EPOCHS_ELSEWHERE,
+                ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE,
                 new FindLeaderEpochs.Elsewhere(ask.brokerId(), question(ask.claims())))
             .onComplete(
                 leaderEpochs -> perform(questions.onAnswer(ask.brokerId(), leaderEpochs)),
@@ -141,7 +140,7 @@ public final class LeadershipVerticle extends VerticleBase {
    * contains everything before it.
    */
   private Future<List<Integer>> findLeaderEpochs(FindLeaderEpochs asked) {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .map(
             image ->
                 asked.partitions().stream()

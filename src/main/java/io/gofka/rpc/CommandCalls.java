@@ -1,12 +1,12 @@
 package io.gofka.rpc;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
@@ -41,7 +41,7 @@ final class CommandCalls {
     this.selfNodeId = selfNodeId;
   }
 
-  /** See {@link Addresses#FORWARD_COMMAND}. */
+  /** See {@link CommandAddresses#FORWARD_COMMAND}. */
   Future<CommandResult<?>> send(CommandRequest<?, ?> request) {
     long deadlineMs = nowMs() + request.timeoutMs();
     Known leader = leaders.current();
@@ -168,7 +168,7 @@ final class CommandCalls {
     Q asked = command.decode(Forms.bytes(form.getAsked()), version);
     Principal principal = principal(form);
     return bus.request(
-            Addresses.CONTROLLER_COMMAND,
+            CommandAddresses.CONTROLLER_COMMAND,
             new CommandRequest<>(command, asked, principal, Math.max(0, form.getTimeoutMs())))
         .map(
             result -> {

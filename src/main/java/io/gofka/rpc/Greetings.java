@@ -1,16 +1,16 @@
 package io.gofka.rpc;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.raft.NodeStatus;
 import io.gofka.raft.NodeStatus.Standing;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.rpc.metadata.Leaders;
 import io.gofka.rpc.proto.CommandVersions;
 import io.gofka.rpc.proto.HelloReply;
@@ -120,7 +120,7 @@ public final class Greetings {
 
   /** The level of gofka.version; 0 as long as this node doesn't know it. */
   private Future<Integer> level() {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .map(image -> (int) image.featureLevels().getOrDefault(Features.GOFKA_VERSION, (short) 0))
         .otherwise(0);
   }

@@ -1,15 +1,15 @@
 package io.gofka.rpc;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.raft.PeerAddresses;
 import io.gofka.raft.core.RaftSend;
 import io.gofka.raft.shell.PeerUnreachable;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -84,7 +84,7 @@ public final class NodeLinks {
    * The connection for commands to a broker. Fails with BROKER_NOT_AVAILABLE for an unknown one.
    */
   public Future<NodeConnection> toBroker(int brokerId) {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .compose(
             image -> {
               BrokerImage broker = image.brokers().get(brokerId);

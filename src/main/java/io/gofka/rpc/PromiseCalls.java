@@ -1,7 +1,6 @@
 package io.gofka.rpc;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.raft.ReplicaKey;
@@ -9,6 +8,7 @@ import io.gofka.raft.VoterSet;
 import io.gofka.raft.formation.AcceptorState;
 import io.gofka.raft.formation.Ballot;
 import io.gofka.raft.formation.PromiseCall;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.rpc.proto.PromiseReply;
 import io.gofka.rpc.proto.PromiseRequest;
 import io.vertx.core.Future;

@@ -1,23 +1,22 @@
 package io.gofka.rpc;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.RaftAddresses;
-import io.gofka.bus.ShareAddresses;
-import io.gofka.bus.ShareStateAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
 import io.gofka.common.NodeFaults;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.metadata.command.ActiveControllerFound;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.ProbeNode;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.Hello;
 import io.gofka.raft.NodeStatus;
 import io.gofka.raft.PeerAddresses;
 import io.gofka.raft.ReplicatedLog.Leadership;
+import io.gofka.raft.shell.RaftAddresses;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.rpc.metadata.HeartbeatStream;
 import io.gofka.rpc.metadata.Leaders;
 import io.gofka.rpc.metadata.MetadataServer;
@@ -28,6 +27,7 @@ import io.gofka.rpc.proto.RaftEnvelope;
 import io.gofka.rpc.replica.LeaderEpochCalls;
 import io.gofka.rpc.replica.ReplicaServer;
 import io.gofka.rpc.replica.ReplicaShards;
+import io.gofka.rpc.report.ReportAddresses;
 import io.gofka.rpc.report.ReportServer;
 import io.gofka.rpc.report.VisualizerLink;
 import io.gofka.rpc.share.DeadLetterCalls;
@@ -35,6 +35,9 @@ import io.gofka.rpc.share.EndOffsetCalls;
 import io.gofka.rpc.share.ShareStateCalls;
 import io.gofka.rpc.transaction.ClaimCalls;
 import io.gofka.rpc.transaction.TransactionCalls;
+import io.gofka.share.ShareAddresses;
+import io.gofka.share.state.ShareStateAddresses;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -98,7 +101,8 @@ public final class RpcVerticle extends VerticleBase {
 
   private void announce(Leaders.Known leader) {
     if (leader.isSomebody()) {
-      bus.announce(Addresses.ACTIVE_CONTROLLER_FOUND, new ActiveControllerFound(leader.nodeId()));
+      bus.announce(
+          CommandAddresses.ACTIVE_CONTROLLER_FOUND, new ActiveControllerFound(leader.nodeId()));
     }
   }
 
@@ -147,24 +151,25 @@ public final class RpcVerticle extends VerticleBase {
     return Future.all(
             List.of(
                 bus.listen(RaftAddresses.PEER_ADDRESSES, this::onAddresses),
-                bus.listen(Addresses.FAULTS_CHANGED, this::onFaults),
-                bus.listen(Addresses.NODES_FOUND, this::onFound),
+                bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults),
+                bus.listen(PlatformAddresses.NODES_FOUND, this::onFound),
                 bus.listen(RaftAddresses.LEADERSHIP_CHANGED, this::onLeadership),
                 bus.listen(RaftAddresses.COMMITTED_ENTRIES, metadata::onCommitted),
                 bus.serve(RaftAddresses.RAFT_SEND, links::send),
                 bus.serve(RaftAddresses.HELLO, this::hello),
                 bus.serve(RaftAddresses.ASK_PROMISE, promises::ask),
-                bus.serve(Addresses.VISUALIZERS, asked -> visualizers()),
-                bus.serve(Addresses.PROBE_NODE, this::probe),
-                bus.serve(Addresses.FORWARD_COMMAND, commands::send),
-                bus.serve(Addresses.FORWARD_HEARTBEAT, heartbeats::send),
-                bus.serve(Addresses.TRANSACTION_PARTITIONS_ELSEWHERE, transactions::ask),
-                bus.serve(Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE, transactions::write),
+                bus.serve(ReportAddresses.VISUALIZERS, asked -> visualizers()),
+                bus.serve(CommandAddresses.PROBE_NODE, this::probe),
+                bus.serve(CommandAddresses.FORWARD_COMMAND, commands::send),
+                bus.serve(CommandAddresses.FORWARD_HEARTBEAT, heartbeats::send),
+                bus.serve(TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE, transactions::ask),
+                bus.serve(
+                    TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE, transactions::write),
                 bus.serve(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE, claims::ask),
                 bus.serve(ShareStateAddresses.SHARE_STATE_ELSEWHERE, shareState::ask),
                 bus.serve(GroupAddresses.END_OFFSETS_ELSEWHERE, endOffsets::ask),
                 bus.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, deadLetters::send),
-                bus.serve(Addresses.FIND_LEADER_EPOCHS_ELSEWHERE, leaderEpochs::ask)))
+                bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, leaderEpochs::ask)))
         .compose(served -> replicas.map(ReplicaServer::start).orElseGet(Future::succeededFuture))
         .compose(served -> server.listen());
   }
@@ -198,11 +203,11 @@ public final class RpcVerticle extends VerticleBase {
     links.close();
     return Future.join(
             List.of(
-                bus.withdraw(Addresses.FORWARD_COMMAND),
-                bus.withdraw(Addresses.FORWARD_HEARTBEAT),
-                bus.withdraw(Addresses.FIND_LEADER_EPOCHS_ELSEWHERE),
-                bus.withdraw(Addresses.TRANSACTION_PARTITIONS_ELSEWHERE),
-                bus.withdraw(Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE),
+                bus.withdraw(CommandAddresses.FORWARD_COMMAND),
+                bus.withdraw(CommandAddresses.FORWARD_HEARTBEAT),
+                bus.withdraw(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE),
+                bus.withdraw(TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE),
+                bus.withdraw(TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE),
                 bus.withdraw(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE),
                 bus.withdraw(ShareStateAddresses.SHARE_STATE_ELSEWHERE),
                 bus.withdraw(GroupAddresses.END_OFFSETS_ELSEWHERE),
@@ -210,8 +215,8 @@ public final class RpcVerticle extends VerticleBase {
                 bus.withdraw(RaftAddresses.RAFT_SEND),
                 bus.withdraw(RaftAddresses.HELLO),
                 bus.withdraw(RaftAddresses.ASK_PROMISE),
-                bus.withdraw(Addresses.VISUALIZERS),
-                bus.withdraw(Addresses.PROBE_NODE),
+                bus.withdraw(ReportAddresses.VISUALIZERS),
+                bus.withdraw(CommandAddresses.PROBE_NODE),
                 replicas.map(ReplicaServer::stop).orElseGet(Future::succeededFuture),
                 server.close()))
         .transform(done -> dialer.close());

@@ -1,11 +1,11 @@
 package io.gofka.telemetry;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.record.compression.Codec;
 import io.vertx.core.Future;
@@ -34,16 +34,19 @@ public final class TelemetryVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     vertx.setPeriodic(TICK_MS, timer -> clients.onTick(Clock.SYSTEM.nowMs()));
-    return bus.listen(Addresses.METADATA_CHANGED, this::onChange)
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             current -> {
               use(current);
               return Future.all(
-                  bus.serve(Addresses.TELEMETRY_SUBSCRIPTION, this::onAsked),
-                  bus.serve(Addresses.TELEMETRY_PUSH, this::onPush),
+                  bus.serve(TelemetryAddresses.TELEMETRY_SUBSCRIPTION, this::onAsked),
+                  bus.serve(TelemetryAddresses.TELEMETRY_PUSH, this::onPush),
                   bus.serve(
-                      Addresses.TELEMETRY_LIST, all -> Future.succeededFuture(clients.pushed())));
+                      TelemetryAddresses.TELEMETRY_LIST,
+                      all -> Future.succeededFuture(clients.pushed())));
             });
   }
 

@@ -1,7 +1,5 @@
 package io.gofka.transaction;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -182,7 +180,7 @@ final class MarkerDelivery {
       step.ask(TransactionAddresses.TRANSACTION_WRITE_MARKERS, request, reply);
     } else {
       step.ask(
-          Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
+          TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
           new WriteTransactionMarkers.Elsewhere(leader, request),
           reply);
     }

@@ -1,9 +1,6 @@
 package io.gofka.transaction;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
@@ -15,12 +12,14 @@ import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindDoubtfulTransactions.Found;
 import io.gofka.log.message.FindDoubtfulTransactions.Unended;
 import io.gofka.log.message.FindDoubtfulTransactions.Writer;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.record.EndTxnMarker;
@@ -83,7 +82,7 @@ public final class OrphanVerticle extends VerticleBase {
   private void maybeBeginRound() {
     if (!busy) {
       busy = true;
-      bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+      bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
           .compose(this::round)
           .onFailure(cause -> LOG.debug("The search for orphaned transactions has failed", cause))
           .onComplete(done -> busy = false);

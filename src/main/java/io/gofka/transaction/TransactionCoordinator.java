@@ -1,6 +1,5 @@
 package io.gofka.transaction;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicIdPartition;
@@ -12,6 +11,7 @@ import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.record.EndTxnMarker;
 import io.gofka.transaction.MeasureTransactions.Outcome;
@@ -378,8 +378,8 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       long requestId,
       BiConsumer<Step<TransactionRecord>, OptionalLong> again) {
     step.ask(
-        Addresses.NEXT_PRODUCER_ID,
-        new Addresses.NextProducerId(),
+        CommandAddresses.NEXT_PRODUCER_ID,
+        new CommandAddresses.NextProducerId(),
         new Step.Reply<>() {
           @Override
           public void answered(Step<TransactionRecord> later, Long producerId) {

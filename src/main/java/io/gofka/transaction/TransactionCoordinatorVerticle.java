@@ -1,7 +1,6 @@
 package io.gofka.transaction;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;

@@ -1,19 +1,18 @@
 package io.gofka.transaction;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.CoordinatorPartitions;
+import io.gofka.group.message.GroupAddresses;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -42,19 +41,19 @@ public final class TransactionRouterVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(TransactionAddresses.TRANSACTION_PARTITIONS_ANYWHERE, this::askCoordinator),
+        bus.serve(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, this::askCoordinator),
         bus.serve(TransactionAddresses.TRANSACTION_WRITE_MARKERS, this::write));
   }
 
   @Override
   public Future<?> stop() {
     return Future.all(
-        bus.withdraw(TransactionAddresses.TRANSACTION_PARTITIONS_ANYWHERE),
+        bus.withdraw(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE),
         bus.withdraw(TransactionAddresses.TRANSACTION_WRITE_MARKERS));
   }
 
   private Future<List<ErrorCode>> askCoordinator(PartitionsInTransaction asked) {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .compose(image -> askCoordinator(asked, image))
         .otherwise(cause -> asked.forAll(errorOf(cause)));
   }
@@ -69,7 +68,7 @@ public final class TransactionRouterVerticle extends VerticleBase {
     return coordinator.getAsInt() == brokerId
         ? bus.request(TransactionAddresses.TRANSACTION_PARTITIONS, asked)
         : bus.request(
-            Addresses.TRANSACTION_PARTITIONS_ELSEWHERE,
+            TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
             new PartitionsInTransaction.Elsewhere(coordinator.getAsInt(), asked));
   }
 

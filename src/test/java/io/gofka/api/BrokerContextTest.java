@@ -3,14 +3,15 @@ package io.gofka.api;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Principal;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.LogShards;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
@@ -51,14 +52,14 @@ class BrokerContextTest {
   void changeIsAnsweredWhenEveryLoopHasTakenItIn() throws Exception {
     TestLoop busy = new TestLoop(vertx);
     AtomicBoolean takenIn = new AtomicBoolean();
-    busy.run(() -> bus.listen(Addresses.METADATA_CHANGED, change -> takenIn.set(true)));
+    busy.run(() -> bus.listen(ImageAddresses.METADATA_CHANGED, change -> takenIn.set(true)));
     loop.run(
         () ->
             bus.serve(
-                Addresses.ASK_CONTROLLER,
+                CommandAddresses.ASK_CONTROLLER,
                 request -> {
                   bus.announce(
-                      Addresses.METADATA_CHANGED,
+                      ImageAddresses.METADATA_CHANGED,
                       new ImageChange(ClusterImage.EMPTY, List.of(), List.of(), Set.of()));
                   return Future.succeededFuture(new CommandResult<>(new CreateTopicsResponse(), 1));
                 }));

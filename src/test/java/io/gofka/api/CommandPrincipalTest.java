@@ -3,11 +3,11 @@ package io.gofka.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -41,7 +41,7 @@ class CommandPrincipalTest {
     loop.run(
         () ->
             bus.serve(
-                Addresses.ASK_CONTROLLER,
+                CommandAddresses.ASK_CONTROLLER,
                 request -> {
                   commands.add(request);
                   return Future.failedFuture(

@@ -1,6 +1,5 @@
 package io.gofka.api;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -9,6 +8,7 @@ import io.gofka.common.Uuids;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.BrokerImage;
@@ -142,7 +142,7 @@ public final class ScriptedCluster {
       loop.run(
           () ->
               bus.serve(
-                  Addresses.ASK_CONTROLLER,
+                  CommandAddresses.ASK_CONTROLLER,
                   request -> {
                     lastRequest.set(request);
                     return answers.get(request.command()).get();

@@ -3,7 +3,6 @@ package io.gofka.coordinator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Payload;
@@ -13,6 +12,7 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.WriteTransactionMarkers;

@@ -1,11 +1,11 @@
 package io.gofka.coordinator;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -72,7 +72,7 @@ public class RuntimeNode implements AutoCloseable {
             TreePMap.empty());
     await(
         bus.request(
-            Addresses.METADATA_COMMITTED, new ImageChange(image, topics, deleted, Set.of())));
+            ImageAddresses.METADATA_COMMITTED, new ImageChange(image, topics, deleted, Set.of())));
   }
 
   /** Waits for the answer, and tries again as a client does while the coordinator is loading. */

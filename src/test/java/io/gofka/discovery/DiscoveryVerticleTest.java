@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.FoundNode;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
@@ -54,7 +54,7 @@ class DiscoveryVerticleTest {
   private DiscoveryVerticle verticle(Vertx on, String name, int port) {
     Bus bus = new Bus(on);
     if (on == vertx) {
-      var unused = bus.listen(Addresses.NODES_FOUND, announced::add);
+      var unused = bus.listen(PlatformAddresses.NODES_FOUND, announced::add);
     }
     Places places =
         new Places(

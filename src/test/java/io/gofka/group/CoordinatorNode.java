@@ -1,12 +1,12 @@
 package io.gofka.group;
 
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.coordinator.RuntimeNode;
 import io.gofka.group.message.CommitOffsets;
 import io.gofka.group.message.FetchOffsets;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.message.JoinGroupResult;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.TopicImage;

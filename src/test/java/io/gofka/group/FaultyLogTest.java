@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.MemoryShardVerticle;
 import io.gofka.coordinator.MemoryShardVerticle.HeldAppend;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.record.RecordBatch;
 import io.gofka.record.RecordBatchBuilder;
 import io.gofka.record.compression.Codec;

@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -20,6 +18,7 @@ import io.gofka.group.message.CommitOffsets;
 import io.gofka.group.message.DeleteGroups;
 import io.gofka.group.message.DeleteOffsets;
 import io.gofka.group.message.DescribeGroups;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.message.GroupState;
 import io.gofka.group.message.Heartbeat;
 import io.gofka.group.message.JoinGroupResult;
@@ -30,6 +29,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.shard.LogShardVerticle;
 import io.gofka.metadata.image.BrokerLease;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.replica.LeadershipVerticle;
@@ -246,10 +246,10 @@ class GroupCoordinatorVerticleTest {
   @Test
   void brokerThatTheControllersHaveFencedDoesNotTellOffsetsThatMayBeOld() {
     node.commitNow("t", 5);
-    node.bus.announce(Addresses.BROKER_LEASE, BrokerLease.NONE);
+    node.bus.announce(ImageAddresses.BROKER_LEASE, BrokerLease.NONE);
     node.until(() -> node.fetch("t").error() == ErrorCode.NOT_COORDINATOR);
     long nowMs = Clock.SYSTEM.nowMs();
-    node.bus.announce(Addresses.BROKER_LEASE, new BrokerLease(nowMs + 600_000));
+    node.bus.announce(ImageAddresses.BROKER_LEASE, new BrokerLease(nowMs + 600_000));
     node.until(() -> node.fetch("t").error() == ErrorCode.NONE);
     assertEquals(5, node.committed("t"));
   }
@@ -259,7 +259,7 @@ class GroupCoordinatorVerticleTest {
   void brokerThatTheControllersHaveFencedDoesNotSayThatNothingIsLeftToDelete() {
     node.commitNow("t", 5);
     DeleteOffsets unknown = new DeleteOffsets(GROUP, List.of(new TopicPartition("u", 0)));
-    node.bus.announce(Addresses.BROKER_LEASE, BrokerLease.NONE);
+    node.bus.announce(ImageAddresses.BROKER_LEASE, BrokerLease.NONE);
     node.until(() -> node.fetch("t").error() == ErrorCode.NOT_COORDINATOR);
     assertEquals(
         List.of(ErrorCode.NOT_COORDINATOR),

@@ -6,8 +6,6 @@ import static io.gofka.group.CoordinatorNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -20,6 +18,7 @@ import io.gofka.group.message.DeleteGroups;
 import io.gofka.group.message.DeleteOffsets;
 import io.gofka.group.message.DescribeGroups;
 import io.gofka.group.message.FetchOffsets;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.message.Heartbeat;
 import io.gofka.group.message.JoinGroupResult;
 import io.gofka.group.message.SyncGroup;
@@ -27,10 +26,12 @@ import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.shard.LogShardVerticle;
 import io.gofka.metadata.image.BrokerLease;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.replica.FindLeaderEpochs;
 import io.gofka.replica.LeadershipVerticle;
+import io.gofka.replica.ReplicaAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.nio.file.Path;
@@ -79,7 +80,8 @@ class GroupsWithoutControllersTest {
         .runOnContext(
             v ->
                 node.bus
-                    .serve(Addresses.FIND_LEADER_EPOCHS_ELSEWHERE, asked -> other.apply(asked))
+                    .serve(
+                        ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, asked -> other.apply(asked))
                     .onComplete(served));
     await(served.future());
     node.startCoordinator();
@@ -93,7 +95,7 @@ class GroupsWithoutControllersTest {
   }
 
   private void loseControllers() {
-    node.bus.announce(Addresses.BROKER_LEASE, new BrokerLease(Clock.SYSTEM.nowMs()));
+    node.bus.announce(ImageAddresses.BROKER_LEASE, new BrokerLease(Clock.SYSTEM.nowMs()));
   }
 
   /** The other replica is in sync from now on, so that it could be elected. */

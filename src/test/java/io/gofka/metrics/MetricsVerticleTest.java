@@ -4,22 +4,24 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.Addresses.NodeParts;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ReplicaAddresses;
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.Clock;
 import io.gofka.log.message.FindOpenTransactions.Found;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
 import io.gofka.metadata.command.AskToStop;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.BrokerLease;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metrics.MetricsVerticle.Parts;
+import io.gofka.network.NetworkAddresses;
+import io.gofka.network.NetworkAddresses.NodeParts;
 import io.gofka.replica.LeadershipClaim.Verdict;
+import io.gofka.replica.ReplicaAddresses;
+import io.gofka.share.ShareAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -65,7 +67,7 @@ class MetricsVerticleTest {
     NodeParts parts = new NodeParts(1, 0);
     Future<Found> none = Future.succeededFuture(new Found(List.of(), 0, 0));
     await(on(() -> bus.serve(LogAddresses.LOG_OPEN_TRANSACTIONS.at(0), query -> none)));
-    await(on(() -> bus.serve(Addresses.NODE_PARTS, query -> Future.succeededFuture(parts))));
+    await(on(() -> bus.serve(NetworkAddresses.NODE_PARTS, query -> Future.succeededFuture(parts))));
     await(
         on(
             () ->
@@ -153,7 +155,7 @@ class MetricsVerticleTest {
                     all -> Future.succeededFuture(verdict))));
     long nowMs = Clock.SYSTEM.nowMs();
     assertEquals(503, readiness(BrokerLease.NONE).statusCode());
-    bus.announce(Addresses.BROKER_LEASE, new BrokerLease(nowMs));
+    bus.announce(ImageAddresses.BROKER_LEASE, new BrokerLease(nowMs));
     assertEquals(200, readyAnswer(200).statusCode());
     verdict = Verdict.UNCONFIRMED;
     assertEquals(503, ask("GET", "/health/ready").statusCode());
@@ -165,7 +167,7 @@ class MetricsVerticleTest {
 
   /** What is announced on a node is heard in order, though by a moment later. */
   private HttpResponse<String> readiness(BrokerLease lease) throws Exception {
-    bus.announce(Addresses.BROKER_LEASE, lease);
+    bus.announce(ImageAddresses.BROKER_LEASE, lease);
     return readyAnswer(lease.isOver(Clock.SYSTEM.nowMs()) ? 503 : 200);
   }
 
@@ -203,7 +205,7 @@ class MetricsVerticleTest {
         on(
             () ->
                 bus.serve(
-                    Addresses.BEFORE_STOP,
+                    CommandAddresses.BEFORE_STOP,
                     wait ->
                         Future.succeededFuture(
                             new AskToStop.Answer(wait.maxWaitMs() < 240_000 ? "too early" : "")))));
@@ -224,7 +226,7 @@ class MetricsVerticleTest {
         on(
             () ->
                 bus.serve(
-                    Addresses.BEFORE_STOP,
+                    CommandAddresses.BEFORE_STOP,
                     wait -> Future.succeededFuture(new AskToStop.Answer(wait.kind().name())))));
     URI uri = URI.create("http://127.0.0.1:" + verticle.actualPort() + "/health/before-stop");
     var kinds =

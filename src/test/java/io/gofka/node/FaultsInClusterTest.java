@@ -2,15 +2,16 @@ package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.fault.Fault;
 import io.gofka.fault.Fault.Kind;
 import io.gofka.fault.Fault.Way;
+import io.gofka.fault.FaultAddresses;
 import io.gofka.fault.FaultCommand;
 import io.gofka.fault.RunningFault;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
@@ -140,7 +141,7 @@ class FaultsInClusterTest {
   }
 
   private static List<RunningFault> command(GofkaNode node, FaultCommand command) {
-    return await(node.bus().request(Addresses.FAULTS, command));
+    return await(node.bus().request(FaultAddresses.FAULTS, command));
   }
 
   private static void begin(String node, Kind kind, long seconds) {
@@ -158,7 +159,10 @@ class FaultsInClusterTest {
 
   private static ClusterImage seenBy(String node) {
     return await(
-        NODES.get(node).bus().request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()));
+        NODES
+            .get(node)
+            .bus()
+            .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
   }
 
   private static boolean isFenced(String broker) {

@@ -11,9 +11,9 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.gofka.bus.Addresses;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.login.TestIssuer;
+import io.gofka.security.sasl.LoginAddresses;
 import io.gofka.security.sasl.LoginResult;
 import io.gofka.security.sasl.PasswordCheck;
 import io.gofka.security.tls.TestCertificates;
@@ -229,7 +229,8 @@ class LoginTest {
   }
 
   private LoginResult checked(String user, String password) throws Exception {
-    return await(node.bus().request(Addresses.CHECK_PASSWORD, new PasswordCheck(user, password)));
+    return await(
+        node.bus().request(LoginAddresses.CHECK_PASSWORD, new PasswordCheck(user, password)));
   }
 
   @Test

@@ -3,7 +3,6 @@ package io.gofka.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -11,6 +10,7 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;

@@ -4,12 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.dashboard.area.figures.FiguresArea;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.TestCluster;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.network.MeasureTraffic;
 import io.gofka.network.MeasureTraffic.Latency;
+import io.gofka.network.NetworkAddresses;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;
@@ -96,7 +97,7 @@ class ReportedFiguresTest {
 
   private static JsonObject read(String section, JsonObject interest) throws Exception {
     cluster.image =
-        await(node.bus().request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()));
+        await(node.bus().request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
     String self = cluster.image.nodeIds().firstKey();
     if (!cluster.nodes.containsKey(self)) {
       cluster.node(self, cluster.image.nodeIds().get(self), Set.of(), new JsonObject());
@@ -245,7 +246,8 @@ class ReportedFiguresTest {
         await(
             node.bus()
                 .request(
-                    Addresses.TRAFFIC_MEASURE.at(0), new MeasureTraffic(Latency.AS_BEFORE, false)));
+                    NetworkAddresses.TRAFFIC_MEASURE.at(0),
+                    new MeasureTraffic(Latency.AS_BEFORE, false)));
     return traffic.requests().stream().anyMatch(each -> each.latencies().count() > 0);
   }
 

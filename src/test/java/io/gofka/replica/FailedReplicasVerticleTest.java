@@ -2,15 +2,15 @@ package io.gofka.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.ReplicasFailed;
 import io.gofka.metadata.command.ReplicasFailed.Replica;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -51,11 +51,11 @@ class FailedReplicasVerticleTest {
 
   @BeforeEach
   void start() throws Exception {
-    on(() -> bus.serve(Addresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)));
+    on(() -> bus.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)));
     on(
         () ->
             bus.serve(
-                Addresses.ASK_CONTROLLER,
+                CommandAddresses.ASK_CONTROLLER,
                 request -> {
                   told.add((ReplicasFailed) request.asked());
                   return Future.succeededFuture(new CommandResult<>(null, 1));
@@ -124,7 +124,8 @@ class FailedReplicasVerticleTest {
     context.runOnContext(
         v ->
             bus.announce(
-                Addresses.METADATA_CHANGED, new ImageChange(next, List.of(), List.of(), Set.of())));
+                ImageAddresses.METADATA_CHANGED,
+                new ImageChange(next, List.of(), List.of(), Set.of())));
   }
 
   private ReplicasFailed next() throws InterruptedException {

@@ -3,16 +3,16 @@ package io.gofka.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.AlterPartition;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.replica.IsrChange.InSync;
 import io.vertx.core.Future;
@@ -99,7 +99,7 @@ class IsrVerticleTest {
 
   private Future<Void> serveImage(UUID registered) {
     ClusterImage image = image(registered);
-    return bus.serve(Addresses.METADATA_IMAGE, current -> Future.succeededFuture(image));
+    return bus.serve(ImageAddresses.METADATA_IMAGE, current -> Future.succeededFuture(image));
   }
 
   private Future<Void> serveController(ErrorCode answer) {
@@ -107,7 +107,7 @@ class IsrVerticleTest {
         new AlterPartition.Result(
             TOPIC, 3, answer, -1, -1, -1, List.of(), LeaderRecoveryState.RECOVERED);
     return bus.serve(
-        Addresses.ASK_CONTROLLER,
+        CommandAddresses.ASK_CONTROLLER,
         request -> {
           asked.complete(request);
           return Future.succeededFuture(new CommandResult<>(List.of(result), 1));

@@ -3,16 +3,15 @@ package io.gofka.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.replica.FindLeaderEpochs.Partition;
@@ -48,9 +47,9 @@ class LeadershipVerticleTest {
 
   @BeforeEach
   void start() throws Exception {
-    serve(Addresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
+    serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
     serve(
-        Addresses.FIND_LEADER_EPOCHS_ELSEWHERE,
+        ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE,
         asked -> {
           Integer epoch = epochsElsewhere.get(asked.brokerId());
           return epoch == null

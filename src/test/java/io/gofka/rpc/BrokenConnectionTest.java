@@ -8,19 +8,19 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.BrokerHeartbeat.StreamBroken;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
 import io.gofka.raft.Hello;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -81,10 +81,10 @@ class BrokenConnectionTest {
       BlockingQueue<Promise<BrokerHeartbeat.Reply>> heartbeats = new LinkedBlockingQueue<>();
       BlockingQueue<Promise<CommandResult<?>>> commands = new LinkedBlockingQueue<>();
       BlockingQueue<StreamBroken> gone = new LinkedBlockingQueue<>();
-      controller.serve(Addresses.BROKER_HEARTBEAT, heartbeat -> kept(heartbeats));
-      controller.serve(Addresses.CONTROLLER_COMMAND, command -> kept(commands));
+      controller.serve(CommandAddresses.BROKER_HEARTBEAT, heartbeat -> kept(heartbeats));
+      controller.serve(CommandAddresses.CONTROLLER_COMMAND, command -> kept(commands));
       controller.serve(
-          Addresses.BROKER_STREAM_BROKEN,
+          CommandAddresses.BROKER_STREAM_BROKEN,
           broken -> {
             gone.add(broken);
             return Future.succeededFuture();
@@ -95,12 +95,12 @@ class BrokenConnectionTest {
         broker.knows(controller);
         broker.sees(1, controller);
         BrokerHeartbeat asked = new BrokerHeartbeat(3, 17, 99, false, false);
-        broker.later(() -> broker.bus.request(Addresses.FORWARD_HEARTBEAT, asked));
+        broker.later(() -> broker.bus.request(CommandAddresses.FORWARD_HEARTBEAT, asked));
         heartbeat = TalkingNode.next(heartbeats);
         CommandRequest<?, ?> wanted =
             new CommandRequest<>(
                 Commands.CREATE_TOPICS, new CreateTopicsRequest(), Principal.ANONYMOUS, 10_000);
-        broker.later(() -> broker.bus.request(Addresses.FORWARD_COMMAND, wanted));
+        broker.later(() -> broker.bus.request(CommandAddresses.FORWARD_COMMAND, wanted));
         command = TalkingNode.next(commands);
       }
       assertEquals(new StreamBroken(3, 17), TalkingNode.next(gone));

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
@@ -39,7 +39,7 @@ class CommandForwardingTest {
         TalkingNode b = new TalkingNode("b", "one")) {
       BlockingQueue<CommandRequest<?, ?>> commands = new LinkedBlockingQueue<>();
       b.serve(
-          Addresses.CONTROLLER_COMMAND,
+          CommandAddresses.CONTROLLER_COMMAND,
           command -> {
             commands.add(command);
             return Future.succeededFuture(done(42));
@@ -60,7 +60,7 @@ class CommandForwardingTest {
     try (TalkingNode a = new TalkingNode("a", "one");
         TalkingNode b = new TalkingNode("b", "one")) {
       b.serve(
-          Addresses.CONTROLLER_COMMAND,
+          CommandAddresses.CONTROLLER_COMMAND,
           command ->
               Future.failedFuture(
                   new ApiException(ErrorCode.TOPIC_ALREADY_EXISTS, "there is one")));
@@ -81,12 +81,12 @@ class CommandForwardingTest {
       a.knows(b, c);
       a.sees(1, b);
       b.serve(
-          Addresses.CONTROLLER_COMMAND,
+          CommandAddresses.CONTROLLER_COMMAND,
           command -> {
             a.vertx.runOnContext(v -> a.sees(2, c.nodeId));
             return Future.failedFuture(new ApiException(ErrorCode.NOT_CONTROLLER, "not me"));
           });
-      c.serve(Addresses.CONTROLLER_COMMAND, command -> Future.succeededFuture(done(7)));
+      c.serve(CommandAddresses.CONTROLLER_COMMAND, command -> Future.succeededFuture(done(7)));
       assertEquals(done(7), ask(a, 10_000));
     }
   }
@@ -99,7 +99,7 @@ class CommandForwardingTest {
       bringsCommands(a);
       TalkingNode b = new TalkingNode("b", "one");
       b.serve(
-          Addresses.CONTROLLER_COMMAND,
+          CommandAddresses.CONTROLLER_COMMAND,
           command -> {
             times.incrementAndGet();
             taken.complete();
@@ -128,7 +128,7 @@ class CommandForwardingTest {
     try (TalkingNode a = new TalkingNode("a", "one");
         TalkingNode b = new TalkingNode("b", "one")) {
       b.serve(
-          Addresses.CONTROLLER_COMMAND,
+          CommandAddresses.CONTROLLER_COMMAND,
           command ->
               times.getAndIncrement() == 0
                   ? Future.succeededFuture(done(1))
@@ -150,17 +150,17 @@ class CommandForwardingTest {
       BlockingQueue<Promise<CommandResult<?>>> taken = new LinkedBlockingQueue<>();
       BlockingQueue<BrokerHeartbeat.StreamBroken> ended = new LinkedBlockingQueue<>();
       controller.serve(
-          Addresses.CONTROLLER_COMMAND,
+          CommandAddresses.CONTROLLER_COMMAND,
           command -> {
             Promise<CommandResult<?>> reply = Promise.promise();
             taken.add(reply);
             return reply.future();
           });
       controller.serve(
-          Addresses.BROKER_HEARTBEAT,
+          CommandAddresses.BROKER_HEARTBEAT,
           heartbeat -> Future.succeededFuture(new BrokerHeartbeat.Reply(true, false, false)));
       controller.serve(
-          Addresses.BROKER_STREAM_BROKEN,
+          CommandAddresses.BROKER_STREAM_BROKEN,
           broken -> {
             ended.add(broken);
             return Future.succeededFuture();
@@ -168,7 +168,7 @@ class CommandForwardingTest {
       broker.knows(controller);
       broker.sees(1, controller);
       BrokerHeartbeat heartbeat = new BrokerHeartbeat(3, 17, 99, false, false);
-      broker.ask(Addresses.FORWARD_HEARTBEAT, heartbeat);
+      broker.ask(CommandAddresses.FORWARD_HEARTBEAT, heartbeat);
       Future<CommandResult<?>> patient = later(broker, 60_000);
       Promise<CommandResult<?>> reply = TalkingNode.next(taken);
       for (int i = 0; i < timeouts; i += 100) {
@@ -181,7 +181,7 @@ class CommandForwardingTest {
       assertTrue(taken.size() > timeouts / 2, "only " + taken.size() + " commands have arrived");
       reply.complete(done(42));
       assertEquals(done(42), TalkingNode.await(patient));
-      broker.ask(Addresses.FORWARD_HEARTBEAT, heartbeat);
+      broker.ask(CommandAddresses.FORWARD_HEARTBEAT, heartbeat);
       assertEquals(List.of(), List.copyOf(ended));
     }
   }
@@ -191,7 +191,7 @@ class CommandForwardingTest {
   void heartbeatsGoOnWhileCommandsDoNotArrive() {
     try (TalkingNode controller = new TalkingNode("controller", "one")) {
       controller.serve(
-          Addresses.BROKER_HEARTBEAT,
+          CommandAddresses.BROKER_HEARTBEAT,
           heartbeat -> Future.succeededFuture(new BrokerHeartbeat.Reply(true, false, false)));
       Detour way = behindDetour(controller);
       controller.sees(1, controller);
@@ -202,7 +202,8 @@ class CommandForwardingTest {
               "broker",
               "one",
               settings,
-              node -> node.serve(Addresses.METADATA_FEED, fed -> Future.succeededFuture(0L)))) {
+              node ->
+                  node.serve(CommandAddresses.METADATA_FEED, fed -> Future.succeededFuture(0L)))) {
         BrokerHeartbeat heartbeat = new BrokerHeartbeat(3, 17, 99, false, false);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
         while (!isAnswered(broker, heartbeat)) {
@@ -221,7 +222,7 @@ class CommandForwardingTest {
     try (TalkingNode asked = new TalkingNode("asked", "one");
         TalkingNode peer = new TalkingNode("peer", "one");
         TalkingNode node = new TalkingNode("node", "one")) {
-      asked.serve(Addresses.CONTROLLER_COMMAND, command -> Future.succeededFuture(done(42)));
+      asked.serve(CommandAddresses.CONTROLLER_COMMAND, command -> Future.succeededFuture(done(42)));
       Detour toAsked = behindDetour(asked);
       Detour toPeer = behindDetour(peer);
       node.knows(asked, peer);
@@ -251,7 +252,7 @@ class CommandForwardingTest {
 
   private static boolean isAnswered(TalkingNode broker, BrokerHeartbeat heartbeat) {
     try {
-      broker.ask(Addresses.FORWARD_HEARTBEAT, heartbeat);
+      broker.ask(CommandAddresses.FORWARD_HEARTBEAT, heartbeat);
       return true;
     } catch (ApiException unanswered) {
       return false;
@@ -269,22 +270,23 @@ class CommandForwardingTest {
   }
 
   private static Future<CommandResult<?>> later(TalkingNode from, int timeoutMs) {
-    return from.later(() -> from.bus.request(Addresses.FORWARD_COMMAND, request(timeoutMs)));
+    return from.later(() -> from.bus.request(CommandAddresses.FORWARD_COMMAND, request(timeoutMs)));
   }
 
   /** Sends a command once. */
   private static CommandResult<?> forward(TalkingNode from, int timeoutMs) {
-    return from.ask(Addresses.FORWARD_COMMAND, request(timeoutMs));
+    return from.ask(CommandAddresses.FORWARD_COMMAND, request(timeoutMs));
   }
 
   /** This node has what tries commands again, and shows at once what they have done. */
   private static void bringsCommands(TalkingNode node) {
-    node.serve(Addresses.METADATA_AWAIT, awaited -> Future.succeededFuture(ClusterImage.EMPTY));
+    node.serve(
+        CommandAddresses.METADATA_AWAIT, awaited -> Future.succeededFuture(ClusterImage.EMPTY));
     node.deploy(new ForwardingVerticle(node.bus));
   }
 
   /** Sends a command until it is certain that it was done, or may have been. */
   private static CommandResult<?> ask(TalkingNode from, int timeoutMs) {
-    return from.ask(Addresses.ASK_CONTROLLER, request(timeoutMs));
+    return from.ask(CommandAddresses.ASK_CONTROLLER, request(timeoutMs));
   }
 }

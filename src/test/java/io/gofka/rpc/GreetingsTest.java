@@ -8,13 +8,13 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
 import io.gofka.rpc.metadata.Leaders;
@@ -139,7 +139,7 @@ class GreetingsTest {
 
     var raised = new FeatureLevelSet(Features.GOFKA_VERSION, (short) 1);
     ClusterImage image = ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(raised)).image();
-    node.serve(Addresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
+    node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
     String sentence =
         "Node old1 is of an earlier release, which the cluster doesn't take any more since its"
             + " feature gofka.version is at level 1: start it with the release of node new3";

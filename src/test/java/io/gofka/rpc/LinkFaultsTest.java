@@ -4,17 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.NodeFaults;
 import io.gofka.common.NodeFaults.LinkFault;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.Hello;
 import io.gofka.raft.PeerAddresses;
 import io.gofka.raft.ReplicatedLog.Leadership;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -39,12 +40,12 @@ class LinkFaultsTest {
   @BeforeEach
   void connect() {
     controller.serve(
-        Addresses.BROKER_HEARTBEAT,
+        CommandAddresses.BROKER_HEARTBEAT,
         heartbeat -> {
           arrived.add(heartbeat);
           return Future.succeededFuture(new BrokerHeartbeat.Reply(true, false, false));
         });
-    controller.serve(Addresses.BROKER_STREAM_BROKEN, broken -> Future.succeededFuture());
+    controller.serve(CommandAddresses.BROKER_STREAM_BROKEN, broken -> Future.succeededFuture());
     broker.announce(
         RaftAddresses.PEER_ADDRESSES,
         new PeerAddresses(new TreeMap<>(Map.of("controller", controller.address()))));
@@ -59,7 +60,7 @@ class LinkFaultsTest {
   }
 
   private void beat() {
-    assertTrue(broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT).caughtUp());
+    assertTrue(broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT).caughtUp());
   }
 
   private static NodeFaults link(String other, LinkFault fault) {
@@ -73,9 +74,10 @@ class LinkFaultsTest {
   }
 
   private void assertSilentUntilHealed(TalkingNode breaker, NodeFaults faults) {
-    breaker.announce(Addresses.FAULTS_CHANGED, faults);
+    breaker.announce(PlatformAddresses.FAULTS_CHANGED, faults);
     ApiException lost =
-        assertThrows(ApiException.class, () -> broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT));
+        assertThrows(
+            ApiException.class, () -> broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
     assertEquals(ErrorCode.NETWORK_EXCEPTION, lost.errorCode());
     ApiException silent =
         assertThrows(
@@ -83,7 +85,7 @@ class LinkFaultsTest {
             () -> broker.ask(RaftAddresses.HELLO, new Hello(controller.address())));
     assertEquals(ErrorCode.REQUEST_TIMED_OUT, silent.errorCode(), "It isn't refused, but silent.");
 
-    breaker.announce(Addresses.FAULTS_CHANGED, NodeFaults.NONE);
+    breaker.announce(PlatformAddresses.FAULTS_CHANGED, NodeFaults.NONE);
     assertEquals(
         "controller", broker.ask(RaftAddresses.HELLO, new Hello(controller.address())).nodeId());
   }
@@ -106,28 +108,29 @@ class LinkFaultsTest {
   @Test
   void aShortCutOnlyDelays() {
     arrived.clear();
-    broker.announce(Addresses.FAULTS_CHANGED, link("controller", new LinkFault(true, false, 0, 0)));
+    broker.announce(
+        PlatformAddresses.FAULTS_CHANGED, link("controller", new LinkFault(true, false, 0, 0)));
     Future<BrokerHeartbeat.Reply> answer =
-        broker.later(() -> broker.bus.request(Addresses.FORWARD_HEARTBEAT, HEARTBEAT));
+        broker.later(() -> broker.bus.request(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
     assertEquals(HEARTBEAT, TalkingNode.next(arrived), "The other direction works.");
-    broker.announce(Addresses.FAULTS_CHANGED, NodeFaults.NONE);
+    broker.announce(PlatformAddresses.FAULTS_CHANGED, NodeFaults.NONE);
     assertTrue(TalkingNode.await(answer).caughtUp(), "TCP sends it again.");
   }
 
   @Test
   void aSlowLinkIsLateInBothDirections() {
     broker.announce(
-        Addresses.FAULTS_CHANGED, link("controller", new LinkFault(false, false, 100, 150)));
+        PlatformAddresses.FAULTS_CHANGED, link("controller", new LinkFault(false, false, 100, 150)));
     long slowMs = tookMs(this::beat);
     assertTrue(slowMs >= 250, "only " + slowMs + " ms");
-    broker.announce(Addresses.FAULTS_CHANGED, NodeFaults.NONE);
+    broker.announce(PlatformAddresses.FAULTS_CHANGED, NodeFaults.NONE);
     // On a slow link, no heartbeat is as quick as that; on a busy machine, not each one.
     Await.until("a quick heartbeat", Duration.ofSeconds(20), () -> tookMs(this::beat) < 250);
   }
 
   @Test
   void otherLinksAreNotConcerned() {
-    broker.announce(Addresses.FAULTS_CHANGED, link("another", new LinkFault(true, true, 0, 0)));
+    broker.announce(PlatformAddresses.FAULTS_CHANGED, link("another", new LinkFault(true, true, 0, 0)));
     beat();
   }
 }

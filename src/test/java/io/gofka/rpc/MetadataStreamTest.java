@@ -3,15 +3,16 @@ package io.gofka.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.HostPort;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.raft.CommittedEntries;
 import io.gofka.raft.LogEntry;
 import io.gofka.raft.ReplicatedLog.Leadership;
+import io.gofka.raft.shell.RaftAddresses;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -38,7 +39,7 @@ class MetadataStreamTest {
         new RpcSettings(new HostPort("127.0.0.1", 0), addresses, true, 20, 3),
         node ->
             node.serve(
-                Addresses.METADATA_FEED,
+                CommandAddresses.METADATA_FEED,
                 feed -> {
                   if (feed instanceof MetadataFeed.Entries entries) {
                     entries.entries().forEach(entry -> next.set(entry.index() + 1));
@@ -131,7 +132,7 @@ class MetadataStreamTest {
   void whoIsTooFarBehindGetsTheWholeStateFirst() {
     try (TalkingNode controller = new TalkingNode("controller", "one")) {
       ClusterImage image = MetadataSnapshot.decode(41, MetadataSnapshot.encode(ClusterImage.EMPTY));
-      controller.serve(Addresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
+      controller.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
       commit(controller, entry(40, 1), entry(41, 1), entry(42, 3));
       try (TalkingNode broker = broker(controller)) {
         MetadataFeed feed = TalkingNode.next(fed);

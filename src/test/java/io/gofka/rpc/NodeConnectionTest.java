@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.protocol.message.CreateTopicsRequest;
@@ -56,7 +56,7 @@ class NodeConnectionTest {
   void connect() {
     controller = new TalkingNode("controller", "one");
     controller.serve(
-        Addresses.CONTROLLER_COMMAND,
+        CommandAddresses.CONTROLLER_COMMAND,
         command -> {
           Promise<CommandResult<?>> reply = Promise.promise();
           arrived.add(reply);

@@ -3,13 +3,13 @@ package io.gofka.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.raft.formation.Ballot;
 import io.gofka.raft.formation.PromiseCall;
 import io.gofka.raft.formation.PromiseRequest;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.rpc.metadata.Leaders;
 import io.gofka.rpc.report.ReportLinks;
 import io.vertx.core.Future;

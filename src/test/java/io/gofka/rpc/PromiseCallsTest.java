@@ -3,7 +3,6 @@ package io.gofka.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
@@ -15,6 +14,7 @@ import io.gofka.raft.formation.Ballot;
 import io.gofka.raft.formation.PromiseCall;
 import io.gofka.raft.formation.PromiseReply;
 import io.gofka.raft.formation.PromiseRequest;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.UUID;

@@ -3,15 +3,15 @@ package io.gofka.rpc;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.command.ProbeNode.Outcome;
 import io.gofka.raft.Hello;
 import io.gofka.raft.core.RaftMessage;
+import io.gofka.raft.shell.RaftAddresses;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -98,12 +98,12 @@ class RaftMessagesTest {
       HostPort there;
       try (TalkingNode b = new TalkingNode("b", "one")) {
         there = b.address();
-        ProbeNode.Result result = a.ask(Addresses.PROBE_NODE, new ProbeNode("b", there));
+        ProbeNode.Result result = a.ask(CommandAddresses.PROBE_NODE, new ProbeNode("b", there));
         assertEquals(Outcome.ANSWERED, result.outcome());
         assertEquals(b.incarnationId, result.incarnationId().orElseThrow());
       }
       assertEquals(
-          Outcome.REFUSED, a.ask(Addresses.PROBE_NODE, new ProbeNode("b", there)).outcome());
+          Outcome.REFUSED, a.ask(CommandAddresses.PROBE_NODE, new ProbeNode("b", there)).outcome());
     }
   }
 
@@ -114,7 +114,7 @@ class RaftMessagesTest {
         ServerSocket still = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       var there = new HostPort("127.0.0.1", still.getLocalPort());
       assertEquals(
-          Outcome.SILENT, a.ask(Addresses.PROBE_NODE, new ProbeNode("b", there)).outcome());
+          Outcome.SILENT, a.ask(CommandAddresses.PROBE_NODE, new ProbeNode("b", there)).outcome());
     }
   }
 }

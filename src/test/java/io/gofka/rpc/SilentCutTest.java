@@ -4,15 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.raft.PeerAddresses;
 import io.gofka.raft.ReplicatedLog.Leadership;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
@@ -36,7 +36,7 @@ class SilentCutTest {
           new PeerAddresses(new TreeMap<>(Map.of("controller", detour))));
       broker.announce(RaftAddresses.LEADERSHIP_CHANGED, new Leadership(1, "controller", false));
       controller.serve(
-          Addresses.BROKER_HEARTBEAT,
+          CommandAddresses.BROKER_HEARTBEAT,
           heartbeat -> {
             cutMs = nowMs();
             cut = true;
@@ -44,7 +44,7 @@ class SilentCutTest {
           });
       Promise<Void> noticed = Promise.promise();
       controller.serve(
-          Addresses.BROKER_STREAM_BROKEN,
+          CommandAddresses.BROKER_STREAM_BROKEN,
           broken -> {
             noticed.complete();
             return Promise.<Void>promise().future();
@@ -55,7 +55,8 @@ class SilentCutTest {
               ApiException.class,
               () ->
                   broker.ask(
-                      Addresses.FORWARD_HEARTBEAT, new BrokerHeartbeat(1, 2, 3, false, false)));
+                      CommandAddresses.FORWARD_HEARTBEAT,
+                      new BrokerHeartbeat(1, 2, 3, false, false)));
       assertEquals(ErrorCode.NETWORK_EXCEPTION, lost.errorCode());
       long tookMs = nowMs() - cutMs;
       assertTrue(tookMs < 4_500, "after " + tookMs + " ms");

@@ -1,8 +1,8 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Addresses;
 import io.gofka.config.ConfigResource;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.controller.MetadataStateMachine;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -239,7 +239,7 @@ final class AgreedMetadata {
                           SimulatedController.of(node)
                               .bus()
                               .request(
-                                  Addresses.BROKER_STREAM_BROKEN,
+                                  CommandAddresses.BROKER_STREAM_BROKEN,
                                   new BrokerHeartbeat.StreamBroken(known.id(), known.epoch())));
                 }
               }

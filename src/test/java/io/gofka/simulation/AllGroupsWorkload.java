@@ -1,8 +1,6 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.ShareAddresses;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.TopicPartition;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
@@ -13,6 +11,8 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
+import io.gofka.share.ShareAddresses;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.StateRequest;
 import io.gofka.simulation.group.AllGroups;
 import io.gofka.simulation.group.Tally;

@@ -1,8 +1,8 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;

@@ -1,7 +1,6 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
@@ -9,6 +8,7 @@ import io.gofka.common.Uuids;
 import io.gofka.config.BrokerConfig;
 import io.gofka.group.message.CommitOffsets;
 import io.gofka.group.message.FetchOffsets;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.table.GroupSettings;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;

@@ -1,11 +1,11 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.group.PlainAssignment;
 import io.gofka.group.message.Bytes;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.message.Heartbeat;
 import io.gofka.group.message.JoinGroup;
 import io.gofka.group.message.JoinGroupResult;

@@ -1,9 +1,6 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ShareAddresses;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
@@ -12,15 +9,18 @@ import io.gofka.config.GofkaKeys;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.record.RecordBatch;
 import io.gofka.record.RecordBatchBuilder;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.partition.message.AcknowledgeRecords;
 import io.gofka.share.partition.message.AcquireRecords;
 import io.gofka.share.partition.message.ShareMember;
 import io.gofka.share.state.LogEpochs;
 import io.gofka.share.state.ShareKey;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.StateOperation;
 import io.gofka.share.state.StateOperation.Initialize;
 import io.gofka.share.state.StateOperation.Write;

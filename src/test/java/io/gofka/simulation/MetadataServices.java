@@ -1,14 +1,15 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.ActiveControllerFound;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.netty.buffer.ByteBuf;
@@ -51,7 +52,7 @@ final class MetadataServices {
   }
 
   ClusterImage currentImage() {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()).result();
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()).result();
   }
 
   /** As this process was last told. */
@@ -61,12 +62,12 @@ final class MetadataServices {
 
   void start() {
     bus.listen(
-        Addresses.METADATA_CHANGED,
+        ImageAddresses.METADATA_CHANGED,
         change -> {
           workload.agreed().checkImage(process.name(), image, change.image());
           image = change.image();
         });
-    bus.serve(Addresses.FORWARD_COMMAND, this::forward);
+    bus.serve(CommandAddresses.FORWARD_COMMAND, this::forward);
     loop.start(new MetadataVerticle(bus));
     loop.start(new ForwardingVerticle(bus, process));
   }
@@ -77,7 +78,7 @@ final class MetadataServices {
       leaderTerm = term;
       leader = name;
       if (!name.isEmpty()) {
-        bus.announce(Addresses.ACTIVE_CONTROLLER_FOUND, new ActiveControllerFound(name));
+        bus.announce(CommandAddresses.ACTIVE_CONTROLLER_FOUND, new ActiveControllerFound(name));
       }
     }
   }
@@ -142,7 +143,7 @@ final class MetadataServices {
     return askLeader(
             there ->
                 there.request(
-                    Addresses.CONTROLLER_COMMAND,
+                    CommandAddresses.CONTROLLER_COMMAND,
                     new CommandRequest<>(
                         command,
                         command.decode(bytes, version),
@@ -175,7 +176,7 @@ final class MetadataServices {
   @SuppressWarnings("unchecked") // A command is answered with what its type says.
   <Q, R> Future<CommandResult<R>> ask(Command<Q, R> command, Q asked, int timeoutMs) {
     return bus.request(
-            Addresses.ASK_CONTROLLER,
+            CommandAddresses.ASK_CONTROLLER,
             new CommandRequest<>(command, asked, Principal.ANONYMOUS, timeoutMs))
         .map(result -> (CommandResult<R>) result);
   }

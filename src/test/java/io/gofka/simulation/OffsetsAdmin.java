@@ -1,11 +1,11 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.group.message.DeleteGroups;
 import io.gofka.group.message.DeleteOffsets;
+import io.gofka.group.message.GroupAddresses;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,18 +1,18 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.ShareAddresses;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.config.BrokerConfig;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.log.message.LogShards;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.deadletter.AppendDeadLetters;
 import io.gofka.share.deadletter.DeadLetterVerticle;
 import io.gofka.share.partition.SharePartitionCount;
 import io.gofka.share.partition.SharePartitionsVerticle;
 import io.gofka.share.state.ShareCoordinatorVerticle;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.ShareStateRouterVerticle;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;

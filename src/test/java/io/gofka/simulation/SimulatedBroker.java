@@ -1,23 +1,24 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.MetadataFollowerVerticle;
 import io.gofka.raft.LogEntry;
 import io.gofka.raft.NodeStatus;
 import io.gofka.raft.Snapshot;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,13 +115,13 @@ final class SimulatedBroker extends SimulatedProcess {
     services
         .bus()
         .listen(
-            Addresses.BROKER_LEASE,
+            ImageAddresses.BROKER_LEASE,
             announced -> {
               lease = announced;
               workload.agreed().checkLease(this);
             });
     services.bus().serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status()));
-    services.bus().serve(Addresses.FORWARD_HEARTBEAT, this::sendHeartbeat);
+    services.bus().serve(CommandAddresses.FORWARD_HEARTBEAT, this::sendHeartbeat);
     services.loop().start(new MetadataFollowerVerticle(services.bus()));
     RegisterBroker command =
         new RegisterBroker(
@@ -219,7 +220,7 @@ final class SimulatedBroker extends SimulatedProcess {
                     new ApiException(ErrorCode.NETWORK_EXCEPTION, "its stream has ended"));
               }
               lastBeatHeard = number;
-              return there.request(Addresses.BROKER_HEARTBEAT, heartbeat);
+              return there.request(CommandAddresses.BROKER_HEARTBEAT, heartbeat);
             },
             workload.lifecycleSettings().sessionTimeoutMs());
     return answer
@@ -299,7 +300,7 @@ final class SimulatedBroker extends SimulatedProcess {
       fedSoFar =
           fedSoFar.compose(
               before -> {
-                Future<Long> taken = services.bus().request(Addresses.METADATA_FEED, feed);
+                Future<Long> taken = services.bus().request(CommandAddresses.METADATA_FEED, feed);
                 return taken;
               });
     }

@@ -1,8 +1,8 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.controller.ControllerVerticle;
 import io.gofka.raft.LogEntry;
@@ -67,7 +67,7 @@ final class SimulatedController implements Application, ReplicatedLog {
   @Override
   public void start() {
     services.start();
-    bus().serve(Addresses.PROBE_NODE, this::probe);
+    bus().serve(CommandAddresses.PROBE_NODE, this::probe);
     var random = node.world().random().split();
     ControllerVerticle controller =
         new ControllerVerticle(

@@ -1,16 +1,14 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ReplicaAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.disk.MemoryDisk;
 import io.gofka.group.SimulatedCoordinator;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.shard.SimulatedShard;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.replica.ChangeIsrs;
 import io.gofka.replica.FindLeaderEpochs;
@@ -19,6 +17,7 @@ import io.gofka.replica.IsrChange;
 import io.gofka.replica.IsrVerticle;
 import io.gofka.replica.LeaderMessage;
 import io.gofka.replica.LeadershipVerticle;
+import io.gofka.replica.ReplicaAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
@@ -69,9 +68,9 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
         .services()
         .loop()
         .start(new LeadershipVerticle(bus, new LogShards(1), broker.registration().brokerEpoch()));
-    bus.serve(Addresses.FIND_LEADER_EPOCHS_ELSEWHERE, this::findLeaderEpochs);
+    bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, this::findLeaderEpochs);
     bus.listen(
-        Addresses.METADATA_CHANGED,
+        ImageAddresses.METADATA_CHANGED,
         change -> {
           if (started) {
             shard.onChange(change);
@@ -224,7 +223,7 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
     broker
         .services()
         .bus()
-        .request(TransactionAddresses.TRANSACTION_PARTITIONS_ANYWHERE, asked)
+        .request(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, asked)
         .otherwise(cause -> asked.forAll(ErrorCode.COORDINATOR_NOT_AVAILABLE))
         .onSuccess(errors -> inThisLife(() -> answered.accept(errors)));
   }

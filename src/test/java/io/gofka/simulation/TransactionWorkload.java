@@ -1,17 +1,15 @@
 package io.gofka.simulation;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.TopicPartition;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.GofkaKeys;
 import io.gofka.coordinator.CoordinatorPartitions;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -19,6 +17,7 @@ import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.support.Requests;
 import io.gofka.transaction.OrphanVerticle;
 import io.gofka.transaction.SimulatedTransactionLog;
+import io.gofka.transaction.TransactionAddresses;
 import io.gofka.transaction.TransactionCoordinatorVerticle;
 import io.gofka.transaction.TransactionRouterVerticle;
 import io.gofka.transaction.TransactionSettings;
@@ -63,9 +62,9 @@ final class TransactionWorkload extends ReplicationWorkload {
       Set.of(
           TransactionAddresses.TRANSACTION_INIT_PRODUCER,
           TransactionAddresses.TRANSACTION_PARTITIONS,
-          Addresses.TRANSACTION_PARTITIONS_ELSEWHERE,
+          TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
           TransactionAddresses.TRANSACTION_END,
-          Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
+          TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
           GroupAddresses.GROUP_COMMIT_IN_TRANSACTION,
           GroupAddresses.GROUP_END_TRANSACTION,
           LogAddresses.LOG_APPEND.at(0),
@@ -174,7 +173,7 @@ final class TransactionWorkload extends ReplicationWorkload {
     SimulatedLoop loop = broker.services().loop();
     bus.observe((address, message, answer) -> onRequest(broker, address, message, answer));
     bus.serve(
-        Addresses.TRANSACTION_PARTITIONS_ELSEWHERE,
+        TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
         asked ->
             ask(
                 broker,
@@ -182,7 +181,7 @@ final class TransactionWorkload extends ReplicationWorkload {
                 TransactionAddresses.TRANSACTION_PARTITIONS,
                 asked.request()));
     bus.serve(
-        Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
+        TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
         asked ->
             ask(
                 broker,

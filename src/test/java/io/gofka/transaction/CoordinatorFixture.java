@@ -2,7 +2,6 @@ package io.gofka.transaction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.CoordinatorCore;
@@ -12,6 +11,7 @@ import io.gofka.coordinator.Step;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
@@ -240,7 +240,7 @@ final class CoordinatorFixture implements CoordinatorHost {
 
   @SuppressWarnings("unchecked") // The type of the message tells that of the reply.
   private void onAsk(Effect.Ask<TransactionRecord, ?, ?> ask) {
-    if (ask.message() instanceof Addresses.NextProducerId) {
+    if (ask.message() instanceof CommandAddresses.NextProducerId) {
       var reply = (Step.Reply<TransactionRecord, Long>) ask.reply();
       perform(
           hasProducerIds

@@ -4,10 +4,10 @@ import io.gofka.api.ApiRegistry;
 import io.gofka.api.BrokerContext;
 import io.gofka.api.Reply;
 import io.gofka.api.RequestContext;
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.security.Operation;
@@ -46,6 +46,7 @@ public final class AclApis {
     require(node, client, Operation.ALTER);
     return node.askController(command, request, Command.DEFAULT_TIMEOUT_MS, client)
         .compose(
-            response -> node.bus().delivered(Addresses.METADATA_CHANGED).map(Reply.of(response)));
+            response ->
+                node.bus().delivered(ImageAddresses.METADATA_CHANGED).map(Reply.of(response)));
   }
 }

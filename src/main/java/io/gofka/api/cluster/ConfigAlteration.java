@@ -2,13 +2,13 @@ package io.gofka.api.cluster;
 
 import io.gofka.api.BrokerContext;
 import io.gofka.api.RequestContext;
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.config.ConfigResource;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Alteration.Change;
 import io.gofka.metadata.command.Alteration.Replacement;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.security.Operation;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -99,7 +99,8 @@ final class ConfigAlteration<T> {
         } else if (concernsSockets(alteration)) {
           checked =
               checked
-                  .compose(next -> broker.bus().request(Addresses.CHECK_ALTERATION, alteration))
+                  .compose(
+                      next -> broker.bus().request(CommandAddresses.CHECK_ALTERATION, alteration))
                   .onSuccess(possible -> forController.add(position))
                   .otherwise(
                       cause -> {

@@ -1,12 +1,12 @@
 package io.gofka.api.data;
 
 import io.gofka.api.BrokerContext;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Payload;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.CompleteRead;
 import io.gofka.log.message.ReadRecords.Form;

@@ -5,7 +5,6 @@ import io.gofka.api.BrokerContext;
 import io.gofka.api.ClientSoftware;
 import io.gofka.api.Reply;
 import io.gofka.api.RequestContext;
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Uuids;
 import io.gofka.protocol.ApiMessage;
@@ -14,6 +13,7 @@ import io.gofka.protocol.message.GetTelemetrySubscriptionsResponse;
 import io.gofka.record.compression.Codec;
 import io.gofka.telemetry.OtlpMetrics;
 import io.gofka.telemetry.RequestedMetrics;
+import io.gofka.telemetry.TelemetryAddresses;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.UUID;
@@ -42,7 +42,7 @@ public final class GetTelemetrySubscriptionsHandler
         request.clientInstanceId().equals(Uuids.ZERO) ? Uuids.random() : request.clientInstanceId();
     return broker
         .bus()
-        .request(Addresses.TELEMETRY_SUBSCRIPTION, software.traits(id, context))
+        .request(TelemetryAddresses.TELEMETRY_SUBSCRIPTION, software.traits(id, context))
         .map(requested -> Reply.of(response(id, requested)));
   }
 

@@ -5,12 +5,12 @@ import io.gofka.api.BrokerContext;
 import io.gofka.api.ClientSoftware;
 import io.gofka.api.Reply;
 import io.gofka.api.RequestContext;
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.PushTelemetryRequest;
 import io.gofka.protocol.message.PushTelemetryResponse;
 import io.gofka.telemetry.MetricsPush;
+import io.gofka.telemetry.TelemetryAddresses;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
@@ -37,7 +37,7 @@ public final class PushTelemetryHandler implements ApiHandler<PushTelemetryReque
             copy(request.metrics()));
     return broker
         .bus()
-        .request(Addresses.TELEMETRY_PUSH, push)
+        .request(TelemetryAddresses.TELEMETRY_PUSH, push)
         .map(accepted -> Reply.of(new PushTelemetryResponse()));
   }
 

@@ -4,7 +4,6 @@ import io.gofka.api.ApiHandler;
 import io.gofka.api.BrokerContext;
 import io.gofka.api.Reply;
 import io.gofka.api.RequestContext;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
@@ -15,6 +14,7 @@ import io.gofka.record.EndTxnMarker;
 import io.gofka.security.Operation;
 import io.gofka.security.ResourceType;
 import io.gofka.transaction.EndTransaction;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 
 /**

@@ -5,13 +5,12 @@ import io.gofka.api.BrokerContext;
 import io.gofka.api.LogLimiter;
 import io.gofka.api.Reply;
 import io.gofka.api.RequestContext;
-import io.gofka.bus.Addresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.decision.Features;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.InitProducerIdRequest;
@@ -19,6 +18,7 @@ import io.gofka.protocol.message.InitProducerIdResponse;
 import io.gofka.security.Operation;
 import io.gofka.security.ResourceType;
 import io.gofka.transaction.InitProducer;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 import java.util.Locale;
 import java.util.Optional;
@@ -70,7 +70,7 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
     }
     return broker
         .bus()
-        .request(Addresses.NEXT_PRODUCER_ID, new Addresses.NextProducerId())
+        .request(CommandAddresses.NEXT_PRODUCER_ID, new CommandAddresses.NextProducerId())
         .map(id -> Reply.of(new InitProducerIdResponse().producerId(id).producerEpoch((short) 0)));
   }
 

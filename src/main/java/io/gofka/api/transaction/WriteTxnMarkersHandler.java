@@ -5,7 +5,6 @@ import io.gofka.api.BrokerContext;
 import io.gofka.api.PartitionLookup;
 import io.gofka.api.Reply;
 import io.gofka.api.RequestContext;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -24,6 +23,7 @@ import io.gofka.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicR
 import io.gofka.record.EndTxnMarker;
 import io.gofka.security.Operation;
 import io.gofka.security.ResourceType;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

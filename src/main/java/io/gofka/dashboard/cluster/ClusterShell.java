@@ -1,6 +1,5 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -15,6 +14,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
+import io.gofka.network.NetworkAddresses;
 import io.gofka.rpc.report.PassedCall;
 import io.gofka.rpc.report.ReportAsked;
 import io.gofka.rpc.report.ReportFrame;
@@ -106,7 +106,7 @@ public final class ClusterShell implements Cluster {
   /** Has a broker answer a {@link io.gofka.network.RelayedRequest}. */
   public Future<Buffer> relay(String nodeId, Buffer request, long timeoutMs) {
     if (nodeId.equals(selfNodeId)) {
-      return bus.request(Addresses.RELAYED_REQUEST, request);
+      return bus.request(NetworkAddresses.RELAYED_REQUEST, request);
     }
     HostPort address = otherAddresses().get(nodeId);
     return address == null
@@ -196,7 +196,7 @@ public final class ClusterShell implements Cluster {
     }
   }
 
-  /** See {@link Addresses#DASHBOARD_REPORT}. */
+  /** See {@code ReportAddresses.DASHBOARD_REPORT}. */
   public Future<ReportFrame> report(ReportAsked asked) {
     try {
       return own.next(asked);
@@ -205,7 +205,7 @@ public final class ClusterShell implements Cluster {
     }
   }
 
-  /** See {@link Addresses#DASHBOARD_CALL}. */
+  /** See {@code ReportAddresses.DASHBOARD_CALL}. */
   public Future<Buffer> answer(PassedCall passed) {
     JsonObject request;
     try {

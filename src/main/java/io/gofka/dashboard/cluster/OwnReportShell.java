@@ -66,7 +66,7 @@ final class OwnReportShell {
   }
 
   /**
-   * See {@link io.gofka.bus.Addresses#DASHBOARD_REPORT}.
+   * See {@link io.gofka.rpc.report.ReportAddresses#DASHBOARD_REPORT}.
    *
    * @throws io.gofka.common.ApiException when the request can't be read
    */

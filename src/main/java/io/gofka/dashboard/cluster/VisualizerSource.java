@@ -1,8 +1,8 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.HostPort;
+import io.gofka.rpc.report.ReportAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class VisualizerSource implements ReportSource {
 
   @Override
   public Future<JsonObject> read(JsonObject interest) {
-    return bus.request(Addresses.VISUALIZERS, new Addresses.Visualizers())
+    return bus.request(ReportAddresses.VISUALIZERS, new ReportAddresses.Visualizers())
         .map(
             known -> {
               JsonObject section = new JsonObject();

@@ -1,15 +1,15 @@
 package io.gofka.group.share;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.log.message.FindEndOffsets;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.metadata.image.ClusterImage;

@@ -2,12 +2,11 @@ package io.gofka.group.share;
 
 import static io.gofka.group.share.DescribeShareOffsets.UNKNOWN;
 
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.Step;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.share.DescribeShareOffsets.Offset;
 import io.gofka.group.share.DescribeShareOffsets.Query;
 import io.gofka.group.share.DescribeShareOffsets.Result;
@@ -16,6 +15,7 @@ import io.gofka.log.message.FindEndOffsets;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.share.state.ShareKey;
 import io.gofka.share.state.ShareState;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.StateOperation;
 import io.gofka.share.state.StateOperation.ReadSummary;
 import io.gofka.share.state.StateRequest;

@@ -1,6 +1,5 @@
 package io.gofka.group.share;
 
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
@@ -12,6 +11,7 @@ import io.gofka.group.share.ShareRecords.StatePartitionsRecord;
 import io.gofka.group.table.GroupRecord;
 import io.gofka.group.table.GroupTimer;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.StateOperation;
 import io.gofka.share.state.StateRequest;
 import io.gofka.share.state.StateResult;

@@ -1,8 +1,6 @@
 package io.gofka.log.shard;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.log.compact.Throttle;
@@ -10,8 +8,11 @@ import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.CleanerLimits;
 import io.gofka.log.message.FindDirtiestLog;
 import io.gofka.log.message.FindDirtiestLog.DirtyLog;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.platform.PlatformAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -72,11 +73,11 @@ public final class LogCleanerVerticle extends VerticleBase {
     if (!staticConfig.logCleanerEnable()) {
       return Future.succeededFuture();
     }
-    return bus.listen(Addresses.METADATA_CHANGED, change -> use(change.image()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> use(change.image()))
         .compose(v -> bus.listen(LogAddresses.LOG_CLEANING_ENDED, ended -> onEnded()))
-        .compose(v -> bus.listen(Addresses.CLOCK_MOVED, moved -> onClockMoved()))
+        .compose(v -> bus.listen(PlatformAddresses.CLOCK_MOVED, moved -> onClockMoved()))
         .compose(v -> bus.serve(LogAddresses.LOG_AWAIT_CLEAN, request -> awaitClean()))
-        .compose(v -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(
             image -> {
               use(image);

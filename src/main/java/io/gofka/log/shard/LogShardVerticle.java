@@ -1,11 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ReplicaAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -17,6 +13,7 @@ import io.gofka.log.disk.FileWriteBack;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.WriteBack;
 import io.gofka.log.message.CleanLog;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
@@ -26,13 +23,16 @@ import io.gofka.log.partition.TopicLogConfigs;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.replica.ChangeIsrs;
 import io.gofka.replica.FollowerMessage;
 import io.gofka.replica.FromFollower;
 import io.gofka.replica.FromLeader;
 import io.gofka.replica.IsrChange;
 import io.gofka.replica.LeaderMessage;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.replica.ReplicasUnusable;
 import io.gofka.replica.ToFollower;
 import io.gofka.replica.ToLeader;
@@ -171,12 +171,12 @@ public final class LogShardVerticle extends VerticleBase {
     writes =
         vertx.createSharedWorkerExecutor(
             name + "-writes", WRITE_THREADS, MAX_WORK_MINUTES, TimeUnit.MINUTES);
-    return bus.listen(Addresses.METADATA_CHANGED, this::onChange)
-        .compose(v -> bus.listen(Addresses.CLOCK_MOVED, moved -> onClockMoved()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+        .compose(v -> bus.listen(PlatformAddresses.CLOCK_MOVED, moved -> onClockMoved()))
         .compose(v -> ordered.executeBlocking(this::readDirectories))
         .compose(
             found ->
-                bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
                     .compose(image -> recover(found, image)))
         .compose(v -> serveAll())
         .onSuccess(v -> setPeriodicTidy());
@@ -588,7 +588,7 @@ public final class LogShardVerticle extends VerticleBase {
     public void askTransactionCoordinator(
         PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {
       run(
-          bus.request(TransactionAddresses.TRANSACTION_PARTITIONS_ANYWHERE, asked),
+          bus.request(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, asked),
           answered,
           failure -> answered.accept(asked.forAll(ErrorCode.COORDINATOR_NOT_AVAILABLE)));
     }

@@ -1,10 +1,10 @@
 package io.gofka.metadata.controller;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.command.RegisterBroker;
@@ -108,7 +108,8 @@ final class BrokerLivenessShell {
     if (predecessor == Predecessor.ALIVE) {
       return Future.failedFuture(duplicate(former));
     }
-    return bus.request(Addresses.PROBE_NODE, new ProbeNode(former.nodeId(), former.address().get()))
+    return bus.request(
+            CommandAddresses.PROBE_NODE, new ProbeNode(former.nodeId(), former.address().get()))
         .compose(
             result -> {
               controller.checkLeading();
@@ -261,7 +262,7 @@ final class BrokerLivenessShell {
 
   private void probe(ProbeWanted probe) {
     long inTerm = controller.term();
-    bus.request(Addresses.PROBE_NODE, new ProbeNode(probe.nodeId(), probe.address()))
+    bus.request(CommandAddresses.PROBE_NODE, new ProbeNode(probe.nodeId(), probe.address()))
         .otherwise(new ProbeNode.Result(ProbeNode.Outcome.SILENT, Optional.empty()))
         .onSuccess(
             result -> {

@@ -1,6 +1,5 @@
 package io.gofka.metadata.controller;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -8,6 +7,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
 import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.AskToStop;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.controller.MetadataStateMachine.Prepared;
@@ -17,6 +17,7 @@ import io.gofka.metadata.decision.PartitionSweep;
 import io.gofka.metadata.decision.Steps;
 import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.record.MetadataRecord;
@@ -173,9 +174,9 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   public Future<?> start() {
     return Future.all(
             List.of(
-                bus.serve(Addresses.CONTROLLER_COMMAND, request -> decide(request.asked())),
-                bus.serve(Addresses.BROKER_HEARTBEAT, brokers::onHeartbeat),
-                bus.serve(Addresses.BROKER_STREAM_BROKEN, brokers::onStreamBroken)))
+                bus.serve(CommandAddresses.CONTROLLER_COMMAND, request -> decide(request.asked())),
+                bus.serve(CommandAddresses.BROKER_HEARTBEAT, brokers::onHeartbeat),
+                bus.serve(CommandAddresses.BROKER_STREAM_BROKEN, brokers::onStreamBroken)))
         .compose(served -> Future.fromCompletionStage(log.open(this), context))
         .compose(opened -> onceLoaded())
         .compose(loaded -> leading ? clusterNamed.future() : Future.succeededFuture())
@@ -192,9 +193,9 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   public Future<?> stop() {
     return Future.all(
             List.of(
-                bus.withdraw(Addresses.CONTROLLER_COMMAND),
-                bus.withdraw(Addresses.BROKER_HEARTBEAT),
-                bus.withdraw(Addresses.BROKER_STREAM_BROKEN)))
+                bus.withdraw(CommandAddresses.CONTROLLER_COMMAND),
+                bus.withdraw(CommandAddresses.BROKER_HEARTBEAT),
+                bus.withdraw(CommandAddresses.BROKER_STREAM_BROKEN)))
         .compose(withdrawn -> Future.fromCompletionStage(log.close(), context));
   }
 
@@ -586,7 +587,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   }
 
   private void announce(ImageChange change) {
-    announced = bus.request(Addresses.METADATA_COMMITTED, change);
+    announced = bus.request(ImageAddresses.METADATA_COMMITTED, change);
   }
 
   private static boolean isNotActive(Throwable cause) {

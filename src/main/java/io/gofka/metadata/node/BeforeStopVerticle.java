@@ -1,6 +1,5 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -9,8 +8,10 @@ import io.gofka.common.Principal;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.AskToStop.Answer;
 import io.gofka.metadata.command.AskToStop.Kind;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.ImageAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -52,15 +53,16 @@ public final class BeforeStopVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.serve(Addresses.BEFORE_STOP, this::await)
-        .compose(next -> bus.serve(Addresses.STOPPING, stopping -> onStopping()));
+    return bus.serve(CommandAddresses.BEFORE_STOP, this::await)
+        .compose(next -> bus.serve(CommandAddresses.STOPPING, stopping -> onStopping()));
   }
 
   @Override
   public Future<?> stop() {
     forPermit.letGo(); // It stops already.
     forAdvice.letGo();
-    return Future.all(bus.withdraw(Addresses.BEFORE_STOP), bus.withdraw(Addresses.STOPPING));
+    return Future.all(
+        bus.withdraw(CommandAddresses.BEFORE_STOP), bus.withdraw(CommandAddresses.STOPPING));
   }
 
   private Future<Answer> await(AskToStop.Await request) {
@@ -138,7 +140,7 @@ public final class BeforeStopVerticle extends VerticleBase {
           .map(current::onAnswer)
           .recover(
               cause ->
-                  bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+                  bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
                       .map(
                           image ->
                               current.onFailure(

@@ -1,12 +1,11 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
@@ -16,6 +15,7 @@ import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle.Beat;
 import io.gofka.metadata.node.BrokerLifecycle.Effect;
@@ -23,7 +23,9 @@ import io.gofka.metadata.node.BrokerLifecycle.Refused;
 import io.gofka.metadata.node.BrokerLifecycle.Register;
 import io.gofka.metadata.node.BrokerLifecycle.State;
 import io.gofka.metadata.node.BrokerLifecycle.StateChanged;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.NodeStatus;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -99,10 +101,13 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     lifecycle = new BrokerLifecycle(settings, random, nowMs());
-    return bus.listen(Addresses.METADATA_CHANGED, change -> onImage(change.image()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
         .compose(
-            next -> bus.listen(Addresses.FAULTS_CHANGED, faults -> silent = faults.brokerSilent()))
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+            next ->
+                bus.listen(PlatformAddresses.FAULTS_CHANGED, faults -> silent = faults.brokerSilent()))
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             image -> {
               onImage(image);
@@ -137,7 +142,7 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
     return onLoop(
         () -> {
           // Whoever has started since the registration would take the broker for a lone one.
-          bus.announce(Addresses.BROKER_LEASE, announcedLease);
+          bus.announce(ImageAddresses.BROKER_LEASE, announcedLease);
           if (change(endpoints, security)) {
             perform(lifecycle.onChanged(nowMs()));
           }
@@ -281,7 +286,7 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
     BrokerLease lease = lifecycle.lease();
     if (!lease.equals(announcedLease)) {
       announcedLease = lease;
-      bus.announce(Addresses.BROKER_LEASE, lease);
+      bus.announce(ImageAddresses.BROKER_LEASE, lease);
     }
   }
 
@@ -360,11 +365,11 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
     if (silent) {
       return; // As if it had got lost: the next one replaces it.
     }
-    bus.request(Addresses.BROKER_HEARTBEAT, beat.heartbeat())
+    bus.request(CommandAddresses.BROKER_HEARTBEAT, beat.heartbeat())
         .recover(
             cause ->
                 isElsewhere(asApiException(cause).errorCode())
-                    ? bus.request(Addresses.FORWARD_HEARTBEAT, beat.heartbeat())
+                    ? bus.request(CommandAddresses.FORWARD_HEARTBEAT, beat.heartbeat())
                     : Future.failedFuture(cause))
         .onComplete(
             reply ->

@@ -1,6 +1,5 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
@@ -9,6 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.AwaitMetadata;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.vertx.core.Future;
@@ -73,7 +73,7 @@ public final class ForwardingVerticle extends VerticleBase {
 
   /**
    * Sends a command to the active controller, with the default timeout; see {@link
-   * Addresses#ASK_CONTROLLER}.
+   * CommandAddresses#ASK_CONTROLLER}.
    */
   public static <Q, R> Future<R> ask(Bus bus, Command<Q, R> command, Q asked, Principal principal) {
     return ask(bus, new CommandRequest<>(command, asked, principal, Command.DEFAULT_TIMEOUT_MS));
@@ -81,7 +81,7 @@ public final class ForwardingVerticle extends VerticleBase {
 
   /** The same with the timeout of the request. */
   public static <Q, R> Future<R> ask(Bus bus, CommandRequest<Q, R> request) {
-    return bus.request(Addresses.ASK_CONTROLLER, request)
+    return bus.request(CommandAddresses.ASK_CONTROLLER, request)
         .map(result -> ForwardingVerticle.<R>typed(result).reply());
   }
 
@@ -93,13 +93,13 @@ public final class ForwardingVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(Addresses.ASK_CONTROLLER, request -> bring(request).map(result -> result)),
-        bus.listen(Addresses.ACTIVE_CONTROLLER_FOUND, found -> tryAllNow()));
+        bus.serve(CommandAddresses.ASK_CONTROLLER, request -> bring(request).map(result -> result)),
+        bus.listen(CommandAddresses.ACTIVE_CONTROLLER_FOUND, found -> tryAllNow()));
   }
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(Addresses.ASK_CONTROLLER);
+    return bus.withdraw(CommandAddresses.ASK_CONTROLLER);
   }
 
   private <Q, R> Future<CommandResult<R>> bring(CommandRequest<Q, R> request) {
@@ -137,7 +137,7 @@ public final class ForwardingVerticle extends VerticleBase {
   }
 
   private <Q, R> void attempt(PendingCommand<Q, R> pending) {
-    bus.request(Addresses.CONTROLLER_COMMAND, pending.request)
+    bus.request(CommandAddresses.CONTROLLER_COMMAND, pending.request)
         .recover(
             cause -> {
               if (!isElsewhere(cause)) {
@@ -178,7 +178,7 @@ public final class ForwardingVerticle extends VerticleBase {
       pending.isForwarded = true;
       forwarded++;
     }
-    return bus.request(Addresses.FORWARD_COMMAND, pending.request.within((int) leftMs));
+    return bus.request(CommandAddresses.FORWARD_COMMAND, pending.request.within((int) leftMs));
   }
 
   /**
@@ -217,7 +217,7 @@ public final class ForwardingVerticle extends VerticleBase {
     endForwarding(pending);
     pending.lastRefusal = "it was executed, but this node's metadata does not include it yet";
     int leftMs = (int) Math.max(1, pending.deadlineMs - nowMs());
-    bus.request(Addresses.METADATA_AWAIT, new AwaitMetadata(result.metadataOffset(), leftMs))
+    bus.request(CommandAddresses.METADATA_AWAIT, new AwaitMetadata(result.metadataOffset(), leftMs))
         .onComplete(image -> pending.answer.tryComplete(result), pending.answer::tryFail);
   }
 

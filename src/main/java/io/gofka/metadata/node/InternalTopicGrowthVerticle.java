@@ -1,6 +1,5 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
@@ -8,6 +7,7 @@ import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicGrowth.Move;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
@@ -52,8 +52,10 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.listen(Addresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(this::onImage);
   }
 

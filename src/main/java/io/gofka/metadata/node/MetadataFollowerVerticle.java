@@ -1,19 +1,21 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.NodeFaults;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.command.MetadataFeed.ActiveController;
 import io.gofka.metadata.command.MetadataFeed.Entries;
 import io.gofka.metadata.command.MetadataFeed.WholeState;
 import io.gofka.metadata.controller.MetadataStateMachine;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.LogEntry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -51,13 +53,13 @@ public final class MetadataFollowerVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.serve(Addresses.METADATA_FEED, this::onFeedUnlessSilent)
-        .compose(next -> bus.listen(Addresses.FAULTS_CHANGED, this::onFaults));
+    return bus.serve(CommandAddresses.METADATA_FEED, this::onFeedUnlessSilent)
+        .compose(next -> bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults));
   }
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(Addresses.METADATA_FEED);
+    return bus.withdraw(CommandAddresses.METADATA_FEED);
   }
 
   private void onFaults(NodeFaults faults) {
@@ -121,7 +123,7 @@ public final class MetadataFollowerVerticle extends VerticleBase {
   }
 
   private Future<Long> announce(ImageChange change) {
-    return bus.request(Addresses.METADATA_COMMITTED, change).map(announced -> next());
+    return bus.request(ImageAddresses.METADATA_COMMITTED, change).map(announced -> next());
   }
 
   private long next() {

@@ -1,11 +1,12 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.AwaitMetadata;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -42,17 +43,17 @@ public final class MetadataVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(Addresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
-        bus.serve(Addresses.METADATA_AWAIT, this::await),
-        bus.serve(Addresses.METADATA_COMMITTED, this::onCommitted));
+        bus.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
+        bus.serve(CommandAddresses.METADATA_AWAIT, this::await),
+        bus.serve(ImageAddresses.METADATA_COMMITTED, this::onCommitted));
   }
 
   @Override
   public Future<?> stop() {
     return Future.all(
-        bus.withdraw(Addresses.METADATA_IMAGE),
-        bus.withdraw(Addresses.METADATA_AWAIT),
-        bus.withdraw(Addresses.METADATA_COMMITTED));
+        bus.withdraw(ImageAddresses.METADATA_IMAGE),
+        bus.withdraw(CommandAddresses.METADATA_AWAIT),
+        bus.withdraw(ImageAddresses.METADATA_COMMITTED));
   }
 
   private Future<ClusterImage> await(AwaitMetadata asked) {
@@ -94,7 +95,7 @@ public final class MetadataVerticle extends VerticleBase {
               image.metadataOffset()));
     }
     image = change.image();
-    bus.announce(Addresses.METADATA_CHANGED, change);
+    bus.announce(ImageAddresses.METADATA_CHANGED, change);
     Waiting reached = new Waiting(image.metadataOffset(), Long.MAX_VALUE);
     while (!waiting.isEmpty() && waiting.firstKey().compareTo(reached) <= 0) {
       waiting.pollFirstEntry().getValue().complete(image);

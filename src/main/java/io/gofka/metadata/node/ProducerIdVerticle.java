@@ -1,10 +1,10 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.node.ProducerIdSupply.BlockWanted;
@@ -36,7 +36,7 @@ public final class ProducerIdVerticle extends VerticleBase {
   public Future<?> start() {
     perform(supply.onStart());
     return bus.serve(
-        Addresses.NEXT_PRODUCER_ID,
+        CommandAddresses.NEXT_PRODUCER_ID,
         asked -> {
           Promise<Long> asker = Promise.promise();
           perform(supply.onAsked(asker));
@@ -46,7 +46,7 @@ public final class ProducerIdVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(Addresses.NEXT_PRODUCER_ID);
+    return bus.withdraw(CommandAddresses.NEXT_PRODUCER_ID);
   }
 
   private void perform(List<Effect<Promise<Long>>> effects) {

@@ -1,6 +1,5 @@
 package io.gofka.node.listener;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -15,7 +14,9 @@ import io.gofka.config.SecurityProtocol;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Alteration.Change;
 import io.gofka.metadata.command.Alteration.Replacement;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.network.ConnectionLimits;
 import io.gofka.node.StartException;
@@ -36,8 +37,8 @@ import org.slf4j.LoggerFactory;
  * dynamic settings that were altered before the start or while the broker runs.
  *
  * <p>An alteration sent to this broker is tested before it is stored ({@link
- * Addresses#CHECK_ALTERATION}). A stored value that can't be applied changes nothing while the
- * broker runs. At the start, those stored listeners are opened that can be; if there are none,
+ * CommandAddresses#CHECK_ALTERATION}). A stored value that can't be applied changes nothing while
+ * the broker runs. At the start, those stored listeners are opened that can be; if there are none,
  * those of the file: without any listener, the stored value could not be corrected.
  *
  * <p>Confined to one event loop.
@@ -80,15 +81,17 @@ public final class BrokerListeners {
 
   /** Opens the listeners and then follows the metadata. Called on the event loop of this object. */
   public Future<Void> open() {
-    return bus.listen(Addresses.METADATA_CHANGED, this::onChange)
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             current -> {
               image = current.metadataOffset() >= image.metadataOffset() ? current : image;
               List<Map<String, String>> stored = stored();
               return openFirst(config()).compose(opened -> catchUp(stored));
             })
-        .compose(caughtUp -> bus.serve(Addresses.CHECK_ALTERATION, this::check));
+        .compose(caughtUp -> bus.serve(CommandAddresses.CHECK_ALTERATION, this::check));
   }
 
   /** Applies what was altered while the listeners were being opened. */

@@ -1,12 +1,13 @@
 package io.gofka.node.listener;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.quota.ClientQuotas;
+import io.gofka.quota.QuotaAddresses;
 import io.gofka.quota.QuotaRules;
 import io.gofka.quota.QuotaWindow;
 import io.vertx.core.Future;
@@ -45,15 +46,17 @@ public final class QuotaVerticle extends VerticleBase {
   public Future<?> start() {
     quotas.limitConnections(configured.maxConnectionCreationRate());
     vertx.setPeriodic(FORGET_INTERVAL_MS, timer -> quotas.forgetIdle(Clock.SYSTEM.nowMs()));
-    return bus.listen(Addresses.METADATA_CHANGED, change -> use(change.image()))
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> use(change.image()))
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             current -> {
               if (current.metadataOffset() >= image.metadataOffset()) {
                 use(current);
               }
               return bus.serve(
-                  Addresses.QUOTA_MEASURE,
+                  QuotaAddresses.QUOTA_MEASURE,
                   asked -> Future.succeededFuture(quotas.measure(asked, Clock.SYSTEM.nowMs())));
             });
   }

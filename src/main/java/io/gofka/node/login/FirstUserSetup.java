@@ -2,13 +2,13 @@ package io.gofka.node.login;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.FirstUsers;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.StartException;
@@ -40,7 +40,7 @@ public final class FirstUserSetup {
    * @param passwords by user
    */
   public static Future<Void> run(Vertx vertx, Bus bus, Map<String, String> passwords) {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .compose(image -> create(vertx, bus, notYetTaken(image, passwords)))
         .recover(
             cause ->
@@ -77,7 +77,7 @@ public final class FirstUserSetup {
         .executeBlocking(() -> command(passwords), false)
         .compose(
             users -> ForwardingVerticle.ask(bus, Commands.FIRST_USERS, users, Principal.ANONYMOUS))
-        .compose(created -> bus.delivered(Addresses.METADATA_CHANGED))
+        .compose(created -> bus.delivered(ImageAddresses.METADATA_CHANGED))
         .onSuccess(done -> LOG.info("The cluster now has the users {}", passwords.keySet()));
   }
 

@@ -1,6 +1,5 @@
 package io.gofka.node.login;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -10,10 +9,12 @@ import io.gofka.config.BrokerConfig;
 import io.gofka.config.Listener;
 import io.gofka.config.SaslConfig;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.security.oauth.SigningKeys;
 import io.gofka.security.oauth.TokenRules;
 import io.gofka.security.sasl.BearerMessage;
 import io.gofka.security.sasl.InvalidMessageException;
+import io.gofka.security.sasl.LoginAddresses;
 import io.gofka.security.sasl.LoginResult;
 import io.gofka.security.sasl.LoginResult.Challenge;
 import io.gofka.security.sasl.PasswordCheck;
@@ -79,12 +80,15 @@ public final class LoginVerticle extends VerticleBase {
         issuer(listener);
       }
     }
-    return bus.listen(Addresses.METADATA_CHANGED, change -> image = change.image())
-        .compose(listening -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
-        .onSuccess(now -> image = now.metadataOffset() >= image.metadataOffset() ? now : image)
-        .compose(next -> bus.serve(Addresses.SASL_STEP, inOwnContext(this::evaluate)))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> image = change.image())
         .compose(
-            next -> bus.serve(Addresses.CHECK_PASSWORD, inOwnContext(this::checkForAllListeners)));
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
+        .onSuccess(now -> image = now.metadataOffset() >= image.metadataOffset() ? now : image)
+        .compose(next -> bus.serve(LoginAddresses.SASL_STEP, inOwnContext(this::evaluate)))
+        .compose(
+            next ->
+                bus.serve(LoginAddresses.CHECK_PASSWORD, inOwnContext(this::checkForAllListeners)));
   }
 
   /**
@@ -104,7 +108,8 @@ public final class LoginVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     issuers.values().forEach(IssuerShell::close);
-    return Future.all(bus.withdraw(Addresses.SASL_STEP), bus.withdraw(Addresses.CHECK_PASSWORD));
+    return Future.all(
+        bus.withdraw(LoginAddresses.SASL_STEP), bus.withdraw(LoginAddresses.CHECK_PASSWORD));
   }
 
   private List<String> saslListeners() {

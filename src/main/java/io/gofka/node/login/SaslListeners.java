@@ -1,11 +1,11 @@
 package io.gofka.node.login;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.SaslConfig;
 import io.gofka.network.ListenerLogin;
 import io.gofka.security.audit.AuditLog;
+import io.gofka.security.sasl.LoginAddresses;
 import io.gofka.security.sasl.SaslSettings;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class SaslListeners {
             maxSessionMs,
             sasl.maxReceiveBytes(),
             config.connectionFailedAuthenticationDelayMs()),
-        step -> bus.request(Addresses.SASL_STEP, step),
+        step -> bus.request(LoginAddresses.SASL_STEP, step),
         (client, mechanism, refusal) ->
             audit.loginFailed(
                 refusal.user(), client.remote().getAddress(), mechanism, refusal.forLog()));

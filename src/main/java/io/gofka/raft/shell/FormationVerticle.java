@@ -1,8 +1,6 @@
 package io.gofka.raft.shell;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNode;
@@ -10,6 +8,7 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.common.Uuids;
 import io.gofka.disk.Disk;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.NodeStatus;
 import io.gofka.raft.NodeStatus.Standing;
 import io.gofka.raft.ReplicaKey;
@@ -124,7 +123,7 @@ public final class FormationVerticle extends VerticleBase {
     return Future.all(
             bus.serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status())),
             bus.listen(RaftAddresses.LEADERSHIP_CHANGED, now -> leaderNodeId = now.leaderNodeId()),
-            bus.listen(Addresses.NODES_FOUND, found -> lookForNamesake(found.nodes())))
+            bus.listen(PlatformAddresses.NODES_FOUND, found -> lookForNamesake(found.nodes())))
         .compose(
             served ->
                 self.controllers().isPresent()
@@ -150,7 +149,7 @@ public final class FormationVerticle extends VerticleBase {
     return Future.all(
             shell.start(),
             bus.listen(
-                Addresses.NODES_FOUND,
+                PlatformAddresses.NODES_FOUND,
                 found -> {
                   if (contacts.size() < KnownPeers.MAX_CONTACTS) {
                     contacts.putAll(found.controllers());

@@ -1,7 +1,6 @@
 package io.gofka.raft.shell;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
 import io.gofka.raft.Hello;

@@ -1,10 +1,9 @@
 package io.gofka.raft.shell;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.Hello;
 import io.gofka.raft.PeerAddresses;
 import io.gofka.raft.VoterSet;
@@ -40,7 +39,7 @@ final class PeerSearchShell {
     configured.forEach(search::onHint);
     return Future.all(
             bus.listen(
-                Addresses.NODES_FOUND,
+                PlatformAddresses.NODES_FOUND,
                 found -> {
                   found.controllers().forEach(search::onHint);
                   look();

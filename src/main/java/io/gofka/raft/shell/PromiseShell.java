@@ -1,7 +1,6 @@
 package io.gofka.raft.shell;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.HostPort;

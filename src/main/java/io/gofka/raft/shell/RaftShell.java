@@ -1,14 +1,13 @@
 package io.gofka.raft.shell;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.CommittedEntries;
 import io.gofka.raft.HardState;
 import io.gofka.raft.LogEntry;
@@ -144,8 +143,9 @@ public final class RaftShell implements ReplicatedLog {
                         bus.serve(RaftAddresses.RAFT_REPORT, this::report),
                         bus.serve(RaftAddresses.STEP_DOWN, this::stepDown),
                         bus.listen(
-                            Addresses.FAULTS_CHANGED, faults -> silent = faults.controllerSilent()),
-                        bus.listen(Addresses.NODES_FOUND, this::onFound),
+                            PlatformAddresses.FAULTS_CHANGED,
+                            faults -> silent = faults.controllerSilent()),
+                        bus.listen(PlatformAddresses.NODES_FOUND, this::onFound),
                         search.start(peers.configured()),
                         bus.listen(RaftAddresses.PEER_UNREACHABLE, this::onUnreachable))
                     .compose(

@@ -33,7 +33,9 @@ public final class HeartbeatStream {
     this.links = links;
   }
 
-  /** Sends a heartbeat; see {@link io.gofka.bus.Addresses#FORWARD_HEARTBEAT}. */
+  /**
+   * Sends a heartbeat; see {@link io.gofka.metadata.command.CommandAddresses#FORWARD_HEARTBEAT}.
+   */
   public Future<BrokerHeartbeat.Reply> send(BrokerHeartbeat heartbeat) {
     Known leader = leaders.current();
     if (leader.address().isEmpty()) {

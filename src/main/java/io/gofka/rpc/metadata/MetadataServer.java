@@ -1,8 +1,8 @@
 package io.gofka.rpc.metadata;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.raft.CommittedEntries;
 import io.gofka.raft.LogEntry;
@@ -71,7 +71,8 @@ public final class MetadataServer {
 
   /** A snapshot of the current state, or a slightly older one. */
   private Future<Encoded> snapshot() {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()).map(this::snapshot);
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .map(this::snapshot);
   }
 
   private Encoded snapshot(ClusterImage image) {

@@ -1,15 +1,15 @@
 package io.gofka.rpc.metadata;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.Backoff;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.raft.LogEntry;
 import io.gofka.raft.NodeStatus;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.rpc.Forms;
 import io.gofka.rpc.Limits;
 import io.gofka.rpc.NodeConnection;
@@ -188,7 +188,8 @@ public final class MetadataSubscription {
       return bus.request(RaftAddresses.NODE_STATUS, new NodeStatus.Asked())
           .compose(self -> checkCluster(self, made.remote()))
           .compose(
-              same -> bus.request(Addresses.METADATA_FEED, new MetadataFeed.Entries(List.of())))
+              same ->
+                  bus.request(CommandAddresses.METADATA_FEED, new MetadataFeed.Entries(List.of())))
           .compose(next -> made.stream(NodeMethods.METADATA).compose(call -> ask(call, next)));
     }
 
@@ -241,13 +242,13 @@ public final class MetadataSubscription {
         Known leader = Forms.leader(frame.getLeader());
         taken =
             bus.request(
-                Addresses.METADATA_FEED, new MetadataFeed.ActiveController(leader.nodeId()));
+                CommandAddresses.METADATA_FEED, new MetadataFeed.ActiveController(leader.nodeId()));
         leaders.learnFrom(connection.orElseThrow().remote().nodeId(), leader);
       }
       if (frame.hasSnapshot()) {
         Optional<MetadataFeed> whole = collect(frame.getSnapshot());
         if (whole.isPresent()) {
-          taken = taken.compose(before -> bus.request(Addresses.METADATA_FEED, whole.get()));
+          taken = taken.compose(before -> bus.request(CommandAddresses.METADATA_FEED, whole.get()));
         }
       }
       if (frame.getEntriesCount() > 0) {
@@ -262,7 +263,8 @@ public final class MetadataSubscription {
         }
         taken =
             taken.compose(
-                before -> bus.request(Addresses.METADATA_FEED, new MetadataFeed.Entries(entries)));
+                before ->
+                    bus.request(CommandAddresses.METADATA_FEED, new MetadataFeed.Entries(entries)));
       }
       return taken;
     }

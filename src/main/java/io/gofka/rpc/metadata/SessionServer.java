@@ -1,8 +1,8 @@
 package io.gofka.rpc.metadata;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.rpc.IncomingCall;
 import io.gofka.rpc.NodeServer;
 import io.gofka.rpc.Refusals;
@@ -53,7 +53,7 @@ public final class SessionServer {
       brokerId = heartbeat.getBrokerId();
       brokerEpoch = heartbeat.getBrokerEpoch();
       bus.request(
-              Addresses.BROKER_HEARTBEAT,
+              CommandAddresses.BROKER_HEARTBEAT,
               new BrokerHeartbeat(
                   brokerId,
                   brokerEpoch,
@@ -85,7 +85,7 @@ public final class SessionServer {
     private void onOver() {
       if (known) {
         bus.request(
-                Addresses.BROKER_STREAM_BROKEN,
+                CommandAddresses.BROKER_STREAM_BROKEN,
                 new BrokerHeartbeat.StreamBroken(brokerId, brokerEpoch))
             .onFailure(nobody -> {}); // There is no controller on this node.
       }

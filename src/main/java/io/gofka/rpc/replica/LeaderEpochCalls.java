@@ -1,11 +1,10 @@
 package io.gofka.rpc.replica;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.replica.FindLeaderEpochs;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.rpc.Forms;
 import io.gofka.rpc.IncomingCall;
 import io.gofka.rpc.NodeLinks;
@@ -40,7 +39,7 @@ public final class LeaderEpochCalls {
     this.server = server;
   }
 
-  /** See {@link Addresses#FIND_LEADER_EPOCHS_ELSEWHERE}. */
+  /** See {@link ReplicaAddresses#FIND_LEADER_EPOCHS_ELSEWHERE}. */
   public Future<List<Integer>> ask(FindLeaderEpochs.Elsewhere asked) {
     return links
         .toBroker(asked.brokerId())

@@ -1,7 +1,6 @@
 package io.gofka.rpc.replica;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
@@ -12,6 +11,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.replica.FollowerMessage;
 import io.gofka.replica.FromLeader;
 import io.gofka.replica.LeaderMessage;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.replica.StreamChanged;
 import io.gofka.rpc.Limits;
 import io.gofka.rpc.MessageAssembler;

@@ -1,12 +1,13 @@
 package io.gofka.rpc.replica;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.Backoff;
 import io.gofka.common.NodeFaults;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.platform.PlatformAddresses;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.replica.ToLeader;
 import io.gofka.rpc.Greetings;
 import io.gofka.rpc.Limits;
@@ -61,10 +62,10 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
     SplittableRandom random = new SplittableRandom();
     dialer = new NodeDialer(vertx, settings, new Greetings(bus, new Leaders(true)), random);
     backoffs = () -> new Backoff(Limits.REPLICA_BACKOFF_MS, Limits.MAX_REPLICA_BACKOFF_MS, random);
-    return bus.listen(Addresses.METADATA_CHANGED, this::onChange)
-        .compose(v -> bus.listen(Addresses.FAULTS_CHANGED, this::onFaults))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+        .compose(v -> bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults))
         .compose(v -> bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(number), this::send))
-        .compose(v -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(
             current -> {
               current.topicsByName().values().forEach(followed::onTopic);

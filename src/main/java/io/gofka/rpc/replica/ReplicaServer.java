@@ -1,12 +1,11 @@
 package io.gofka.rpc.replica;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.raft.NodeStatus;
 import io.gofka.replica.FollowerMessage;
@@ -14,6 +13,7 @@ import io.gofka.replica.FollowerMessage.Follow;
 import io.gofka.replica.FromFollower;
 import io.gofka.replica.LeaderMessage;
 import io.gofka.replica.LeaderMessage.Refused;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.replica.StreamChanged;
 import io.gofka.replica.ToFollower;
 import io.gofka.rpc.Limits;
@@ -73,8 +73,8 @@ public final class ReplicaServer {
 
   public Future<Void> start() {
     server.serve(NodeMethods.REPLICATE_PATH, Session::new);
-    return bus.listen(Addresses.METADATA_CHANGED, change -> onImage(change.image()))
-        .compose(v -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
+        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             current -> {
               onImage(current);

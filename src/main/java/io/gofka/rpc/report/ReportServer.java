@@ -2,7 +2,6 @@ package io.gofka.rpc.report;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -56,7 +55,7 @@ public final class ReportServer {
       }
       busy = true;
       ReportAsked asked = new ReportAsked(name, request.getKnown(), buffer(request.getInterests()));
-      bus.request(Addresses.DASHBOARD_REPORT, asked)
+      bus.request(ReportAddresses.DASHBOARD_REPORT, asked)
           .onComplete(
               frame -> {
                 busy = false;
@@ -99,7 +98,8 @@ public final class ReportServer {
 
   private Future<Buffer> answer(DashboardCall request) {
     return bus.request(
-        Addresses.DASHBOARD_CALL, new PassedCall(request.getName(), buffer(request.getRequest())));
+        ReportAddresses.DASHBOARD_CALL,
+        new PassedCall(request.getName(), buffer(request.getRequest())));
   }
 
   static Buffer buffer(ByteString form) {

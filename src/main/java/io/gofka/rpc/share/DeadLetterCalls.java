@@ -1,7 +1,6 @@
 package io.gofka.rpc.share;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -13,6 +12,7 @@ import io.gofka.rpc.NodeServer;
 import io.gofka.rpc.RpcVerticle;
 import io.gofka.rpc.proto.DeadLettersReply;
 import io.gofka.rpc.proto.DeadLettersRequest;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.deadletter.AppendDeadLetters;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;

@@ -1,10 +1,10 @@
 package io.gofka.rpc.share;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.log.message.FindEndOffsets;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.rpc.Forms;

@@ -2,7 +2,6 @@ package io.gofka.rpc.share;
 
 import com.google.protobuf.MessageLite;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.rpc.GatheredCalls;
@@ -15,6 +14,7 @@ import io.gofka.rpc.NodeServer;
 import io.gofka.rpc.RpcVerticle;
 import io.gofka.rpc.proto.ShareStateReply;
 import io.gofka.rpc.proto.ShareStateRequest;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.StateOperation;
 import io.gofka.share.state.StateRequest;
 import io.gofka.share.state.StateResult;

@@ -1,7 +1,6 @@
 package io.gofka.rpc.transaction;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.ClaimTransactions;
@@ -16,6 +15,7 @@ import io.gofka.rpc.Refusals;
 import io.gofka.rpc.RpcVerticle;
 import io.gofka.rpc.proto.ClaimsReply;
 import io.gofka.rpc.proto.ClaimsRequest;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.List;

@@ -1,8 +1,6 @@
 package io.gofka.rpc.transaction;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers;
@@ -18,6 +16,7 @@ import io.gofka.rpc.proto.TransactionPartitionsReply;
 import io.gofka.rpc.proto.TransactionPartitionsRequest;
 import io.gofka.rpc.proto.WriteMarkersReply;
 import io.gofka.rpc.proto.WriteMarkersRequest;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.GrpcServerRequest;
 import java.util.HashMap;
@@ -51,7 +50,7 @@ public final class TransactionCalls {
 
   // ---- as a client
 
-  /** See {@link Addresses#TRANSACTION_PARTITIONS_ELSEWHERE}. */
+  /** See {@link TransactionAddresses#TRANSACTION_PARTITIONS_ELSEWHERE}. */
   public Future<List<ErrorCode>> ask(PartitionsInTransaction.Elsewhere asked) {
     return questions
         .computeIfAbsent(
@@ -61,7 +60,7 @@ public final class TransactionCalls {
         .recover(cause -> Future.failedFuture(RpcVerticle.asApiException(cause)));
   }
 
-  /** See {@link Addresses#TRANSACTION_WRITE_MARKERS_ELSEWHERE}. */
+  /** See {@link TransactionAddresses#TRANSACTION_WRITE_MARKERS_ELSEWHERE}. */
   public Future<List<Written>> write(WriteTransactionMarkers.Elsewhere asked) {
     return markers
         .computeIfAbsent(

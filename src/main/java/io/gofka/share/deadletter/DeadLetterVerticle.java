@@ -1,14 +1,14 @@
 package io.gofka.share.deadletter;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.share.ShareAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -131,7 +131,7 @@ public final class DeadLetterVerticle extends VerticleBase {
   }
 
   private Future<ClusterImage> image() {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage());
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage());
   }
 
   private DeadLetterWriteShell steps() {

@@ -1,14 +1,13 @@
 package io.gofka.share.deadletter;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
@@ -16,6 +15,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.deadletter.DeadLetterBatch.Built;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;

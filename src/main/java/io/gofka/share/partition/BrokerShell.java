@@ -2,7 +2,6 @@ package io.gofka.share.partition;
 
 import io.gofka.bus.Address;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -12,6 +11,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.StateOperation;
 import io.gofka.share.state.StateRequest;
 import io.gofka.share.state.StateResult;

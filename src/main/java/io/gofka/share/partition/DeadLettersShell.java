@@ -1,7 +1,7 @@
 package io.gofka.share.partition;
 
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.Backoff;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.deadletter.WriteDeadLetters;
 import io.gofka.share.partition.message.MeasureShares.Event;
 import java.util.List;

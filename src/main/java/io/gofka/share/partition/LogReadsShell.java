@@ -1,7 +1,7 @@
 package io.gofka.share.partition;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadResult;

@@ -1,14 +1,15 @@
 package io.gofka.share.partition;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.MovableClock;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.platform.PlatformAddresses;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.partition.message.MeasureShares;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -55,9 +56,10 @@ public final class SharePartitionsVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.listen(Addresses.METADATA_CHANGED, this::onMetadataChanged)
-        .compose(next -> bus.listen(Addresses.CLOCK_MOVED, this::onClockMoved))
-        .compose(next -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()))
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onMetadataChanged)
+        .compose(next -> bus.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved))
+        .compose(
+            next -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .compose(
             first -> {
               image = image.or(() -> Optional.of(first));

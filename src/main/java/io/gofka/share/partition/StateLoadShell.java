@@ -1,12 +1,12 @@
 package io.gofka.share.partition;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.ListLeaderEpochs;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.share.state.LogEpochs;
 import io.gofka.share.state.ShareKey;
 import io.gofka.share.state.ShareState;

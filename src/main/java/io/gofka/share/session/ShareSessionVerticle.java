@@ -1,11 +1,11 @@
 package io.gofka.share.session;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.HeapShare;
 import io.gofka.common.PartitionId;
 import io.gofka.config.BrokerConfig;
 import io.gofka.log.message.LogShards;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.partition.message.ReleaseRecords;
 import io.gofka.share.partition.message.ShareMember;
 import io.vertx.core.Future;

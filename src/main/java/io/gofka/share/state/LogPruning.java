@@ -1,12 +1,12 @@
 package io.gofka.share.state;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.Step;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
+import io.gofka.log.message.LogAddresses;
 import java.util.List;
 
 /**

@@ -1,8 +1,8 @@
 package io.gofka.share.state;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.PartitionId;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.log.message.FindEndOffsets;
 import io.gofka.log.message.FindEndOffsets.EndOffset;
 import io.gofka.share.state.StateOperation.Initialize;

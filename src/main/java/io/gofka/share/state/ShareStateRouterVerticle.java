@@ -1,14 +1,13 @@
 package io.gofka.share.state;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.CoordinatorPartitions;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.Future;
@@ -85,7 +84,7 @@ public final class ShareStateRouterVerticle extends VerticleBase {
 
   /** The latest image, after one attempt to create the topic if it is missing. */
   private Future<ClusterImage> image() {
-    return bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage())
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .compose(
             image -> {
               if (image.topic(TopicImage.SHARE_GROUP_STATE).isPresent()) {
@@ -95,7 +94,9 @@ public final class ShareStateRouterVerticle extends VerticleBase {
                 creation = createTopic.apply(image);
               }
               return creation.compose(
-                  created -> bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()));
+                  created ->
+                      bus.request(
+                          ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
             });
   }
 

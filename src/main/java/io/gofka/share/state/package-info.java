@@ -3,7 +3,7 @@
  * __share_group_state}.
  *
  * <p>Callers send {@link io.gofka.share.state.StateOperation}s to {@link
- * io.gofka.bus.ShareStateAddresses#SHARE_STATE}, whose javadoc has the rules for errors and
+ * io.gofka.share.state.ShareStateAddresses#SHARE_STATE}, whose javadoc has the rules for errors and
  * repetitions. {@link io.gofka.share.state.ShareStateRouterVerticle} takes each one to the broker
  * that leads its partition of the topic. There {@code ShareCoordinator} decides, {@code
  * StateBatches} merges, and {@code StateTable} holds the result.

@@ -2,11 +2,11 @@ package io.gofka.api.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.RuntimeNode;
+import io.gofka.group.message.GroupAddresses;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
@@ -39,7 +39,7 @@ class TxnOffsetCommitHandlerTest extends GroupBroker {
                 .context
                 .bus()
                 .serve(
-                    TransactionAddresses.TRANSACTION_PARTITIONS_ANYWHERE,
+                    LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE,
                     question -> {
                       questions.add(question);
                       return Future.succeededFuture(question.forAll(answer));

@@ -3,8 +3,8 @@ package io.gofka.api.topic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.api.AdminBroker;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ErrorCode;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MoveLogs;
 import io.gofka.log.message.MoveLogs.Move;
 import io.gofka.log.message.MoveLogs.Moved;

@@ -4,19 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Announcement;
-import io.gofka.bus.GroupAddresses;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.RaftAddresses;
-import io.gofka.bus.ReplicaAddresses;
-import io.gofka.bus.ShareAddresses;
-import io.gofka.bus.ShareStateAddresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Queue;
 import java.util.SortedSet;
@@ -43,17 +37,15 @@ class BridgeTest {
   private static SortedSet<String> closedAddresses() throws IllegalAccessException {
     SortedSet<String> names = new TreeSet<>();
     List<Field> fields =
-        Stream.of(
-                Addresses.class,
-                GroupAddresses.class,
-                LogAddresses.class,
-                RaftAddresses.class,
-                ReplicaAddresses.class,
-                ShareStateAddresses.class,
-                ShareAddresses.class,
-                TransactionAddresses.class)
-            .flatMap(map -> Stream.of(map.getFields()))
-            .toList();
+        new ClassFileImporter()
+                .withImportOption(
+                    location ->
+                        !location.contains(".class") || location.contains("Addresses.class"))
+                .importPackages("io.gofka")
+                .stream()
+                .flatMap(addresses -> Stream.of(addresses.reflect().getFields()))
+                .filter(field -> Modifier.isStatic(field.getModifiers()))
+                .toList();
     for (Field field : fields) {
       if (field.get(null) instanceof Address<?, ?> address) {
         names.add(address.name());
@@ -62,7 +54,7 @@ class BridgeTest {
         names.add(announcement.name());
       }
     }
-    assertTrue(names.size() > 50, names.toString());
+    assertTrue(names.size() > 200, names.toString());
     names.addAll(
         List.of(
             "",

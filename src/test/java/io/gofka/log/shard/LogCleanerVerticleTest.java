@@ -4,17 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.CleanerLimits;
 import io.gofka.log.message.FindDirtiestLog.DirtyLog;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.vertx.core.Context;
@@ -54,7 +54,8 @@ class LogCleanerVerticleTest {
   void serve() throws Exception {
     onContext(
         () -> {
-          bus.serve(Addresses.METADATA_IMAGE, query -> Future.succeededFuture(ClusterImage.EMPTY));
+          bus.serve(
+              ImageAddresses.METADATA_IMAGE, query -> Future.succeededFuture(ClusterImage.EMPTY));
           for (int shard = 0; shard < shards.count(); shard++) {
             Deque<DirtyLog> own = dirty.get(shard);
             int number = shard;
@@ -195,7 +196,7 @@ class LogCleanerVerticleTest {
                   ConfigResource.ALL_BROKERS,
                   Map.of("log.cleaner.backoff.ms", "5"));
           bus.announce(
-              Addresses.METADATA_CHANGED,
+              ImageAddresses.METADATA_CHANGED,
               new ImageChange(image, List.of(), List.of(), Set.of(ConfigResource.ALL_BROKERS)));
           return true;
         });

@@ -4,9 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.common.TopicIdPartition;
@@ -22,6 +20,7 @@ import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOffsets.Found;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.ReadRecords;
@@ -31,6 +30,7 @@ import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
@@ -88,7 +88,8 @@ class LogShardVerticleTest {
             new io.vertx.core.VerticleBase() {
               @Override
               public Future<?> start() {
-                return bus.serve(Addresses.METADATA_IMAGE, ask -> Future.succeededFuture(image));
+                return bus.serve(
+                    ImageAddresses.METADATA_IMAGE, ask -> Future.succeededFuture(image));
               }
             }));
   }
@@ -138,7 +139,7 @@ class LogShardVerticleTest {
     ConfigResource resource = ConfigResource.topic(name);
     image = Images.with(image, topic, overrides);
     bus.announce(
-        Addresses.METADATA_CHANGED,
+        ImageAddresses.METADATA_CHANGED,
         new ImageChange(image, List.of(topic), List.of(), Set.of(resource)));
     return topic.partition(0);
   }
@@ -147,7 +148,8 @@ class LogShardVerticleTest {
     TopicImage topic = image.topicsById().get(partition.topicId());
     image = Images.without(image, topic);
     bus.announce(
-        Addresses.METADATA_CHANGED, new ImageChange(image, List.of(), List.of(topic), Set.of()));
+        ImageAddresses.METADATA_CHANGED,
+        new ImageChange(image, List.of(), List.of(topic), Set.of()));
   }
 
   private Future<AppendResult> append(TopicIdPartition partition, ByteBuf records) {

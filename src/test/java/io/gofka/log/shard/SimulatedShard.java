@@ -226,7 +226,7 @@ public final class SimulatedShard {
     return shard.queries().findEpochEnds(request);
   }
 
-  /** See {@link io.gofka.bus.LogAddresses#LOG_FIND_SUCCESSORS}. */
+  /** See {@link io.gofka.log.message.LogAddresses#LOG_FIND_SUCCESSORS}. */
   public FindDoubtfulTransactions.Found doubtfulTransactions() {
     return shard.doubts().find();
   }

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.Addresses.CurrentImage;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -17,6 +15,7 @@ import io.gofka.common.Principal;
 import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.ProbeNode;
@@ -26,6 +25,8 @@ import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageAddresses.CurrentImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
@@ -85,7 +86,7 @@ class ActiveControllerTest {
     await(vertx.deployVerticle(new MetadataVerticle(bus)));
     await(vertx.deployVerticle(new ForwardingVerticle(bus)));
     await(vertx.deployVerticle(new ControllerVerticle(bus, log, BrokerConfig.DEFAULTS, SETTINGS)));
-    client.run(() -> bus.serve(Addresses.PROBE_NODE, asked -> probe()));
+    client.run(() -> bus.serve(CommandAddresses.PROBE_NODE, asked -> probe()));
   }
 
   @AfterEach
@@ -163,7 +164,7 @@ class ActiveControllerTest {
   }
 
   private ClusterImage image() throws Exception {
-    return client.run(() -> bus.request(Addresses.METADATA_IMAGE, new CurrentImage()));
+    return client.run(() -> bus.request(ImageAddresses.METADATA_IMAGE, new CurrentImage()));
   }
 
   /**
@@ -216,7 +217,7 @@ class ActiveControllerTest {
   private BrokerHeartbeat.Reply heartbeat(Registration registration, boolean wantShutDown)
       throws Exception {
     BrokerHeartbeat beat = beat(registration, wantShutDown);
-    return client.run(() -> bus.request(Addresses.BROKER_HEARTBEAT, beat));
+    return client.run(() -> bus.request(CommandAddresses.BROKER_HEARTBEAT, beat));
   }
 
   /** Its answer waits until it is sure who leads. */
@@ -225,7 +226,7 @@ class ActiveControllerTest {
     BrokerHeartbeat beat = beat(registration, false);
     log.holdReads();
     Future<BrokerHeartbeat.Reply> answered =
-        client.begin(() -> bus.request(Addresses.BROKER_HEARTBEAT, beat));
+        client.begin(() -> bus.request(CommandAddresses.BROKER_HEARTBEAT, beat));
     log.readIsHeld().toCompletableFuture().get(10, TimeUnit.SECONDS);
     return answered;
   }
@@ -269,7 +270,7 @@ class ActiveControllerTest {
                 client.run(
                     () ->
                         bus.request(
-                            Addresses.CONTROLLER_COMMAND,
+                            CommandAddresses.CONTROLLER_COMMAND,
                             new CommandRequest<>(
                                 Commands.ALLOCATE_PRODUCER_IDS,
                                 new AllocateProducerIdsRequest().brokerId(1),
@@ -329,7 +330,7 @@ class ActiveControllerTest {
     client.run(
         () ->
             bus.request(
-                Addresses.BROKER_STREAM_BROKEN,
+                CommandAddresses.BROKER_STREAM_BROKEN,
                 new BrokerHeartbeat.StreamBroken(1, one.brokerEpoch())));
     ClusterImage image = awaitImage(now -> partition(now).leader() == 2);
     assertTrue(image.broker(1).orElseThrow().fenced());

@@ -5,19 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.Addresses.CurrentImage;
-import io.gofka.bus.Addresses.NextProducerId;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.Command;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.command.CommandAddresses.NextProducerId;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageAddresses.CurrentImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.metadata.node.ProducerIdVerticle;
@@ -70,7 +71,7 @@ class ControllerVerticleTest {
       client.run(
           () ->
               bus.listen(
-                  Addresses.METADATA_CHANGED,
+                  ImageAddresses.METADATA_CHANGED,
                   change -> {
                     assertTrue(change.image().metadataOffset() >= heard.metadataOffset());
                     heard = change.image();
@@ -94,7 +95,7 @@ class ControllerVerticleTest {
     }
 
     ClusterImage image() throws Exception {
-      return client.run(() -> bus.request(Addresses.METADATA_IMAGE, new CurrentImage()));
+      return client.run(() -> bus.request(ImageAddresses.METADATA_IMAGE, new CurrentImage()));
     }
 
     void stop() throws Exception {
@@ -196,7 +197,7 @@ class ControllerVerticleTest {
       for (int i = 0; i < 1_500; i++) {
         long id =
             node.client.run(
-                () -> node.bus.request(Addresses.NEXT_PRODUCER_ID, new NextProducerId()));
+                () -> node.bus.request(CommandAddresses.NEXT_PRODUCER_ID, new NextProducerId()));
         assertTrue(ids.add(id), "id " + id + " in run " + run);
       }
       node.stop();

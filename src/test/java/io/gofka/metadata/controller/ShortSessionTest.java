@@ -3,18 +3,19 @@ package io.gofka.metadata.controller;
 import static io.gofka.support.TestLoop.await;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.Addresses.CurrentImage;
 import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
 import io.gofka.common.Principal;
 import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageAddresses.CurrentImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.support.TestLoop;
@@ -46,7 +47,7 @@ class ShortSessionTest {
 
   private boolean fenced() throws Exception {
     return client
-        .run(() -> bus.request(Addresses.METADATA_IMAGE, new CurrentImage()))
+        .run(() -> bus.request(ImageAddresses.METADATA_IMAGE, new CurrentImage()))
         .broker(1)
         .map(BrokerImage::fenced)
         .orElseThrow();
@@ -78,7 +79,7 @@ class ShortSessionTest {
     BrokerHeartbeat heartbeat =
         new BrokerHeartbeat(1, registered.brokerEpoch(), registered.brokerEpoch(), false, false);
     while (fenced()) {
-      client.run(() -> bus.request(Addresses.BROKER_HEARTBEAT, heartbeat));
+      client.run(() -> bus.request(CommandAddresses.BROKER_HEARTBEAT, heartbeat));
     }
 
     long lastMs = Clock.SYSTEM.nowMs();

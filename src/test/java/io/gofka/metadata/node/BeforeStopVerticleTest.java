@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -13,8 +12,10 @@ import io.gofka.common.ManualClock;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.AskToStop.Answer;
 import io.gofka.metadata.command.AskToStop.Kind;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -47,11 +48,12 @@ class BeforeStopVerticleTest {
   @BeforeEach
   void start() throws Exception {
     await(vertx.deployVerticle(new BeforeStopVerticle(bus, "gofka-1", clock)));
-    loop.run(() -> bus.serve(Addresses.ASK_CONTROLLER, request -> answer(request.asked())));
+    loop.run(() -> bus.serve(CommandAddresses.ASK_CONTROLLER, request -> answer(request.asked())));
     loop.run(
         () ->
             bus.serve(
-                Addresses.METADATA_IMAGE, query -> Future.succeededFuture(ClusterImage.EMPTY)));
+                ImageAddresses.METADATA_IMAGE,
+                query -> Future.succeededFuture(ClusterImage.EMPTY)));
   }
 
   @AfterEach
@@ -71,7 +73,8 @@ class BeforeStopVerticleTest {
 
   private Answer ask(int maxWaitMs) throws Exception {
     return loop.run(
-        () -> bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(maxWaitMs, Kind.PERMIT)));
+        () ->
+            bus.request(CommandAddresses.BEFORE_STOP, new AskToStop.Await(maxWaitMs, Kind.PERMIT)));
   }
 
   @Test
@@ -82,11 +85,11 @@ class BeforeStopVerticleTest {
   }
 
   private Future<Answer> advise() {
-    return bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.ADVICE));
+    return bus.request(CommandAddresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.ADVICE));
   }
 
   private Answer signal() throws Exception {
-    return loop.run(() -> bus.request(Addresses.STOPPING, new AskToStop.Stopping()));
+    return loop.run(() -> bus.request(CommandAddresses.STOPPING, new AskToStop.Stopping()));
   }
 
   @Test
@@ -141,7 +144,8 @@ class BeforeStopVerticleTest {
               List<Future<Answer>> all = new ArrayList<>();
               for (int i = 0; i < BeforeStopVerticle.MAX_WAITING; i++) {
                 all.add(
-                    bus.request(Addresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.PERMIT)));
+                    bus.request(
+                        CommandAddresses.BEFORE_STOP, new AskToStop.Await(LONG_MS, Kind.PERMIT)));
               }
               return Future.succeededFuture(all);
             });

@@ -9,21 +9,22 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.BrokerHeartbeat;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.raft.NodeStatus;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -113,7 +114,7 @@ class BrokerLifecycleVerticleTest {
   private void serveRegistrations(Function<RegisterBroker, Future<Registration>> answer)
       throws Exception {
     serve(
-        Addresses.ASK_CONTROLLER,
+        CommandAddresses.ASK_CONTROLLER,
         request ->
             answer
                 .apply((RegisterBroker) request.asked())
@@ -137,7 +138,7 @@ class BrokerLifecycleVerticleTest {
   @Test
   void aBrokerGoesThroughItsLifeWithTheControllerOfItsOwnNode() throws Exception {
     acceptRegistrations();
-    serve(Addresses.BROKER_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
+    serve(CommandAddresses.BROKER_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
     assertEquals(new Registration(3, "c", 101), broker.registration());
@@ -151,9 +152,9 @@ class BrokerLifecycleVerticleTest {
   void heartbeatsTakeTheWayToAnotherNodeWhenThisOnesControllerIsNotTheActiveOne() throws Exception {
     acceptRegistrations();
     serve(
-        Addresses.BROKER_HEARTBEAT,
+        CommandAddresses.BROKER_HEARTBEAT,
         beat -> Future.failedFuture(new ApiException(ErrorCode.NOT_CONTROLLER, "another one is")));
-    serve(Addresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
+    serve(CommandAddresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
     await(broker.serve(CONFIGURED, NO_LOGIN));
@@ -164,7 +165,7 @@ class BrokerLifecycleVerticleTest {
     acceptRegistrations();
     AtomicBoolean gone = new AtomicBoolean();
     serve(
-        Addresses.FORWARD_HEARTBEAT,
+        CommandAddresses.FORWARD_HEARTBEAT,
         beat ->
             gone.get()
                 ? Future.failedFuture(new ApiException(ErrorCode.NOT_CONTROLLER, "nobody leads"))
@@ -201,12 +202,12 @@ class BrokerLifecycleVerticleTest {
   void whoStartsAfterTheRegistrationHearsThatNothingIsLedYet() throws Exception {
     acceptRegistrations();
     serve(
-        Addresses.FORWARD_HEARTBEAT,
+        CommandAddresses.FORWARD_HEARTBEAT,
         beat -> Future.succeededFuture(new BrokerHeartbeat.Reply(true, true, false)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
     BlockingQueue<BrokerLease> leases = new LinkedBlockingQueue<>();
-    new TestLoop(vertx).run(() -> bus.listen(Addresses.BROKER_LEASE, leases::add));
+    new TestLoop(vertx).run(() -> bus.listen(ImageAddresses.BROKER_LEASE, leases::add));
     broker.serve(CONFIGURED, NO_LOGIN);
     assertEquals(BrokerLease.NONE, leases.poll(10, TimeUnit.SECONDS));
   }
@@ -214,7 +215,7 @@ class BrokerLifecycleVerticleTest {
   @Test
   void thePortsThatItGotAreToldByAnotherRegistration() throws Exception {
     acceptRegistrations();
-    serve(Addresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
+    serve(CommandAddresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
     await(broker.serve(OPEN, NO_LOGIN));
@@ -236,7 +237,7 @@ class BrokerLifecycleVerticleTest {
               ? Future.failedFuture(new ApiException(ErrorCode.NOT_CONTROLLER, "another one is"))
               : Future.succeededFuture(new Registration(3, "c", 101));
         });
-    serve(Addresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
+    serve(CommandAddresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
     await(broker.serve(CONFIGURED, NO_LOGIN));
@@ -279,7 +280,7 @@ class BrokerLifecycleVerticleTest {
   @Test
   void registrationInAnotherClusterIsToldWhenItComesLater() throws Exception {
     acceptRegistrations();
-    serve(Addresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
+    serve(CommandAddresses.FORWARD_HEARTBEAT, beat -> Future.succeededFuture(answer(beat)));
     BrokerLifecycleVerticle broker = broker();
     await(vertx.deployVerticle(broker));
     clusterId = "former";

@@ -6,17 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.ActiveControllerFound;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
@@ -88,7 +89,7 @@ class ForwardingVerticleTest {
     loop.run(
         () ->
             bus.request(
-                Addresses.METADATA_COMMITTED,
+                ImageAddresses.METADATA_COMMITTED,
                 new ImageChange(image, List.of(), List.of(), Set.of())));
   }
 
@@ -96,7 +97,7 @@ class ForwardingVerticleTest {
     loop.run(
         () ->
             bus.serve(
-                Addresses.FORWARD_COMMAND,
+                CommandAddresses.FORWARD_COMMAND,
                 request -> {
                   assertEquals(ASKED, request.asked());
                   assertEquals(ALICE, request.principal());
@@ -126,7 +127,7 @@ class ForwardingVerticleTest {
     loop.run(
         () ->
             bus.serve(
-                Addresses.CONTROLLER_COMMAND,
+                CommandAddresses.CONTROLLER_COMMAND,
                 request -> {
                   assertEquals(ALICE, request.principal());
                   return Future.succeededFuture(new CommandResult<>(BLOCK, OFFSET));
@@ -166,14 +167,14 @@ class ForwardingVerticleTest {
     loop.run(
         () ->
             bus.serve(
-                Addresses.CONTROLLER_COMMAND,
+                CommandAddresses.CONTROLLER_COMMAND,
                 request ->
                     Future.failedFuture(
                         new ApiException(ErrorCode.NOT_CONTROLLER, "n2 and n3 are missing"))));
     loop.run(
         () ->
             bus.serve(
-                Addresses.FORWARD_COMMAND,
+                CommandAddresses.FORWARD_COMMAND,
                 request -> {
                   clock.advance(request.timeoutMs());
                   return Future.failedFuture(
@@ -194,7 +195,7 @@ class ForwardingVerticleTest {
     while (!answer.isComplete()) {
       loop.run(
           () -> {
-            bus.announce(Addresses.ACTIVE_CONTROLLER_FOUND, new ActiveControllerFound("n2"));
+            bus.announce(CommandAddresses.ACTIVE_CONTROLLER_FOUND, new ActiveControllerFound("n2"));
             return Future.succeededFuture();
           });
     }
@@ -208,7 +209,7 @@ class ForwardingVerticleTest {
     loop.run(
         () ->
             bus.serve(
-                Addresses.FORWARD_COMMAND,
+                CommandAddresses.FORWARD_COMMAND,
                 request -> {
                   Promise<CommandResult<?>> answer = Promise.promise();
                   unanswered.add(answer);

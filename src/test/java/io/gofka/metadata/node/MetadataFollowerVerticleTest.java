@@ -3,11 +3,12 @@ package io.gofka.metadata.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.MetadataRecord;
@@ -76,10 +77,10 @@ class MetadataFollowerVerticleTest {
         ImageUpdate.apply(ClusterImage.EMPTY, 40, List.of(new ClusterCreated("c"), topic("there")))
             .image();
     MetadataFeed.WholeState state = new MetadataFeed.WholeState(40, MetadataSnapshot.encode(later));
-    assertEquals(41, await(bus.request(Addresses.METADATA_FEED, state)));
+    assertEquals(41, await(bus.request(CommandAddresses.METADATA_FEED, state)));
     assertEquals(List.of("there"), List.copyOf(image().topicsByName().keySet()));
     assertEquals(42, feed(data(41, topic("more"))));
-    assertEquals(42, await(bus.request(Addresses.METADATA_FEED, state)), "it is older now");
+    assertEquals(42, await(bus.request(CommandAddresses.METADATA_FEED, state)), "it is older now");
     assertEquals(2, image().topicsByName().size());
   }
 
@@ -87,9 +88,9 @@ class MetadataFollowerVerticleTest {
   void theActiveControllerIsPartOfTheImage() throws Exception {
     feed(start(0), data(1, Images.broker(7, java.util.Optional.empty(), false)));
     assertEquals(-1, image().controllerId());
-    await(bus.request(Addresses.METADATA_FEED, new MetadataFeed.ActiveController("n7")));
+    await(bus.request(CommandAddresses.METADATA_FEED, new MetadataFeed.ActiveController("n7")));
     assertEquals(7, image().controllerId());
-    await(bus.request(Addresses.METADATA_FEED, new MetadataFeed.ActiveController("")));
+    await(bus.request(CommandAddresses.METADATA_FEED, new MetadataFeed.ActiveController("")));
     assertEquals(-1, image().controllerId());
   }
 
@@ -106,11 +107,12 @@ class MetadataFollowerVerticleTest {
   }
 
   private long feed(LogEntry... entries) throws Exception {
-    return await(bus.request(Addresses.METADATA_FEED, new MetadataFeed.Entries(List.of(entries))));
+    return await(
+        bus.request(CommandAddresses.METADATA_FEED, new MetadataFeed.Entries(List.of(entries))));
   }
 
   private ClusterImage image() throws Exception {
-    return await(bus.request(Addresses.METADATA_IMAGE, new Addresses.CurrentImage()));
+    return await(bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
   }
 
   private static <T> T await(Future<T> future) throws Exception {

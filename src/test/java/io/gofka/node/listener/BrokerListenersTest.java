@@ -3,13 +3,13 @@ package io.gofka.node.listener;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.api.ApiRegistry;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Role;
 import io.gofka.config.BrokerConfig;
 import io.gofka.config.ConfigResource;
 import io.gofka.config.Listener;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.MetadataRecord.ConfigSet;
@@ -64,10 +64,11 @@ class BrokerListenersTest {
         .run(
             () ->
                 bus.serve(
-                    Addresses.METADATA_IMAGE,
+                    ImageAddresses.METADATA_IMAGE,
                     asked -> {
                       // Right after the answer, by which the listeners begin to open.
-                      vertx.runOnContext(v -> bus.announce(Addresses.METADATA_CHANGED, altered));
+                      vertx.runOnContext(
+                          v -> bus.announce(ImageAddresses.METADATA_CHANGED, altered));
                       return Future.succeededFuture(ClusterImage.EMPTY);
                     }));
     BrokerListeners opening =

@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNode;
@@ -15,6 +13,7 @@ import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.disk.Disk;
+import io.gofka.platform.PlatformAddresses;
 import io.gofka.raft.Hello;
 import io.gofka.raft.NodeStatus;
 import io.gofka.raft.formation.Ballot;
@@ -133,7 +132,7 @@ class DiscoveredFormationVerticleTest {
               .filter(one -> !one.getValue().equals(place))
               .map(one -> new FoundNode(one.getKey(), Set.of(Role.CONTROLLER), one.getValue()))
               .toList();
-      bus.announce(Addresses.NODES_FOUND, new FoundNodes(all));
+      bus.announce(PlatformAddresses.NODES_FOUND, new FoundNodes(all));
       return begin(formation::settle);
     }
 
@@ -181,7 +180,7 @@ class DiscoveredFormationVerticleTest {
     Node copy = new Node("a", elsewhere, copied);
     Node first = all.get(0);
     first.bus.announce(
-        Addresses.NODES_FOUND,
+        PlatformAddresses.NODES_FOUND,
         new FoundNodes(List.of(new FoundNode("a", Set.of(Role.CONTROLLER), elsewhere))));
     first.onLoop(() -> first.bus.request(RaftAddresses.HELLO, new Hello(elsewhere)));
     assertFalse(first.broken.future().isComplete(), "the one that was there first stays");

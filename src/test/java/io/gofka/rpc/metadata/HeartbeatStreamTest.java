@@ -3,11 +3,11 @@ package io.gofka.rpc.metadata;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.BrokerHeartbeat.StreamBroken;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.rpc.TalkingNode;
 import io.vertx.core.Future;
 import java.util.concurrent.BlockingQueue;
@@ -22,7 +22,7 @@ class HeartbeatStreamTest {
   private TalkingNode controller() {
     TalkingNode node = new TalkingNode("controller", "one");
     node.serve(
-        Addresses.BROKER_HEARTBEAT,
+        CommandAddresses.BROKER_HEARTBEAT,
         heartbeat -> {
           heard.add(heartbeat);
           return heartbeat.brokerEpoch() == 17
@@ -30,7 +30,7 @@ class HeartbeatStreamTest {
               : Future.failedFuture(new ApiException(ErrorCode.STALE_BROKER_EPOCH, "stale"));
         });
     node.serve(
-        Addresses.BROKER_STREAM_BROKEN,
+        CommandAddresses.BROKER_STREAM_BROKEN,
         end -> {
           broken.add(end);
           return Future.succeededFuture();
@@ -46,14 +46,15 @@ class HeartbeatStreamTest {
       broker.sees(1, controller);
       assertEquals(
           new BrokerHeartbeat.Reply(true, false, true),
-          broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT));
+          broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
       assertEquals(HEARTBEAT, TalkingNode.next(heard));
       ApiException stale =
           assertThrows(
               ApiException.class,
               () ->
                   broker.ask(
-                      Addresses.FORWARD_HEARTBEAT, new BrokerHeartbeat(3, 16, 99, false, false)));
+                      CommandAddresses.FORWARD_HEARTBEAT,
+                      new BrokerHeartbeat(3, 16, 99, false, false)));
       assertEquals(ErrorCode.STALE_BROKER_EPOCH, stale.errorCode());
     }
   }
@@ -64,7 +65,7 @@ class HeartbeatStreamTest {
       try (TalkingNode broker = new TalkingNode("broker", "one")) {
         broker.knows(controller);
         broker.sees(1, controller);
-        broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT);
+        broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT);
       }
       assertEquals(new StreamBroken(3, 17), TalkingNode.next(broken));
     }
@@ -77,17 +78,17 @@ class HeartbeatStreamTest {
       try (TalkingNode first = controller()) {
         broker.knows(first);
         broker.sees(1, first);
-        broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT);
+        broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT);
       }
       ApiException lost =
           assertThrows(
-              ApiException.class, () -> broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT));
+              ApiException.class, () -> broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
       assertEquals(ErrorCode.NETWORK_EXCEPTION, lost.errorCode());
       broker.knows(second);
       broker.sees(2, second);
       assertEquals(
           new BrokerHeartbeat.Reply(true, false, true),
-          broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT));
+          broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
     }
   }
 
@@ -96,7 +97,7 @@ class HeartbeatStreamTest {
     try (TalkingNode broker = new TalkingNode("broker", "one")) {
       ApiException refused =
           assertThrows(
-              ApiException.class, () -> broker.ask(Addresses.FORWARD_HEARTBEAT, HEARTBEAT));
+              ApiException.class, () -> broker.ask(CommandAddresses.FORWARD_HEARTBEAT, HEARTBEAT));
       assertEquals(ErrorCode.NOT_CONTROLLER, refused.errorCode());
     }
   }

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.HostPort;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.raft.CommittedEntries;
 import io.gofka.raft.Hello;
 import io.gofka.raft.LogEntry;
 import io.gofka.raft.core.RaftMessage;
+import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.rpc.Forms;
 import io.gofka.rpc.RpcSettings;
 import io.gofka.rpc.TalkingNode;
@@ -180,7 +180,7 @@ class HostileInputTest {
         new RpcSettings(new HostPort("127.0.0.1", 0), List.of(node.address()), true, 20, 3),
         self ->
             self.serve(
-                Addresses.METADATA_FEED,
+                CommandAddresses.METADATA_FEED,
                 fed ->
                     fed instanceof io.gofka.metadata.command.MetadataFeed.Entries entries
                             && !entries.entries().isEmpty()

@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.replica.FindLeaderEpochs;
 import io.gofka.replica.FindLeaderEpochs.Partition;
+import io.gofka.replica.ReplicaAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collections;
@@ -47,7 +46,8 @@ class LeaderEpochCallsTest {
 
   private List<Integer> ask(int brokerId, FindLeaderEpochs question) {
     return one.node.ask(
-        Addresses.FIND_LEADER_EPOCHS_ELSEWHERE, new FindLeaderEpochs.Elsewhere(brokerId, question));
+        ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE,
+        new FindLeaderEpochs.Elsewhere(brokerId, question));
   }
 
   private ApiException refusal(int brokerId, FindLeaderEpochs question) {

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
@@ -21,6 +20,7 @@ import io.gofka.replica.LeaderMessage;
 import io.gofka.replica.LeaderMessage.Pushed;
 import io.gofka.replica.LeaderMessage.Refused;
 import io.gofka.replica.LeaderMessage.Watermark;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.replica.ToLeader;
 import io.gofka.rpc.Detour;
 import io.gofka.rpc.Greetings;

@@ -1,12 +1,11 @@
 package io.gofka.rpc.replica;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.ReplicaAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.image.PartitionImage;
@@ -15,6 +14,7 @@ import io.gofka.replica.FollowerMessage;
 import io.gofka.replica.FromFollower;
 import io.gofka.replica.FromLeader;
 import io.gofka.replica.LeaderMessage;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.replica.StreamChanged;
 import io.gofka.replica.ToFollower;
 import io.gofka.replica.ToLeader;
@@ -72,7 +72,7 @@ final class ReplicatingNode implements AutoCloseable {
   }
 
   private void serve(TalkingNode talking) {
-    talking.serve(Addresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
+    talking.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
     for (int i = 0; i < SHARDS; i++) {
       int shard = i;
       talking.serve(
@@ -183,7 +183,7 @@ final class ReplicatingNode implements AutoCloseable {
   void sees(ClusterImage next) {
     ImageChange change = ImageDifference.between(image, next);
     image = next;
-    node.bus.announce(Addresses.METADATA_CHANGED, change);
+    node.bus.announce(ImageAddresses.METADATA_CHANGED, change);
   }
 
   /** Tells followers something; the records are released when it has been answered. */

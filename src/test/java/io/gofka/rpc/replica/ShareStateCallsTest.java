@@ -5,12 +5,12 @@ import static io.gofka.share.state.ShareState.NOT_SET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.share.state.ShareKey;
 import io.gofka.share.state.ShareState;
+import io.gofka.share.state.ShareStateAddresses;
 import io.gofka.share.state.StateBatch;
 import io.gofka.share.state.StateOperation;
 import io.gofka.share.state.StateOperation.Delete;

@@ -3,8 +3,6 @@ package io.gofka.rpc.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.TransactionAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
@@ -17,6 +15,7 @@ import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
 import io.gofka.record.EndTxnMarker;
 import io.gofka.system.process.Await;
+import io.gofka.transaction.TransactionAddresses;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
@@ -61,7 +60,7 @@ class TransactionCallsTest {
 
   private List<ErrorCode> ask(int brokerId) {
     return one.node.ask(
-        Addresses.TRANSACTION_PARTITIONS_ELSEWHERE,
+        TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
         new PartitionsInTransaction.Elsewhere(brokerId, QUESTION));
   }
 
@@ -96,7 +95,7 @@ class TransactionCallsTest {
     assertEquals(
         written,
         one.node.ask(
-            Addresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
+            TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
             new WriteTransactionMarkers.Elsewhere(2, markers)));
   }
 

@@ -3,7 +3,6 @@ package io.gofka.rpc.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
@@ -34,7 +33,7 @@ class ReportLinksTest {
   void start() {
     reporting = new TalkingNode("reporting", "one");
     reporting.serve(
-        Addresses.DASHBOARD_REPORT,
+        ReportAddresses.DASHBOARD_REPORT,
         request -> {
           Promise<ReportFrame> answer = Promise.promise();
           answers.add(answer);
@@ -42,7 +41,7 @@ class ReportLinksTest {
           return answer.future();
         });
     reporting.serve(
-        Addresses.DASHBOARD_CALL,
+        ReportAddresses.DASHBOARD_CALL,
         call ->
             call.name().equals("echo")
                 ? Future.succeededFuture(call.request())

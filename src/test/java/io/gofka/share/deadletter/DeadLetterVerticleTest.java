@@ -3,10 +3,7 @@ package io.gofka.share.deadletter;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -15,13 +12,16 @@ import io.gofka.config.BrokerConfig;
 import io.gofka.config.DeadLetterKeys;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.record.RecordBatch;
 import io.gofka.security.tls.LogLines;
+import io.gofka.share.ShareAddresses;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -108,7 +108,7 @@ class DeadLetterVerticleTest {
     Deployable others =
         context ->
             Future.all(
-                bus.serve(Addresses.METADATA_IMAGE, any -> Future.succeededFuture(image)),
+                bus.serve(ImageAddresses.METADATA_IMAGE, any -> Future.succeededFuture(image)),
                 bus.serve(LogAddresses.LOG_APPEND.at(0), this::appendHere),
                 bus.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, this::appendElsewhere));
     get(vertx.deployVerticle(others));

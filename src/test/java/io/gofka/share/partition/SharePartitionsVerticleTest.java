@@ -3,20 +3,21 @@ package io.gofka.share.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.bus.Address;
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ShareAddresses;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.MovableClock;
 import io.gofka.config.BrokerConfig;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.platform.PlatformAddresses;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.partition.message.AcknowledgeRecords;
 import io.gofka.share.partition.message.AcquireRecords;
 import io.gofka.share.partition.message.MeasureShares;
 import io.gofka.share.partition.message.ReleaseRecords;
 import io.gofka.share.partition.message.ShareMember;
+import io.gofka.share.state.ShareStateAddresses;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -43,7 +44,7 @@ class SharePartitionsVerticleTest {
         context ->
             Future.all(
                 bus.serve(
-                    Addresses.METADATA_IMAGE,
+                    ImageAddresses.METADATA_IMAGE,
                     any -> Future.succeededFuture(world.metadata().image())),
                 forward(ShareStateAddresses.SHARE_STATE),
                 forward(LogAddresses.LOG_READ.at(0)),
@@ -80,8 +81,8 @@ class SharePartitionsVerticleTest {
     get(bus.request(ShareAddresses.SHARE_RELEASE.at(0), new ReleaseRecords(member())));
     assertEquals(List.of(new AcquireRecords.Range(1, 1, 2)), acquired(acquire(2, LONG_WAIT_MS)));
 
-    bus.announce(Addresses.CLOCK_MOVED, new MovableClock.Moved(SharePartitionScenario.LOCK_MS));
-    get(bus.delivered(Addresses.CLOCK_MOVED));
+    bus.announce(PlatformAddresses.CLOCK_MOVED, new MovableClock.Moved(SharePartitionScenario.LOCK_MS));
+    get(bus.delivered(PlatformAddresses.CLOCK_MOVED));
     assertEquals(List.of(new AcquireRecords.Range(1, 1, 3)), acquired(acquire(3, 0)));
 
     var measures = get(bus.request(ShareAddresses.SHARE_MEASURE.at(0), new MeasureShares()));
@@ -98,7 +99,7 @@ class SharePartitionsVerticleTest {
     assertEquals(List.of(), get(ended).results());
 
     world.elect(2);
-    bus.announce(Addresses.METADATA_CHANGED, world.metadata());
+    bus.announce(ImageAddresses.METADATA_CHANGED, world.metadata());
     assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, get(waiting).results().get(0).error());
   }
 

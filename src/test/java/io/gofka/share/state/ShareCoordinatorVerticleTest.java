@@ -6,25 +6,24 @@ import static io.gofka.share.state.ShareState.NOT_SET;
 import static io.gofka.share.state.StateFixture.KEY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.LogAddresses;
-import io.gofka.bus.ReplicaAddresses;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.config.BrokerConfig;
 import io.gofka.coordinator.RuntimeNode;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.shard.LogShardVerticle;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.replica.LeadershipClaim.Verdict;
+import io.gofka.replica.ReplicaAddresses;
 import io.gofka.share.state.StateOperation.Delete;
 import io.gofka.share.state.StateOperation.Initialize;
 import io.gofka.share.state.StateOperation.Read;
@@ -95,7 +94,7 @@ class ShareCoordinatorVerticleTest {
     metadataOffset = image.metadataOffset();
     await(
         node.bus.request(
-            Addresses.METADATA_COMMITTED,
+            ImageAddresses.METADATA_COMMITTED,
             new ImageChange(image, List.of(topic), List.of(), Set.of())));
     node.until(() -> ask(new ReadSummary(KEY)).get(0).succeeded());
   }

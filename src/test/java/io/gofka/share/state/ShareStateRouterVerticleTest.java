@@ -3,14 +3,13 @@ package io.gofka.share.state;
 import static io.gofka.coordinator.RuntimeNode.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.ShareStateAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.CoordinatorPartitions;
 import io.gofka.coordinator.RuntimeNode;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
@@ -66,13 +65,13 @@ class ShareStateRouterVerticleTest {
             return 0;
           }
         };
-    await(node.bus.withdraw(Addresses.METADATA_IMAGE));
+    await(node.bus.withdraw(ImageAddresses.METADATA_IMAGE));
     new TestLoop(node.vertx)
         .run(
             () ->
                 Future.all(
                     node.bus.serve(
-                        Addresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
+                        ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
                     node.bus.serve(ShareStateAddresses.SHARE_STATE_HERE, asked -> answer(1, asked)),
                     node.bus.serve(
                         ShareStateAddresses.SHARE_STATE_ELSEWHERE,

@@ -1,8 +1,8 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.group.message.Bytes;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.message.Heartbeat;
 import io.gofka.group.message.JoinGroup;
 import io.gofka.group.message.JoinGroupResult;

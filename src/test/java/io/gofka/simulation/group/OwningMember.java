@@ -1,10 +1,10 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.group.message.CommitOffsets;
 import io.gofka.group.message.FetchOffsets;
+import io.gofka.group.message.GroupAddresses;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

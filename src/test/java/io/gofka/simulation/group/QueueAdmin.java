@@ -1,11 +1,11 @@
 package io.gofka.simulation.group;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.group.message.DeleteGroups;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.share.AlterShareOffsets;
 import io.gofka.group.share.DeleteShareOffsets;
 import io.gofka.group.share.DescribeShareOffsets;

@@ -1,10 +1,10 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.GroupAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.group.epoch.Current;
 import io.gofka.group.epoch.MemberHeartbeat;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.share.ShareHeartbeat;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.ShareAddresses;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.share.ShareAddresses;
 import io.gofka.share.partition.message.AcknowledgeRecords;
 import io.gofka.share.partition.message.AcknowledgeRecords.Batch;
 import io.gofka.share.partition.message.AcquireRecords;

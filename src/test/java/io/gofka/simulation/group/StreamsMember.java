@@ -1,8 +1,8 @@
 package io.gofka.simulation.group;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.group.epoch.MemberHeartbeat;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.streams.StreamsHeartbeat;
 import io.gofka.group.streams.Task;
 import io.gofka.group.streams.topology.Topology;

@@ -1,8 +1,6 @@
 package io.gofka.dashboard.area.chaos;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -10,8 +8,10 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.demo.Processes;
+import io.gofka.fault.FaultAddresses;
 import io.gofka.fault.FaultCommand;
 import io.gofka.fault.RunningFault;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -63,7 +63,7 @@ final class FaultsShell {
     if (!allowed) {
       return Future.succeededFuture(ofProcesses);
     }
-    return bus.request(Addresses.FAULTS, new FaultCommand.Look())
+    return bus.request(FaultAddresses.FAULTS, new FaultCommand.Look())
         .map(
             inNode -> {
               List<SeenFault> all = new ArrayList<>(ofProcesses);
@@ -103,7 +103,7 @@ final class FaultsShell {
           .map(done -> answer(newId()));
     }
     String id = newId();
-    return bus.request(Addresses.FAULTS, new FaultCommand.Begin(order.fault(id)))
+    return bus.request(FaultAddresses.FAULTS, new FaultCommand.Begin(order.fault(id)))
         .map(running -> answer(id));
   }
 
@@ -193,7 +193,7 @@ final class FaultsShell {
                 .filter(fault -> id.isEmpty() || id.get().equals(fault.id()))
                 .forEach(fault -> ends.add(owned.end(fault.id()))));
     if (allowed) {
-      ends.add(bus.request(Addresses.FAULTS, new FaultCommand.End(id)));
+      ends.add(bus.request(FaultAddresses.FAULTS, new FaultCommand.End(id)));
     }
     return Future.join(ends).map(done -> new JsonObject());
   }

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
@@ -8,6 +7,7 @@ import io.gofka.network.MeasureTraffic;
 import io.gofka.network.MeasureTraffic.Connected;
 import io.gofka.network.MeasureTraffic.Latency;
 import io.gofka.network.MeasureTraffic.Traffic;
+import io.gofka.network.NetworkAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -59,7 +59,8 @@ final class ConnectionsShell implements ReportSource {
     for (int loop = 0; loop < loops; loop++) {
       asked.add(
           bus.request(
-              Addresses.TRAFFIC_MEASURE.at(loop), new MeasureTraffic(Latency.AS_BEFORE, true)));
+              NetworkAddresses.TRAFFIC_MEASURE.at(loop),
+              new MeasureTraffic(Latency.AS_BEFORE, true)));
     }
     return Future.all(asked)
         .map(all -> all.<Traffic>list().stream().flatMap(each -> each.connections().stream()))

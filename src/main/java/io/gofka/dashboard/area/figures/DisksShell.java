@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureDirectories;
 import io.gofka.log.message.MeasureDirectories.Directory;
 import io.gofka.log.message.MeasureDirectories.Used;

@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.Addresses.NodeParts;
 import io.gofka.bus.Bus;
+import io.gofka.network.NetworkAddresses;
+import io.gofka.network.NetworkAddresses.NodeParts;
 import io.vertx.core.Future;
 
 /** Asks once how many parts this node has. */
@@ -16,7 +16,7 @@ final class NodePartsShell {
 
   Future<NodeParts> get() {
     if (parts.failed()) {
-      parts = bus.request(Addresses.NODE_PARTS, new Addresses.AskParts());
+      parts = bus.request(NetworkAddresses.NODE_PARTS, new NetworkAddresses.AskParts());
     }
     return parts;
   }

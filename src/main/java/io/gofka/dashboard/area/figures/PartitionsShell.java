@@ -1,16 +1,16 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Addresses.NodeParts;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasurePartitions;
 import io.gofka.log.message.MeasurePartitions.Measured;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.network.NetworkAddresses.NodeParts;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.WatchProducers;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;

@@ -1,12 +1,12 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.Uuids;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.telemetry.ListPushed;
 import io.gofka.telemetry.ListPushed.Client;
 import io.gofka.telemetry.Series;
+import io.gofka.telemetry.TelemetryAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -37,7 +37,7 @@ final class PushedShell implements ReportSource {
   public Future<JsonObject> read(JsonObject interest) {
     return interest.isEmpty()
         ? Future.succeededFuture(new JsonObject())
-        : bus.request(Addresses.TELEMETRY_LIST, new ListPushed())
+        : bus.request(TelemetryAddresses.TELEMETRY_LIST, new ListPushed())
             .map(pushed -> rows(pushed.clients(), interest.getInteger("most", MOST_CLIENTS)))
             .otherwise(noBroker -> new JsonObject());
   }

@@ -1,11 +1,10 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
-import io.gofka.bus.RaftAddresses;
 import io.gofka.common.Clock;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
@@ -13,6 +12,7 @@ import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.raft.QuorumState.Role;
 import io.gofka.raft.RaftReport;
+import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
@@ -53,7 +53,7 @@ final class QuorumShell implements ReportSource {
   /** The next report has them. It is no error if another node has just become the leader. */
   private void askForObservers() {
     bus.request(
-            Addresses.CONTROLLER_COMMAND,
+            CommandAddresses.CONTROLLER_COMMAND,
             new CommandRequest<>(
                 Commands.DESCRIBE_QUORUM,
                 new DescribeQuorumRequest(),

@@ -1,16 +1,16 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Addresses;
-import io.gofka.bus.Addresses.NodeParts;
 import io.gofka.bus.Bus;
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.log.message.CountAppends;
 import io.gofka.log.message.CountAppends.Appended;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.network.MeasureTraffic;
 import io.gofka.network.MeasureTraffic.Latency;
 import io.gofka.network.MeasureTraffic.Traffic;
+import io.gofka.network.NetworkAddresses;
+import io.gofka.network.NetworkAddresses.NodeParts;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -56,7 +56,8 @@ final class TrafficShell implements ReportSource {
     List<Future<Traffic>> loops = new ArrayList<>();
     for (int loop = 0; loop < known.dataLoops(); loop++) {
       loops.add(
-          bus.request(Addresses.TRAFFIC_MEASURE.at(loop), new MeasureTraffic(latency, false)));
+          bus.request(
+              NetworkAddresses.TRAFFIC_MEASURE.at(loop), new MeasureTraffic(latency, false)));
     }
     return loops;
   }

@@ -1,10 +1,10 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.bus.Bus;
-import io.gofka.bus.GroupAddresses;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.group.message.FollowGroups;
+import io.gofka.group.message.GroupAddresses;
 import io.gofka.group.share.DescribeShareOffsets;
 import io.gofka.group.story.GroupStory;
 import io.vertx.core.Future;

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.bus.LogAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -10,6 +9,7 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Addresses;
 import io.gofka.bus.Bus;
 import io.gofka.common.HostPort;
 import io.gofka.common.NodeFaults;
@@ -22,6 +21,7 @@ import io.gofka.fault.FaultVerticle;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
+import io.gofka.platform.PlatformAddresses;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -112,7 +112,7 @@ class FaultsTest {
   void start() {
     await(vertx.deployVerticle(new FaultVerticle(bus, new DiskFaults())));
     onLoop(() -> Future.succeededFuture(vertx.setPeriodic(10, passing -> cluster.nowMs += 100)));
-    onLoop(() -> bus.listen(Addresses.FAULTS_CHANGED, announced::add));
+    onLoop(() -> bus.listen(PlatformAddresses.FAULTS_CHANGED, announced::add));
     cluster.node("broker-1", 1, Set.of(Role.BROKER), new JsonObject());
     cluster.node("broker-2", 2, Set.of(Role.BROKER), new JsonObject());
     cluster.node("node-3", 3, EnumSet.allOf(Role.class), new JsonObject());

@@ -1,30 +1,9 @@
-package io.gofka.bus;
+package io.gofka.log.message;
 
+import io.gofka.bus.Address;
+import io.gofka.bus.Announcement;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
-import io.gofka.log.message.AppendRecords;
-import io.gofka.log.message.AppendResult;
-import io.gofka.log.message.CleanLog;
-import io.gofka.log.message.CountAppends;
-import io.gofka.log.message.DeleteRecordsBefore;
-import io.gofka.log.message.DescribeLogs;
-import io.gofka.log.message.DescribeProducers;
-import io.gofka.log.message.FindDirtiestLog;
-import io.gofka.log.message.FindDoubtfulTransactions;
-import io.gofka.log.message.FindEpochEnds;
-import io.gofka.log.message.FindOffsets;
-import io.gofka.log.message.FindOpenTransactions;
-import io.gofka.log.message.ListLeaderEpochs;
-import io.gofka.log.message.LogDirState;
-import io.gofka.log.message.MeasureDirectories;
-import io.gofka.log.message.MeasureLogs;
-import io.gofka.log.message.MeasurePartitions;
-import io.gofka.log.message.MoveLogs;
-import io.gofka.log.message.ReadRecords;
-import io.gofka.log.message.ReadResult;
-import io.gofka.log.message.SampleLeaderships;
-import io.gofka.log.message.SampleRecords;
-import io.gofka.log.message.WatchProducers;
-import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.replica.LeadershipClaim;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +14,7 @@ import java.util.SortedSet;
  * The addresses of the partition logs. Those that LogShardVerticle answers exist once for each log
  * shard; {@code at(shard)} selects one. In their results, NOT_LEADER_OR_FOLLOWER,
  * UNKNOWN_TOPIC_OR_PARTITION and KAFKA_STORAGE_ERROR are possible for every partition and not
- * repeated below. {@link Addresses} says how to read them.
+ * repeated below.
  */
 public final class LogAddresses {
   /**
@@ -215,6 +194,13 @@ public final class LogAddresses {
    */
   public static final Address<SampleRecords, SampleRecords.Samples> LOG_SAMPLE_RECORDS =
       new Address<>("log.sample-records");
+
+  /**
+   * The same as {@code TransactionAddresses.TRANSACTION_PARTITIONS}, wherever the coordinator is.
+   * Answered by TransactionRouterVerticle. Errors in the results only.
+   */
+  public static final Address<PartitionsInTransaction, List<ErrorCode>>
+      TRANSACTION_PARTITIONS_ANYWHERE = new Address<>("transaction.partitions-anywhere");
 
   private LogAddresses() {}
 }

@@ -1,5 +1,6 @@
-package io.gofka.bus;
+package io.gofka.share;
 
+import io.gofka.bus.Address;
 import io.gofka.common.PartitionId;
 import io.gofka.share.deadletter.AppendDeadLetters;
 import io.gofka.share.deadletter.WriteDeadLetters;
@@ -15,7 +16,7 @@ import java.util.List;
  * at(member.shard(shards))} selects the one for a group. The sender has checked permissions. In the
  * results, these are possible for every partition and not repeated below: NOT_LEADER_OR_FOLLOWER
  * (also when the share state is fenced), UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION,
- * UNKNOWN_SERVER_ERROR. {@link Addresses} says how to read them.
+ * UNKNOWN_SERVER_ERROR.
  */
 public final class ShareAddresses {
   /**

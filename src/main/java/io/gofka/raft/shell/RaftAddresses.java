@@ -1,5 +1,7 @@
-package io.gofka.bus;
+package io.gofka.raft.shell;
 
+import io.gofka.bus.Address;
+import io.gofka.bus.Announcement;
 import io.gofka.raft.CommittedEntries;
 import io.gofka.raft.Hello;
 import io.gofka.raft.NodeStatus;
@@ -11,9 +13,8 @@ import io.gofka.raft.core.RaftSend;
 import io.gofka.raft.formation.PromiseCall;
 import io.gofka.raft.formation.PromiseReply;
 import io.gofka.raft.formation.PromiseRequest;
-import io.gofka.raft.shell.PeerUnreachable;
 
-/** The addresses of the controllers' consensus. {@link Addresses} says how to read them. */
+/** The addresses of the controllers' consensus. */
 public final class RaftAddresses {
   /**
    * This node's identity and what it knows of its cluster, to be sent when it connects to another

@@ -1,22 +1,13 @@
-package io.gofka.bus;
+package io.gofka.transaction;
 
+import io.gofka.bus.Address;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers;
-import io.gofka.transaction.DescribeTransactions;
-import io.gofka.transaction.EndTransaction;
-import io.gofka.transaction.InitProducer;
-import io.gofka.transaction.ListTransactions;
-import io.gofka.transaction.MeasureTransactions;
-import io.gofka.transaction.ProducerResult;
-import io.gofka.transaction.TransactionDescription;
 import java.util.List;
 
-/**
- * The addresses of the transaction coordinator, and of the way between it and the partitions.
- * {@link Addresses} says how to read them.
- */
+/** The addresses of the transaction coordinator, and of the way between it and the partitions. */
 public final class TransactionAddresses {
   /**
    * Gives a transactional id its next producer epoch, and aborts the transaction of the earlier
@@ -64,16 +55,9 @@ public final class TransactionAddresses {
       TRANSACTION_MEASURE = new Address<>("transaction.measure");
 
   /**
-   * The same as {@link #TRANSACTION_PARTITIONS}, wherever the coordinator is. Answered by
-   * TransactionRouterVerticle. Errors in the results only.
-   */
-  public static final Address<PartitionsInTransaction, List<ErrorCode>>
-      TRANSACTION_PARTITIONS_ANYWHERE = new Address<>("transaction.partitions-anywhere");
-
-  /**
    * Writes markers to any partitions that this broker leads, also those of {@code
    * __consumer_offsets}. Answered by TransactionRouterVerticle. Errors in the results only, as for
-   * {@link LogAddresses#LOG_WRITE_MARKERS} and {@link GroupAddresses#GROUP_END_TRANSACTION}.
+   * {@code LogAddresses.LOG_WRITE_MARKERS} and {@code GroupAddresses.GROUP_END_TRANSACTION}.
    */
   public static final Address<WriteTransactionMarkers, List<WriteTransactionMarkers.Written>>
       TRANSACTION_WRITE_MARKERS = new Address<>("transaction.write-markers");
@@ -84,6 +68,21 @@ public final class TransactionAddresses {
    */
   public static final Address<ClaimTransactions.Elsewhere, List<ClaimTransactions.Claim>>
       TRANSACTION_CLAIM_ELSEWHERE = new Address<>("rpc.claim-transactions");
+
+  /**
+   * {@link #TRANSACTION_PARTITIONS} on another broker. Answered by RpcVerticle. Errors: those of
+   * that address; BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
+   */
+  public static final Address<PartitionsInTransaction.Elsewhere, List<ErrorCode>>
+      TRANSACTION_PARTITIONS_ELSEWHERE = new Address<>("rpc.transaction-partitions");
+
+  /**
+   * {@link #TRANSACTION_WRITE_MARKERS} on another broker. Answered by RpcVerticle. Errors:
+   * BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
+   */
+  public static final Address<
+          WriteTransactionMarkers.Elsewhere, List<WriteTransactionMarkers.Written>>
+      TRANSACTION_WRITE_MARKERS_ELSEWHERE = new Address<>("rpc.write-markers");
 
   private TransactionAddresses() {}
 }

@@ -1,24 +1,11 @@
-package io.gofka.bus;
+package io.gofka.group.message;
 
+import io.gofka.bus.Address;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
 import io.gofka.group.consumer.ConsumerHeartbeat;
 import io.gofka.group.consumer.DescribeConsumerGroups;
 import io.gofka.group.epoch.MemberHeartbeat;
-import io.gofka.group.message.CommitInTransaction;
-import io.gofka.group.message.CommitOffsets;
-import io.gofka.group.message.DeleteGroups;
-import io.gofka.group.message.DeleteOffsets;
-import io.gofka.group.message.DescribeGroups;
-import io.gofka.group.message.FetchOffsets;
-import io.gofka.group.message.FollowGroups;
-import io.gofka.group.message.Heartbeat;
-import io.gofka.group.message.JoinGroup;
-import io.gofka.group.message.JoinGroupResult;
-import io.gofka.group.message.LeaveGroup;
-import io.gofka.group.message.ListGroups;
-import io.gofka.group.message.SyncGroup;
-import io.gofka.group.message.SyncGroupResult;
 import io.gofka.group.share.AlterShareOffsets;
 import io.gofka.group.share.DeleteShareOffsets;
 import io.gofka.group.share.DescribeShareGroups;
@@ -32,7 +19,7 @@ import io.gofka.log.message.FindEndOffsets;
 import io.gofka.log.message.WriteTransactionMarkers;
 import java.util.List;
 
-/** The addresses of the group coordinator. {@link Addresses} says how to read them. */
+/** The addresses of the group coordinator. */
 public final class GroupAddresses {
   /**
    * Joins a group. Answered by GroupCoordinatorVerticle, like all addresses {@code group.*}. Errors
@@ -115,7 +102,7 @@ public final class GroupAddresses {
   /**
    * Ends a transaction in a partition of {@code __consumer_offsets}: writes its marker, and applies
    * or drops the offsets that it has committed there. Errors as for {@link #GROUP_JOIN}; the reply
-   * is that of {@link LogAddresses#LOG_WRITE_MARKERS} for this marker.
+   * is that of {@code LogAddresses.LOG_WRITE_MARKERS} for this marker.
    */
   public static final Address<
           WriteTransactionMarkers.PartitionMarker, WriteTransactionMarkers.Written>
@@ -167,7 +154,7 @@ public final class GroupAddresses {
 
   /**
    * The end offsets of partitions, wherever their leaders are. Errors in the results: those of
-   * {@link LogAddresses#LOG_FIND_OFFSETS} and {@link #END_OFFSETS_ELSEWHERE}; LEADER_NOT_AVAILABLE.
+   * {@code LogAddresses.LOG_FIND_OFFSETS} and {@link #END_OFFSETS_ELSEWHERE}; LEADER_NOT_AVAILABLE.
    */
   public static final Address<FindEndOffsets, List<FindEndOffsets.EndOffset>> END_OFFSETS =
       new Address<>("group.end-offsets");

@@ -1,10 +1,9 @@
-package io.gofka.bus;
+package io.gofka.share.state;
 
-import io.gofka.share.state.StateRequest;
-import io.gofka.share.state.StateResult;
+import io.gofka.bus.Address;
 import java.util.List;
 
-/** The addresses of the share coordinator. {@link Addresses} says how to read them. */
+/** The addresses of the share coordinator. */
 public final class ShareStateAddresses {
   /**
    * Initializes, reads, writes or deletes the state of share partitions, wherever their

@@ -1,26 +1,18 @@
-package io.gofka.bus;
+package io.gofka.replica;
 
+import io.gofka.bus.Address;
+import io.gofka.bus.Announcement;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.SampleLeaderships;
-import io.gofka.replica.ChangeIsrs;
-import io.gofka.replica.FindLeaderEpochs;
-import io.gofka.replica.FromFollower;
-import io.gofka.replica.FromLeader;
-import io.gofka.replica.LeadershipClaim;
-import io.gofka.replica.ReplicasUnusable;
-import io.gofka.replica.StreamChanged;
-import io.gofka.replica.ToFollower;
-import io.gofka.replica.ToLeader;
 import java.util.List;
 
 /**
- * The addresses of replication. Some exist once for each log shard, like the {@link LogAddresses}.
- * {@link Addresses} says how to read them.
+ * The addresses of replication. Some exist once for each log shard, like the {@code LogAddresses}.
  */
 public final class ReplicaAddresses {
   /**
-   * Checks whether this broker still leads a partition. Needed after the end of the {@link
-   * Addresses#BROKER_LEASE}, before anything that only the leader may do. Answered by
+   * Checks whether this broker still leads a partition. Needed after the end of the {@code
+   * ImageAddresses.BROKER_LEASE}, before anything that only the leader may do. Answered by
    * LeadershipVerticle, after it has asked each broker that could have been elected instead. No
    * errors: without an answer from them, the verdict is UNCONFIRMED.
    */
@@ -79,7 +71,7 @@ public final class ReplicaAddresses {
   /**
    * Requests new ISRs for partitions that this broker leads. Answered by IsrVerticle, when the
    * active controller has decided. Errors: STALE_BROKER_EPOCH when this process isn't the
-   * registered one; those of {@link Addresses#ASK_CONTROLLER}; one in the result for each
+   * registered one; those of {@code CommandAddresses.ASK_CONTROLLER}; one in the result for each
    * partition.
    */
   public static final Address<ChangeIsrs, List<ErrorCode>> REPLICA_CHANGE_ISRS =
@@ -91,6 +83,14 @@ public final class ReplicaAddresses {
    */
   public static final Announcement<ReplicasUnusable> REPLICAS_UNUSABLE =
       new Announcement<>("replica.unusable");
+
+  /**
+   * {@link #FIND_LEADER_EPOCHS} on another broker. Answered by RpcVerticle within two seconds.
+   * Errors: BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer, or runs a
+   * release without this request.
+   */
+  public static final Address<FindLeaderEpochs.Elsewhere, List<Integer>>
+      FIND_LEADER_EPOCHS_ELSEWHERE = new Address<>("rpc.find-leader-epochs");
 
   private ReplicaAddresses() {}
 }

@@ -525,7 +525,7 @@
             </goals>
             <configuration>
               <includes>
-                <include>io/gofka/rpc/proto/**</include>
+                <include>io/gofka/cluster/rpc/proto/**</include>
               </includes>
               <annotationProcessorPaths combine.self="override"/>
               <compilerArgs combine.self="override">
@@ -537,7 +537,7 @@
             <id>default-compile</id>
             <configuration>
               <excludes>
-                <exclude>io/gofka/rpc/proto/**</exclude>
+                <exclude>io/gofka/cluster/rpc/proto/**</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -35,17 +35,17 @@ import java.util.stream.Stream;
 @AnalyzeClasses(packages = "io.gofka", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String[] FEATURES = {
-    "io.gofka.disk..",
-    "io.gofka.record..",
-    "io.gofka.raft..",
+    "io.gofka.platform.disk..",
+    "io.gofka.protocol.record..",
+    "io.gofka.metadata.raft..",
     "io.gofka.metadata..",
-    "io.gofka.replica..",
+    "io.gofka.log.replica..",
     "io.gofka.log..",
-    "io.gofka.coordinator..",
-    "io.gofka.group..",
-    "io.gofka.share..",
-    "io.gofka.transaction..",
-    "io.gofka.fault.."
+    "io.gofka.coordinator.runtime..",
+    "io.gofka.coordinator.group..",
+    "io.gofka.coordinator.share..",
+    "io.gofka.coordinator.transaction..",
+    "io.gofka.chaos.fault.."
   };
 
   /**
@@ -81,11 +81,12 @@ class ArchitectureTest {
   static final ArchRule COMMON_STANDS_ALONE = only("io.gofka.common..", "io.gofka.common..");
 
   @ArchTest
-  static final ArchRule DISK = only("io.gofka.disk..", "io.gofka.disk..", "io.gofka.common..");
+  static final ArchRule DISK =
+      only("io.gofka.platform.disk..", "io.gofka.platform.disk..", "io.gofka.common..");
 
   @ArchTest
   static final ArchRule CONFIG =
-      only("io.gofka.config..", "io.gofka.config..", "io.gofka.common..");
+      only("io.gofka.platform.config..", "io.gofka.platform.config..", "io.gofka.common..");
 
   @ArchTest
   static final ArchRule PROTOCOL =
@@ -93,15 +94,15 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule RECORD =
-      only("io.gofka.record..", "io.gofka.record..", "io.gofka.common..");
+      only("io.gofka.protocol.record..", "io.gofka.protocol.record..", "io.gofka.common..");
 
   @ArchTest
   static final ArchRule IMAGE =
       only(
           "io.gofka.metadata.image..",
-          "io.gofka.security..",
+          "io.gofka.platform.security..",
           "io.gofka.metadata.image..",
-          "io.gofka.config..",
+          "io.gofka.platform.config..",
           "io.gofka.common..");
 
   @ArchTest
@@ -109,13 +110,13 @@ class ArchitectureTest {
       only(
           "io.gofka.log..",
           "io.gofka.log..",
-          "io.gofka.disk..",
-          "io.gofka.replica..",
-          "io.gofka.record..",
+          "io.gofka.platform.disk..",
+          "io.gofka.log.replica..",
+          "io.gofka.protocol.record..",
           "io.gofka.protocol..",
           "io.gofka.metadata.image..",
-          "io.gofka.config..",
-          "io.gofka.bus..",
+          "io.gofka.platform.config..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   /** Of the same feature: each folder may import those named before it, not those behind. */
@@ -149,7 +150,7 @@ class ArchitectureTest {
   static final ArchRule LOG_MESSAGES =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.gofka.log..", "io.gofka.node..", "io.gofka.bus..")
+          .resideOutsideOfPackages("io.gofka.log..", "io.gofka.node..", "io.gofka.platform.bus..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -172,17 +173,17 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule RAFT_FOLDERS =
       inOrder(
-          "io.gofka.raft",
-          "io.gofka.raft.core",
-          "io.gofka.raft.formation",
-          "io.gofka.raft.storage",
-          "io.gofka.raft.shell");
+          "io.gofka.metadata.raft",
+          "io.gofka.metadata.raft.core",
+          "io.gofka.metadata.raft.formation",
+          "io.gofka.metadata.raft.storage",
+          "io.gofka.metadata.raft.shell");
 
   @ArchTest
   static final ArchRule REPLICA =
       noClasses()
           .that()
-          .resideInAPackage("io.gofka.replica..")
+          .resideInAPackage("io.gofka.log.replica..")
           .and(DescribedPredicate.not(SHELL))
           .should()
           .dependOnClassesThat(
@@ -190,17 +191,17 @@ class ArchitectureTest {
                   .and(
                       DescribedPredicate.not(
                           resideInAnyPackage(
-                              "io.gofka.replica..",
+                              "io.gofka.log.replica..",
                               "io.gofka.metadata.image..",
                               "io.gofka.common.."))));
 
   @ArchTest
   static final ArchRule RAFT =
       only(
-          "io.gofka.raft..",
-          "io.gofka.raft..",
-          "io.gofka.disk..",
-          "io.gofka.bus..",
+          "io.gofka.metadata.raft..",
+          "io.gofka.metadata.raft..",
+          "io.gofka.platform.disk..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
@@ -208,173 +209,182 @@ class ArchitectureTest {
       only(
           "io.gofka.metadata..",
           "io.gofka.metadata..",
-          "io.gofka.quota..",
-          "io.gofka.security..",
-          "io.gofka.raft..",
+          "io.gofka.platform.quota..",
+          "io.gofka.platform.security..",
+          "io.gofka.metadata.raft..",
           "io.gofka.protocol..",
-          "io.gofka.config..",
-          "io.gofka.bus..",
+          "io.gofka.platform.config..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule COORDINATOR_KNOWS_NO_COORDINATOR =
       only(
-          "io.gofka.coordinator..",
-          "io.gofka.coordinator..",
+          "io.gofka.coordinator.runtime..",
+          "io.gofka.coordinator.runtime..",
           "io.gofka.log..",
-          "io.gofka.replica..",
-          "io.gofka.record..",
+          "io.gofka.log.replica..",
+          "io.gofka.protocol.record..",
           "io.gofka.protocol..",
           "io.gofka.metadata.image..",
-          "io.gofka.bus..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule GROUP =
       only(
-          "io.gofka.group..",
-          "io.gofka.group..",
-          "io.gofka.share.state..",
-          "io.gofka.coordinator..",
+          "io.gofka.coordinator.group..",
+          "io.gofka.coordinator.group..",
+          "io.gofka.coordinator.share.state..",
+          "io.gofka.coordinator.runtime..",
           "io.gofka.log..",
-          "io.gofka.record..",
+          "io.gofka.protocol.record..",
           "io.gofka.protocol..",
           "io.gofka.metadata.image..",
-          "io.gofka.config..",
-          "io.gofka.bus..",
+          "io.gofka.platform.config..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule SHARE =
       only(
-          "io.gofka.share..",
-          "io.gofka.share..",
-          "io.gofka.coordinator..",
+          "io.gofka.coordinator.share..",
+          "io.gofka.coordinator.share..",
+          "io.gofka.coordinator.runtime..",
           "io.gofka.log..",
-          "io.gofka.record..",
+          "io.gofka.protocol.record..",
           "io.gofka.protocol..",
           "io.gofka.metadata.image..",
-          "io.gofka.config..",
-          "io.gofka.bus..",
+          "io.gofka.platform.config..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule TRANSACTION =
       only(
-          "io.gofka.transaction..",
-          "io.gofka.transaction..",
-          "io.gofka.coordinator..",
+          "io.gofka.coordinator.transaction..",
+          "io.gofka.coordinator.transaction..",
+          "io.gofka.coordinator.runtime..",
           "io.gofka.log..",
-          "io.gofka.record..",
+          "io.gofka.protocol.record..",
           "io.gofka.protocol..",
           "io.gofka.metadata.image..",
-          "io.gofka.config..",
-          "io.gofka.bus..",
+          "io.gofka.platform.config..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule FAULT =
       only(
-          "io.gofka.fault..",
-          "io.gofka.fault..",
-          "io.gofka.disk..",
-          "io.gofka.bus..",
+          "io.gofka.chaos.fault..",
+          "io.gofka.chaos.fault..",
+          "io.gofka.platform.disk..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule DISCOVERY =
-      only("io.gofka.discovery..", "io.gofka.discovery..", "io.gofka.bus..", "io.gofka.common..");
+      only(
+          "io.gofka.cluster.discovery..",
+          "io.gofka.cluster.discovery..",
+          "io.gofka.platform.bus..",
+          "io.gofka.common..");
 
   /** Its classes are loaded only when it is configured. */
   @ArchTest
   static final ArchRule ONLY_DISCOVERY_KNOWS_HAZELCAST =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.gofka.discovery..")
+          .resideOutsideOfPackage("io.gofka.cluster.discovery..")
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.hazelcast..");
 
   @ArchTest
   static final ArchRule SECURITY =
-      only("io.gofka.security..", "io.gofka.security..", "io.gofka.common..");
+      only("io.gofka.platform.security..", "io.gofka.platform.security..", "io.gofka.common..");
 
   @ArchTest
   static final ArchRule QUOTA =
-      only("io.gofka.quota..", "io.gofka.quota..", "io.gofka.protocol..", "io.gofka.common..");
+      only(
+          "io.gofka.platform.quota..",
+          "io.gofka.platform.quota..",
+          "io.gofka.protocol..",
+          "io.gofka.common..");
 
   @ArchTest
   static final ArchRule TELEMETRY =
       only(
-          "io.gofka.telemetry..",
-          "io.gofka.telemetry..",
-          "io.gofka.record..",
+          "io.gofka.broker.telemetry..",
+          "io.gofka.broker.telemetry..",
+          "io.gofka.protocol.record..",
           "io.gofka.metadata.image..",
-          "io.gofka.config..",
-          "io.gofka.bus..",
+          "io.gofka.platform.config..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule METRICS =
       only(
-          "io.gofka.metrics..",
-          "io.gofka.metrics..",
-          "io.gofka.group.story..",
-          "io.gofka.share.partition.message..",
-          "io.gofka.telemetry..",
-          "io.gofka.quota..",
+          "io.gofka.node.metrics..",
+          "io.gofka.node.metrics..",
+          "io.gofka.coordinator.group.story..",
+          "io.gofka.coordinator.share.partition.message..",
+          "io.gofka.broker.telemetry..",
+          "io.gofka.platform.quota..",
           "io.gofka.log..",
-          "io.gofka.network..",
-          "io.gofka.replica..",
-          "io.gofka.transaction..",
+          "io.gofka.broker.network..",
+          "io.gofka.log.replica..",
+          "io.gofka.coordinator.transaction..",
           "io.gofka.metadata.image..",
           "io.gofka.metadata.command..",
-          "io.gofka.bus..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule RPC =
       only(
-          "io.gofka.rpc..",
-          "io.gofka.rpc..",
-          "io.gofka.security.tls..",
-          "io.gofka.share.state..",
-          "io.gofka.share.deadletter..",
+          "io.gofka.cluster.rpc..",
+          "io.gofka.cluster.rpc..",
+          "io.gofka.platform.security.tls..",
+          "io.gofka.coordinator.share.state..",
+          "io.gofka.coordinator.share.deadletter..",
           "io.gofka.log.message..",
-          "io.gofka.record..",
-          "io.gofka.replica..",
+          "io.gofka.protocol.record..",
+          "io.gofka.log.replica..",
           "io.gofka.metadata..",
-          "io.gofka.raft..",
-          "io.gofka.bus..",
+          "io.gofka.metadata.raft..",
+          "io.gofka.platform.bus..",
           "io.gofka.common..");
 
   @ArchTest
   static final ArchRule ONLY_RPC_KNOWS_HOW_NODES_TALK =
       noClasses()
           .that()
-          .resideOutsideOfPackage("io.gofka.rpc..")
+          .resideOutsideOfPackage("io.gofka.cluster.rpc..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.gofka.rpc.proto..", "io.vertx.grpc..", "com.google.protobuf..");
+          .resideInAnyPackage(
+              "io.gofka.cluster.rpc.proto..", "io.vertx.grpc..", "com.google.protobuf..");
 
   @ArchTest
   static final ArchRule API =
       noClasses()
           .that()
-          .resideInAPackage("io.gofka.api..")
+          .resideInAPackage("io.gofka.broker.api..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage("io.gofka.network..", "io.gofka.node..", "io.gofka.cli..");
+          .resideInAnyPackage("io.gofka.broker.network..", "io.gofka.node..", "io.gofka.cli..");
 
   @ArchTest
   static final ArchRule NETWORK =
       only(
-          "io.gofka.network..",
-          "io.gofka.network..",
-          "io.gofka.security.tls..",
-          "io.gofka.api..",
-          "io.gofka.security..",
-          "io.gofka.quota..",
+          "io.gofka.broker.network..",
+          "io.gofka.broker.network..",
+          "io.gofka.platform.security.tls..",
+          "io.gofka.broker.api..",
+          "io.gofka.platform.security..",
+          "io.gofka.platform.quota..",
           "io.gofka.protocol..",
           "io.gofka.common..");
 
@@ -391,14 +401,14 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule BALANCE =
-      only("io.gofka.balance..", "io.gofka.balance..", "io.gofka.common..");
+      only("io.gofka.cli.balance..", "io.gofka.cli.balance..", "io.gofka.common..");
 
   @ArchTest
   static final ArchRule CLIENT =
       only(
           "io.gofka.client..",
           "io.gofka.client..",
-          "io.gofka.record..",
+          "io.gofka.protocol.record..",
           "io.gofka.protocol..",
           "io.gofka.common..");
 
@@ -408,7 +418,10 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAnyPackage(
-              "io.gofka.client..", "io.gofka.record..", "io.gofka.protocol..", "io.gofka.common..")
+              "io.gofka.client..",
+              "io.gofka.protocol.record..",
+              "io.gofka.protocol..",
+              "io.gofka.common..")
           .and()
           .resideOutsideOfPackage("io.gofka.protocol.codegen..")
           .and()
@@ -446,14 +459,14 @@ class ArchitectureTest {
   static final ArchRule ONLY_THE_MAP_OF_ADDRESSES_KNOWS_THE_FEATURES =
       noClasses()
           .that()
-          .resideInAPackage("io.gofka.bus..")
+          .resideInAPackage("io.gofka.platform.bus..")
           .and(DescribedPredicate.not(simpleNameEndingWith("Addresses")))
           .should()
           .dependOnClassesThat(
               resideInAnyPackage("io.gofka..")
                   .and(
                       DescribedPredicate.not(
-                          resideInAnyPackage("io.gofka.bus..", "io.gofka.common.."))));
+                          resideInAnyPackage("io.gofka.platform.bus..", "io.gofka.common.."))));
 
   /** The controller takes and answers them as they are: they travel to it from other nodes. */
   @ArchTest

@@ -1,6 +1,7 @@
 package io.gofka.dashboard;
 
-import io.gofka.dashboard.area.chaos.ChaosArea;
+import io.gofka.chaos.area.ChaosArea;
+import io.gofka.chaos.traffic.TrafficArea;
 import io.gofka.dashboard.area.event.EventArea;
 import io.gofka.dashboard.area.figures.FiguresArea;
 import io.gofka.dashboard.area.flow.FlowArea;
@@ -10,7 +11,6 @@ import io.gofka.dashboard.area.node.NodeArea;
 import io.gofka.dashboard.area.now.NowArea;
 import io.gofka.dashboard.area.security.SecurityArea;
 import io.gofka.dashboard.area.topic.TopicArea;
-import io.gofka.dashboard.area.traffic.TrafficArea;
 import io.gofka.dashboard.area.transaction.TransactionArea;
 import java.util.List;
 

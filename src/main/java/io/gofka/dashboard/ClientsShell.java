@@ -1,5 +1,6 @@
 package io.gofka.dashboard;
 
+import io.gofka.broker.network.RelayedRequest;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Relay;
@@ -11,7 +12,6 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
-import io.gofka.network.RelayedRequest;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

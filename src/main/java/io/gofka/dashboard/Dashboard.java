@@ -1,6 +1,6 @@
 package io.gofka.dashboard;
 
-import io.gofka.bus.Bus;
+import io.gofka.chaos.demo.Processes;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.cluster.ClusterMemory;
@@ -8,9 +8,9 @@ import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
-import io.gofka.demo.Processes;
 import io.gofka.log.message.LogShards;
-import io.gofka.security.sasl.LoginAddresses;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.security.sasl.LoginAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;

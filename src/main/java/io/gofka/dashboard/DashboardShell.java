@@ -1,6 +1,6 @@
 package io.gofka.dashboard;
 
-import io.gofka.bus.Bus;
+import io.gofka.chaos.demo.Processes;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.CallsShell;
@@ -13,8 +13,8 @@ import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.web.Site;
-import io.gofka.demo.Processes;
 import io.gofka.log.message.LogShards;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;

@@ -1,14 +1,14 @@
 package io.gofka.dashboard;
 
-import io.gofka.bus.Bus;
+import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.metadata.image.ImageAddresses;
-import io.gofka.network.NetworkAddresses;
-import io.gofka.rpc.RpcSettings;
-import io.gofka.rpc.report.ReportAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.Optional;

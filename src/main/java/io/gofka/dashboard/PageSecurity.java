@@ -1,9 +1,9 @@
 package io.gofka.dashboard;
 
 import io.gofka.common.Principal;
-import io.gofka.config.BrokerConfig;
-import io.gofka.security.Authorizer;
-import io.gofka.security.audit.AuditLog;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.security.Authorizer;
+import io.gofka.platform.security.audit.AuditLog;
 import java.util.Optional;
 import java.util.Set;
 

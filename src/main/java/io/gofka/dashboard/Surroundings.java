@@ -1,14 +1,14 @@
 package io.gofka.dashboard;
 
-import io.gofka.bus.Bus;
+import io.gofka.chaos.demo.Processes;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.Relay;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.login.LoginsShell;
-import io.gofka.demo.Processes;
 import io.gofka.log.message.LogShards;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;

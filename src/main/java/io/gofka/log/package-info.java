@@ -11,7 +11,7 @@
  * io.gofka.log.compact} has its rules.
  *
  * <p>{@code ShardReplication} takes from the image which partitions this broker leads and which it
- * follows. The rules of replication are in {@code io.gofka.replica}; {@code ShardLeading} and
+ * follows. The rules of replication are in {@code io.gofka.log.replica}; {@code ShardLeading} and
  * {@code ShardFollowing} carry them out, {@code ShardPush} sends the leader's records to the
  * followers, {@code CopyAppends} appends them to a follower's log, and {@code LogTruncations}
  * removes records that the leader doesn't have. Records of a partition with a single replica are

@@ -1,9 +1,10 @@
 package io.gofka.node;
 
-import io.gofka.bus.Bus;
+import io.gofka.chaos.demo.Processes;
+import io.gofka.chaos.fault.FaultVerticle;
+import io.gofka.cluster.rpc.report.PassedCall;
+import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.MovableClock;
-import io.gofka.demo.Processes;
-import io.gofka.fault.FaultVerticle;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
@@ -17,9 +18,8 @@ import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.login.LoginVerticle;
 import io.gofka.platform.PlatformAddresses;
-import io.gofka.rpc.report.PassedCall;
-import io.gofka.rpc.report.ReportAddresses;
-import io.gofka.security.audit.AuditLog;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

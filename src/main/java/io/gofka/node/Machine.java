@@ -2,10 +2,10 @@ package io.gofka.node;
 
 import io.gofka.common.Clock;
 import io.gofka.common.MovableClock;
-import io.gofka.disk.Disks;
-import io.gofka.disk.FileDisks;
-import io.gofka.disk.KillableDisks;
-import io.gofka.disk.memory.MemoryDisks;
+import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.FileDisks;
+import io.gofka.platform.disk.KillableDisks;
+import io.gofka.platform.disk.memory.MemoryDisks;
 import io.vertx.core.Future;
 import java.util.Optional;
 

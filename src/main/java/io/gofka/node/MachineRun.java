@@ -2,8 +2,8 @@ package io.gofka.node;
 
 import io.gofka.common.Clock;
 import io.gofka.common.MovableClock;
-import io.gofka.disk.Disks;
-import io.gofka.disk.KillableDisks;
+import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.KillableDisks;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;

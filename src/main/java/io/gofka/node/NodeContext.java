@@ -1,10 +1,10 @@
 package io.gofka.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.log.message.LogShards;
 import io.gofka.node.config.NodeConfig;
-import io.gofka.security.audit.AuditLog;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.UUID;

@@ -2,10 +2,9 @@ package io.gofka.node;
 
 import static io.gofka.node.directory.FileDataDirectory.METADATA;
 
-import io.gofka.disk.DiskFaults;
-import io.gofka.disk.Disks;
-import io.gofka.disk.FileReserve;
 import io.gofka.log.message.LogDirs;
+import io.gofka.metadata.raft.LogDamagedException;
+import io.gofka.metadata.raft.shell.FileMetadataDirectory;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.directory.FileCleanStop;
@@ -14,8 +13,9 @@ import io.gofka.node.directory.FileLogDirs;
 import io.gofka.node.listener.ListenerTls;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.listener.PortCheck;
-import io.gofka.raft.LogDamagedException;
-import io.gofka.raft.shell.FileMetadataDirectory;
+import io.gofka.platform.disk.DiskFaults;
+import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.FileReserve;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;

@@ -1,20 +1,20 @@
 package io.gofka.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.security.Authorizer;
+import io.gofka.platform.security.acl.AclAuthorizer;
+import io.gofka.platform.security.acl.AclIndex;
 import io.gofka.protocol.message.CreatePartitionsRequest;
-import io.gofka.security.Authorizer;
-import io.gofka.security.acl.AclAuthorizer;
-import io.gofka.security.acl.AclIndex;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,10 +1,7 @@
 package io.gofka.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Principal;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
@@ -17,6 +14,9 @@ import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

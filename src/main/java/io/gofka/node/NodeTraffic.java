@@ -1,10 +1,10 @@
 package io.gofka.node;
 
-import io.gofka.bus.Bus;
+import io.gofka.broker.network.LoopTraffic;
+import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.broker.network.NetworkAddresses.NodeParts;
 import io.gofka.common.Clock;
-import io.gofka.network.LoopTraffic;
-import io.gofka.network.NetworkAddresses;
-import io.gofka.network.NetworkAddresses.NodeParts;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

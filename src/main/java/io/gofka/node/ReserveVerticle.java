@@ -1,6 +1,6 @@
 package io.gofka.node;
 
-import io.gofka.disk.FileReserve;
+import io.gofka.platform.disk.FileReserve;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.io.IOException;

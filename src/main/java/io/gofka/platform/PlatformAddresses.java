@@ -1,9 +1,9 @@
 package io.gofka.platform;
 
-import io.gofka.bus.Announcement;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.MovableClock;
 import io.gofka.common.NodeFaults;
+import io.gofka.platform.bus.Announcement;
 
 /**
  * What is announced to the node as a whole, about its clock, its faults and the nodes around it.

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Bus;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
@@ -14,6 +13,7 @@ import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.TestLogins;
 import io.gofka.log.message.LogShards;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;

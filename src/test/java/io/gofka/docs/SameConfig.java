@@ -2,9 +2,9 @@ package io.gofka.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.ConfigKey;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigKey;
 
 /** Compares what two configurations come to. */
 public final class SameConfig {

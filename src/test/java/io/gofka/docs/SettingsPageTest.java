@@ -2,13 +2,13 @@ package io.gofka.docs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.config.AbsentSettings;
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.ConfigKey;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.config.NodeKey;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.platform.config.AbsentSettings;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.gofka.log;
 
-import io.gofka.record.EndTxnMarker;
-import io.gofka.record.RawRecords;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RawRecords;
+import io.gofka.protocol.record.RecordBatch;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,9 +1,9 @@
 package io.gofka.log;
 
-import io.gofka.record.RecordBatch;
-import io.gofka.record.RecordBatchBuilder;
-import io.gofka.record.compression.Codec;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatchBuilder;
+import io.gofka.protocol.record.compression.Codec;
+import io.gofka.protocol.record.compression.Compression;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufOutputStream;
 import io.netty.buffer.Unpooled;

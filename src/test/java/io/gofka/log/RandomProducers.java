@@ -1,6 +1,6 @@
 package io.gofka.log;
 
-import io.gofka.record.RecordBatchBuilder;
+import io.gofka.protocol.record.RecordBatchBuilder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;

@@ -1,10 +1,10 @@
 package io.gofka.metadata;
 
+import io.gofka.log.replica.FollowerReplica;
+import io.gofka.log.replica.LeaderMessage.Pushed;
+import io.gofka.log.replica.LeaderReplica;
+import io.gofka.log.replica.MemoryLog;
 import io.gofka.metadata.decision.ReplicationWorld;
-import io.gofka.replica.FollowerReplica;
-import io.gofka.replica.LeaderMessage.Pushed;
-import io.gofka.replica.LeaderReplica;
-import io.gofka.replica.MemoryLog;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.gofka.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.EmbeddedNode;
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.ConfigKey;
-import io.gofka.config.ConfigType;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.ConfigType;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,16 +2,16 @@ package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.fault.Fault;
-import io.gofka.fault.Fault.Kind;
-import io.gofka.fault.Fault.Way;
-import io.gofka.fault.FaultAddresses;
-import io.gofka.fault.FaultCommand;
-import io.gofka.fault.RunningFault;
+import io.gofka.chaos.fault.Fault;
+import io.gofka.chaos.fault.Fault.Kind;
+import io.gofka.chaos.fault.Fault.Way;
+import io.gofka.chaos.fault.FaultAddresses;
+import io.gofka.chaos.fault.FaultCommand;
+import io.gofka.chaos.fault.RunningFault;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.raft.shell.RaftAddresses;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;

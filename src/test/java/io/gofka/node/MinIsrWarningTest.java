@@ -3,10 +3,10 @@ package io.gofka.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Bus;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.security.Authorizer;
-import io.gofka.security.audit.AuditLog;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.security.Authorizer;
+import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.InetAddress;

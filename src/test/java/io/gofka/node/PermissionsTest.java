@@ -10,7 +10,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.OpenTransaction;
 import io.gofka.common.MovableClock;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.security.audit.AuditLines;
+import io.gofka.platform.security.audit.AuditLines;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.broker.network.MeasureTraffic;
+import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.dashboard.area.figures.FiguresArea;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.metadata.image.ImageAddresses;
-import io.gofka.network.MeasureTraffic;
-import io.gofka.network.MeasureTraffic.Latency;
-import io.gofka.network.NetworkAddresses;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Future;

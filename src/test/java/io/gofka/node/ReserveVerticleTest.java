@@ -3,7 +3,7 @@ package io.gofka.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.disk.FileReserve;
+import io.gofka.platform.disk.FileReserve;
 import io.vertx.core.Vertx;
 import java.nio.file.Files;
 import java.nio.file.Path;

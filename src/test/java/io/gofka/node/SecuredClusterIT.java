@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.security.tls.CertificateAuthority;
-import io.gofka.security.tls.Identity;
+import io.gofka.platform.security.tls.CertificateAuthority;
+import io.gofka.platform.security.tls.Identity;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;

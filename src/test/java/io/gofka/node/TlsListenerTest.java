@@ -1,7 +1,7 @@
 package io.gofka.node;
 
-import static io.gofka.security.tls.TestCertificates.pem;
-import static io.gofka.security.tls.TestCertificates.write;
+import static io.gofka.platform.security.tls.TestCertificates.pem;
+import static io.gofka.platform.security.tls.TestCertificates.write;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -10,13 +10,13 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.network.KafkaServerVerticle;
+import io.gofka.broker.network.KafkaServerVerticle;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.security.tls.FileTls;
-import io.gofka.security.tls.Identity;
-import io.gofka.security.tls.LogLines;
-import io.gofka.security.tls.TestCertificates;
-import io.gofka.security.tls.TlsSettings;
+import io.gofka.platform.security.tls.FileTls;
+import io.gofka.platform.security.tls.Identity;
+import io.gofka.platform.security.tls.LogLines;
+import io.gofka.platform.security.tls.TestCertificates;
+import io.gofka.platform.security.tls.TlsSettings;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;

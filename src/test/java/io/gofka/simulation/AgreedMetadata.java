@@ -1,6 +1,5 @@
 package io.gofka.simulation;
 
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.controller.MetadataStateMachine;
@@ -9,10 +8,11 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.Snapshot;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.Snapshot;
+import io.gofka.platform.config.ConfigResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Deliberate bugs that {@link AllGroupsSimulation} has to find. */
 final class AllGroupsMutants {
-  private static final String SHARE_PARTITION = "share/partition/SharePartition.java";
+  private static final String SHARE_PARTITION = "coordinator/share/partition/SharePartition.java";
 
   private AllGroupsMutants() {}
 
@@ -12,42 +12,42 @@ final class AllGroupsMutants {
     return List.of(
         new Mutant(
             "a partition is assigned while another member holds it",
-            "group/epoch/EpochGroup.java",
+            "coordinator/group/epoch/EpochGroup.java",
             "return !members().isHeldByOther(member, unit);",
             "return true;"),
         new Mutant(
             "any heartbeat confirms a revocation",
-            "group/epoch/Reconciliation.java",
+            "coordinator/group/epoch/Reconciliation.java",
             "beat.mayOwnAny(current.revoking().keySet())",
             "false"),
         new Mutant(
             "two threads of a process get the same task in different roles",
-            "group/streams/StreamsGroup.java",
+            "coordinator/group/streams/StreamsGroup.java",
             "return !taken && !isHeldInProcess(member, task.inOtherRole());",
             "return !taken;"),
         new Mutant(
             "every older member epoch may commit",
-            "group/epoch/MemberCommits.java",
+            "coordinator/group/epoch/MemberCommits.java",
             "heldSince(current, offset) <= epoch",
             "true"),
         new Mutant(
             "an upgrade forgets what the classic members own",
-            "group/migration/Upgrade.java",
+            "coordinator/group/migration/Upgrade.java",
             "member.held().forEach(partition -> held.put(partition, epoch));",
             ""),
         new Mutant(
             "a new coordinator starts no session timers",
-            "group/epoch/EpochGroup.java",
+            "coordinator/group/epoch/EpochGroup.java",
             "takeOver(step, Cause.Kind.COORDINATOR_CHANGED);",
             ""),
         new Mutant(
             "an acknowledgement is answered before it is stored",
-            "share/partition/AcknowledgeShell.java",
+            "coordinator/share/partition/AcknowledgeShell.java",
             "partition.committed().map(done).otherwise(cause -> failed(id, cause));",
             "{ partition.committed(); return Future.succeededFuture(done); };"),
         new Mutant(
             "records are delivered before their count is stored",
-            "share/partition/ReservedRecordsShell.java",
+            "coordinator/share/partition/ReservedRecordsShell.java",
             "return partition.committed();",
             "partition.committed(); return Future.succeededFuture();"),
         new Mutant(
@@ -62,12 +62,12 @@ final class AllGroupsMutants {
             ""),
         new Mutant(
             "the share coordinator takes writes from a former leader",
-            "share/state/ShareCoordinator.java",
+            "coordinator/share/state/ShareCoordinator.java",
             "checkNoLaterLeader(write.key(), write.leaderEpoch(), stored);",
             ""),
         new Mutant(
             "a dead letter that could not be written counts as written",
-            "share/partition/DeadLettersShell.java",
+            "coordinator/share/partition/DeadLettersShell.java",
             "logged -> broker.after(backoff.nextMs(), this::tryAgain)",
             "logged -> onWritten(due, Long.MAX_VALUE)"));
   }

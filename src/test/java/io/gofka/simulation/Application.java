@@ -1,9 +1,9 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.Snapshot;
-import io.gofka.raft.core.RaftEffect.LeadershipChanged;
-import io.gofka.raft.core.RaftEffect.ReadReady;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.Snapshot;
+import io.gofka.metadata.raft.core.RaftEffect.LeadershipChanged;
+import io.gofka.metadata.raft.core.RaftEffect.ReadReady;
 import java.util.List;
 
 /** What stands on a replica of the log, in one life of its node. */

@@ -1,7 +1,7 @@
 package io.gofka.simulation;
 
 import io.gofka.common.ProducerIdAndEpoch;
-import io.gofka.record.EndTxnMarker;
+import io.gofka.protocol.record.EndTxnMarker;
 import java.util.Optional;
 
 /** One transaction as its producer sees it, and what the logs have made of it. */

@@ -1,11 +1,11 @@
 package io.gofka.simulation;
 
 import io.gofka.common.HostPort;
-import io.gofka.raft.ReplicaKey;
-import io.gofka.raft.Voter;
-import io.gofka.raft.VoterSet;
-import io.gofka.raft.core.RaftEffect;
-import io.gofka.raft.core.RaftMessage;
+import io.gofka.metadata.raft.ReplicaKey;
+import io.gofka.metadata.raft.Voter;
+import io.gofka.metadata.raft.VoterSet;
+import io.gofka.metadata.raft.core.RaftEffect;
+import io.gofka.metadata.raft.core.RaftMessage;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

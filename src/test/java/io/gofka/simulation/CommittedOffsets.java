@@ -1,10 +1,10 @@
 package io.gofka.simulation;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.group.SimulatedCoordinator;
-import io.gofka.group.SimulatedCoordinator.Written;
-import io.gofka.group.message.FetchOffsets.Fetched;
-import io.gofka.record.RecordBatch;
+import io.gofka.coordinator.group.SimulatedCoordinator;
+import io.gofka.coordinator.group.SimulatedCoordinator.Written;
+import io.gofka.coordinator.group.message.FetchOffsets.Fetched;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

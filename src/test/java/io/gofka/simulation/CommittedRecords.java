@@ -3,7 +3,7 @@ package io.gofka.simulation;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.Batch;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

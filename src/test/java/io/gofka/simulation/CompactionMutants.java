@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Bugs that one could make where compaction meets replication: see {@link CompactionWorkload}. */
 final class CompactionMutants {
-  private static final String CHECK = "replica/FollowCheck.java";
+  private static final String CHECK = "log/replica/FollowCheck.java";
   private static final String FILTER = "log/compact/BatchFilter.java";
 
   private CompactionMutants() {}
@@ -33,7 +33,7 @@ final class CompactionMutants {
             "log.expiredEndOffset()"),
         new Mutant(
             "a follower that was accepted once has missed no tombstone",
-            "replica/LeaderReplica.java",
+            "log/replica/LeaderReplica.java",
             "follower.continuableFrom(Math.max(follower.continuableFrom(), endOffset));",
             ""));
   }

@@ -13,7 +13,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;

@@ -1,8 +1,8 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Address;
-import io.gofka.bus.Announcement;
-import io.gofka.bus.Bus;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Consumer;

@@ -1,8 +1,8 @@
 package io.gofka.simulation;
 
 import io.gofka.common.HostPort;
-import io.gofka.raft.ReplicaKey;
-import io.gofka.raft.core.RaftSettings;
+import io.gofka.metadata.raft.ReplicaKey;
+import io.gofka.metadata.raft.core.RaftSettings;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;

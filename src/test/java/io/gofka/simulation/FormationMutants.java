@@ -10,12 +10,12 @@ final class FormationMutants {
     return List.of(
         new Mutant(
             "half of the controllers form a quorum",
-            "raft/formation/FormationAttempt.java",
+            "metadata/raft/formation/FormationAttempt.java",
             "configuredControllers / 2 + 1",
             "(configuredControllers + 1) / 2"),
         new Mutant(
             "voters of an earlier attempt are accepted in spite of a promise",
-            "raft/formation/Acceptor.java",
+            "metadata/raft/formation/Acceptor.java",
             "if (ballot.compareTo(state.promised()) >= 0) {",
             """
             if (ballot.compareTo(state.promised()) < 0 && request.voters().isPresent()) {
@@ -24,38 +24,38 @@ final class FormationMutants {
             if (ballot.compareTo(state.promised()) >= 0) {"""),
         new Mutant(
             "a new attempt overlooks the voters of earlier ones",
-            "raft/formation/FormationAttempt.java",
+            "metadata/raft/formation/FormationAttempt.java",
             "return known.isPresent() || !mayChooseVoters ? known : Optional.of(allThatPromised());",
             "return Optional.of(allThatPromised());"),
         new Mutant(
             "a new attempt takes over the voters of the earliest one",
-            "raft/formation/FormationAttempt.java",
+            "metadata/raft/formation/FormationAttempt.java",
             ".max(Comparator.comparing(AcceptorState::acceptedIn))",
             ".filter(state -> state.accepted().isPresent())\n"
                 + ".min(Comparator.comparing(AcceptorState::acceptedIn))"),
         new Mutant(
             "promises of too few controllers are enough",
-            "raft/formation/FormationAttempt.java",
+            "metadata/raft/formation/FormationAttempt.java",
             "|| promises.size() < majority) {",
             "|| promises.isEmpty()) {"),
         new Mutant(
             "two processes make the same attempt",
-            "raft/formation/DiscoveredFormation.java",
+            "metadata/raft/formation/DiscoveredFormation.java",
             "new Ballot(latestBallot, self.incarnationId())",
             "new Ballot(latestBallot, new java.util.UUID(1, 1))"),
         new Mutant(
             "a late reply to an earlier phase counts in the next one",
-            "raft/formation/DiscoveredFormation.java",
+            "metadata/raft/formation/DiscoveredFormation.java",
             "return attempt.filter(now -> now.request().equals(request)).isPresent();",
             "return attempt.isPresent();"),
         new Mutant(
             "a controller joins the quorum that it is a part of",
-            "raft/formation/DiscoveredFormation.java",
+            "metadata/raft/formation/DiscoveredFormation.java",
             "if (voters.isPresent()) {\n      return decide(voters.get());",
             "if (voters.isPresent() && nowMs < 0) {\n      return decide(voters.get());"),
         new Mutant(
             "failed attempts are never repeated",
-            "raft/formation/DiscoveredFormation.java",
+            "metadata/raft/formation/DiscoveredFormation.java",
             "    attempt = Optional.empty();\n    nextAttemptMs",
             "    nextAttemptMs"));
   }

@@ -1,11 +1,11 @@
 package io.gofka.simulation;
 
 import io.gofka.common.HostPort;
-import io.gofka.raft.NodeStatus.Standing;
-import io.gofka.raft.VoterSet;
-import io.gofka.raft.formation.AcceptorState;
-import io.gofka.raft.formation.Ballot;
-import io.gofka.raft.storage.ReplicaIdentity;
+import io.gofka.metadata.raft.NodeStatus.Standing;
+import io.gofka.metadata.raft.VoterSet;
+import io.gofka.metadata.raft.formation.AcceptorState;
+import io.gofka.metadata.raft.formation.Ballot;
+import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

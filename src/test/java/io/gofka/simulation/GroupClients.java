@@ -1,17 +1,17 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Address;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
-import io.gofka.config.BrokerConfig;
-import io.gofka.group.message.CommitOffsets;
-import io.gofka.group.message.FetchOffsets;
-import io.gofka.group.message.GroupAddresses;
-import io.gofka.group.table.GroupSettings;
+import io.gofka.coordinator.group.message.CommitOffsets;
+import io.gofka.coordinator.group.message.FetchOffsets;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.support.Requests;
 import io.vertx.core.Future;
 import java.util.ArrayList;

@@ -7,10 +7,10 @@ import java.util.List;
  * simulation of whole clusters.
  */
 final class GroupMutants {
-  private static final String LOG = "coordinator/CoordinatorLogShell.java";
-  private static final String VERTICLE = "coordinator/CoordinatorVerticle.java";
-  private static final String OFFSETS = "group/GroupOffsets.java";
-  private static final String QUESTIONS = "replica/ClaimQuestions.java";
+  private static final String LOG = "coordinator/runtime/CoordinatorLogShell.java";
+  private static final String VERTICLE = "coordinator/runtime/CoordinatorVerticle.java";
+  private static final String OFFSETS = "coordinator/group/GroupOffsets.java";
+  private static final String QUESTIONS = "log/replica/ClaimQuestions.java";
 
   private GroupMutants() {}
 
@@ -41,12 +41,12 @@ final class GroupMutants {
               "if (nowMs != Retention.BEFORE_LOADING) heapBytes -= bytesOf(record.partition(), offsets.remove(record.partition()));"),
           new Mutant(
               "offsets expire by the clock on the wall",
-              "coordinator/Retention.java",
+              "coordinator/runtime/Retention.java",
               "if (watchedMs >= retentionMs) {",
               "if (watchedMs >= 0 && moment.timestampMs() - since.timestampMs() >= retentionMs) {"),
           new Mutant(
               "an offset counts before it is committed",
-              "group/OffsetCommits.java",
+              "coordinator/group/OffsetCommits.java",
               "step.append(",
               "records.forEach(record -> offsets.apply(record, step.nowMs())); step.append("));
 
@@ -67,12 +67,12 @@ final class GroupMutants {
           new Mutant(
               "a leadership is confirmed by a broker that doesn't know what it did before its"
                   + " start",
-              "replica/LeadershipVerticle.java",
+              "log/replica/LeadershipVerticle.java",
               "image.metadataOffset() >= brokerEpoch",
               "image.metadataOffset() >= 0"),
           new Mutant(
               "a leadership is confirmed by those in sync alone",
-              "replica/IsrAgreement.java",
+              "log/replica/IsrAgreement.java",
               "electable.addAll(agreed.elr());",
               ""));
 
@@ -80,7 +80,7 @@ final class GroupMutants {
       List.of(
           new Mutant(
               "members of an earlier generation commit",
-              "group/classic/ClassicMembership.java",
+              "coordinator/group/classic/ClassicMembership.java",
               "checkGeneration(group, commit.generationId());\n    if (group.is(",
               "if (group.is("));
 

@@ -1,14 +1,14 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.ReplicaKey;
-import io.gofka.raft.Snapshot;
-import io.gofka.raft.Voter;
-import io.gofka.raft.VoterSet;
-import io.gofka.raft.core.RaftEffect.Persist;
-import io.gofka.raft.core.RaftMessage.AppendAccepted;
-import io.gofka.raft.core.RaftMessage.SnapshotReply;
-import io.gofka.raft.core.RaftMessage.VoteReply;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.ReplicaKey;
+import io.gofka.metadata.raft.Snapshot;
+import io.gofka.metadata.raft.Voter;
+import io.gofka.metadata.raft.VoterSet;
+import io.gofka.metadata.raft.core.RaftEffect.Persist;
+import io.gofka.metadata.raft.core.RaftMessage.AppendAccepted;
+import io.gofka.metadata.raft.core.RaftMessage.SnapshotReply;
+import io.gofka.metadata.raft.core.RaftMessage.VoteReply;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -2,8 +2,8 @@ package io.gofka.simulation;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.record.EndTxnMarker;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecord.ConfigSet;
 import io.gofka.metadata.record.MetadataRecord.NodeIdAssigned;
@@ -8,7 +9,6 @@ import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.gofka.metadata.record.MetadataRecord.TopicCreated;
 import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
 import io.gofka.metadata.record.MetadataRecordCodec;
-import io.gofka.raft.LogEntry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

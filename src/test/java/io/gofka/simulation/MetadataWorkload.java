@@ -1,11 +1,11 @@
 package io.gofka.simulation;
 
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.node.BrokerLifecycle;
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.Snapshot;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.Snapshot;
+import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;

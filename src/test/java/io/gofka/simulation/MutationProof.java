@@ -15,18 +15,18 @@ final class MutationProof {
   static final int SEEDS = 500;
 
   private static final Set<String> CONTROLLERS =
-      Set.of("io.gofka.raft", "io.gofka.metadata", "io.gofka.simulation");
+      Set.of("io.gofka.metadata.raft", "io.gofka.metadata", "io.gofka.simulation");
 
   private static final Set<String> CLUSTERS =
       Set.of(
-          "io.gofka.raft",
+          "io.gofka.metadata.raft",
           "io.gofka.metadata",
-          "io.gofka.replica",
+          "io.gofka.log.replica",
           "io.gofka.log",
-          "io.gofka.coordinator",
-          "io.gofka.group",
-          "io.gofka.share",
-          "io.gofka.transaction",
+          "io.gofka.coordinator.runtime",
+          "io.gofka.coordinator.group",
+          "io.gofka.coordinator.share",
+          "io.gofka.coordinator.transaction",
           "io.gofka.simulation");
 
   private MutationProof() {}
@@ -88,7 +88,7 @@ final class MutationProof {
   }
 
   private static String program(Mutant mutant, boolean replication) {
-    if (mutant.file().startsWith("raft/formation/")) {
+    if (mutant.file().startsWith("metadata/raft/formation/")) {
       return "SimulateFormation";
     }
     if (TransactionMutants.all().contains(mutant)) {

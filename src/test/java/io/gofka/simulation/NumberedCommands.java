@@ -1,8 +1,8 @@
 package io.gofka.simulation;
 
 import io.gofka.common.ApiException;
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.Snapshot;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.Snapshot;
 import java.util.Optional;
 
 /** Commands with a number each, by clients who remember what they were told. */

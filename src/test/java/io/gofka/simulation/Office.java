@@ -1,10 +1,10 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.Snapshot;
-import io.gofka.raft.core.Proposal;
-import io.gofka.raft.core.RaftEffect.LeadershipChanged;
-import io.gofka.raft.core.RaftEffect.ReadReady;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.Snapshot;
+import io.gofka.metadata.raft.core.Proposal;
+import io.gofka.metadata.raft.core.RaftEffect.LeadershipChanged;
+import io.gofka.metadata.raft.core.RaftEffect.ReadReady;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

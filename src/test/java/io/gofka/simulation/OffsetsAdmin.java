@@ -1,11 +1,11 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Address;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.group.message.DeleteGroups;
-import io.gofka.group.message.DeleteOffsets;
-import io.gofka.group.message.GroupAddresses;
+import io.gofka.coordinator.group.message.DeleteGroups;
+import io.gofka.coordinator.group.message.DeleteOffsets;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.platform.bus.Address;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.List;

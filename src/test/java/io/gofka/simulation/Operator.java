@@ -1,9 +1,9 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.ReplicaKey;
-import io.gofka.raft.Voter;
-import io.gofka.raft.VoterSet;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.ReplicaKey;
+import io.gofka.metadata.raft.Voter;
+import io.gofka.metadata.raft.VoterSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.LogEntry;
+import io.gofka.metadata.raft.LogEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gofka.simulation;
 
+import io.gofka.log.replica.FollowerMessage;
+import io.gofka.log.replica.LeaderMessage;
+import io.gofka.log.replica.LeaderMessage.Pushed;
+import io.gofka.log.replica.StreamChanged;
 import io.gofka.metadata.image.BrokerImage;
-import io.gofka.replica.FollowerMessage;
-import io.gofka.replica.LeaderMessage;
-import io.gofka.replica.LeaderMessage.Pushed;
-import io.gofka.replica.StreamChanged;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -4,10 +4,10 @@ import java.util.List;
 
 /** Bugs that one could make in replication, each found by the simulation of whole clusters. */
 final class ReplicationMutants {
-  private static final String LEADER = "replica/LeaderReplica.java";
-  private static final String FOLLOW_CHECK = "replica/FollowCheck.java";
-  private static final String FOLLOWER = "replica/FollowerReplica.java";
-  private static final String AGREEMENT = "replica/IsrAgreement.java";
+  private static final String LEADER = "log/replica/LeaderReplica.java";
+  private static final String FOLLOW_CHECK = "log/replica/FollowCheck.java";
+  private static final String FOLLOWER = "log/replica/FollowerReplica.java";
+  private static final String AGREEMENT = "log/replica/IsrAgreement.java";
 
   private ReplicationMutants() {}
 

@@ -1,14 +1,14 @@
 package io.gofka.simulation;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.MemoryDisk;
-import io.gofka.group.table.GroupSettings;
+import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

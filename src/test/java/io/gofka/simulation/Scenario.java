@@ -1,6 +1,6 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.Voter;
+import io.gofka.metadata.raft.Voter;
 import java.util.List;
 import java.util.Optional;
 

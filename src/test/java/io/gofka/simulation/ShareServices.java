@@ -1,19 +1,19 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Address;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.config.BrokerConfig;
-import io.gofka.group.message.GroupAddresses;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.deadletter.AppendDeadLetters;
+import io.gofka.coordinator.share.deadletter.DeadLetterVerticle;
+import io.gofka.coordinator.share.partition.SharePartitionCount;
+import io.gofka.coordinator.share.partition.SharePartitionsVerticle;
+import io.gofka.coordinator.share.state.ShareCoordinatorVerticle;
+import io.gofka.coordinator.share.state.ShareStateAddresses;
+import io.gofka.coordinator.share.state.ShareStateRouterVerticle;
 import io.gofka.log.message.LogShards;
-import io.gofka.share.ShareAddresses;
-import io.gofka.share.deadletter.AppendDeadLetters;
-import io.gofka.share.deadletter.DeadLetterVerticle;
-import io.gofka.share.partition.SharePartitionCount;
-import io.gofka.share.partition.SharePartitionsVerticle;
-import io.gofka.share.state.ShareCoordinatorVerticle;
-import io.gofka.share.state.ShareStateAddresses;
-import io.gofka.share.state.ShareStateRouterVerticle;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.config.BrokerConfig;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 

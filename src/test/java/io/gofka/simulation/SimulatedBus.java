@@ -1,10 +1,10 @@
 package io.gofka.simulation;
 
-import io.gofka.bus.Address;
-import io.gofka.bus.Announcement;
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.HardState;
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.ReplicaKey;
-import io.gofka.raft.Snapshot;
-import io.gofka.raft.VoterSet;
-import io.gofka.raft.core.RaftEffect.Persist;
-import io.gofka.raft.core.RecoveredState;
+import io.gofka.metadata.raft.HardState;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.ReplicaKey;
+import io.gofka.metadata.raft.Snapshot;
+import io.gofka.metadata.raft.VoterSet;
+import io.gofka.metadata.raft.core.RaftEffect.Persist;
+import io.gofka.metadata.raft.core.RecoveredState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -4,7 +4,7 @@ import java.util.List;
 
 /** Deliberate bugs that {@link TransactionSimulation} has to find. */
 final class TransactionMutants {
-  private static final String COORDINATOR = "transaction/TransactionCoordinator.java";
+  private static final String COORDINATOR = "coordinator/transaction/TransactionCoordinator.java";
 
   private TransactionMutants() {}
 
@@ -22,7 +22,7 @@ final class TransactionMutants {
             ""),
         new Mutant(
             "a marker leaves the verification of offsets valid",
-            "group/OffsetCommits.java",
+            "coordinator/group/OffsetCommits.java",
             "verifications.onMarker(marker);",
             ""),
         new Mutant(
@@ -42,7 +42,7 @@ final class TransactionMutants {
             ""),
         new Mutant(
             "a refused marker counts as written",
-            "transaction/MarkerDelivery.java",
+            "coordinator/transaction/MarkerDelivery.java",
             "if (error == ErrorCode.NONE) {",
             "if (true) {"),
         new Mutant(
@@ -52,24 +52,24 @@ final class TransactionMutants {
             "step.answer(requestId, reply);"),
         new Mutant(
             "an earlier epoch counts as the current one",
-            "transaction/TransactionMetadata.java",
+            "coordinator/transaction/TransactionMetadata.java",
             "return asking.equals(successor()) &&",
             "return asking.producerId() == successor().producerId() &&"),
         new Mutant(
             "a new coordinator compares wall clocks for the timeout",
-            "transaction/TransactionalIds.java",
+            "coordinator/transaction/TransactionalIds.java",
             "retention.isOver(metadata.timeoutMs(), began, moment);",
             "moment.timestampMs() - metadata.startTimestampMs() > metadata.timeoutMs();"),
         new Mutant(
             "a replaced transaction coordinator answers during its lease",
-            "coordinator/CoordinatorVerticle.java",
+            "coordinator/runtime/CoordinatorVerticle.java",
             "proven.getAsBoolean()",
             "true"),
         new Mutant(
             "offsets of aborted transactions take effect",
-            "group/OffsetCommits.java",
+            "coordinator/group/OffsetCommits.java",
             "offsets.applyMarker(marker.producerId(), marker.type(), later.nowMs());",
             "offsets.applyMarker(marker.producerId(),"
-                + " io.gofka.record.EndTxnMarker.Type.COMMIT, later.nowMs());"));
+                + " io.gofka.protocol.record.EndTxnMarker.Type.COMMIT, later.nowMs());"));
   }
 }

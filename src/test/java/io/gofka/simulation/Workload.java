@@ -1,7 +1,7 @@
 package io.gofka.simulation;
 
-import io.gofka.raft.LogEntry;
-import io.gofka.raft.Snapshot;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.metadata.raft.Snapshot;
 import java.util.Optional;
 
 /** What a quorum agrees about, who asks for it, and what must hold of it. */

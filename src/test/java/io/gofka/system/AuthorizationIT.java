@@ -10,15 +10,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import io.gofka.api.MessageText;
+import io.gofka.broker.api.MessageText;
 import io.gofka.common.MovableClock;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.Machine;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.platform.security.audit.AuditLines;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.Wire;
-import io.gofka.security.audit.AuditLines;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gofka.discovery.FindingProgram;
+import io.gofka.cluster.discovery.FindingProgram;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
@@ -172,8 +172,8 @@ class DiscoveryIT {
     node.terminate();
     node.await(LIMIT);
     String classes = Files.readString(loaded);
-    assertTrue(classes.contains("io.gofka.rpc.RpcVerticle"), "it connects to other nodes");
+    assertTrue(classes.contains("io.gofka.cluster.rpc.RpcVerticle"), "it connects to other nodes");
     assertFalse(classes.contains("com.hazelcast"));
-    assertFalse(classes.contains("io.gofka.discovery"));
+    assertFalse(classes.contains("io.gofka.cluster.discovery"));
   }
 }

@@ -17,7 +17,7 @@ import io.gofka.client.connection.Cluster;
 import io.gofka.client.send.Producer;
 import io.gofka.client.send.SendSettings;
 import io.gofka.common.HostPort;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Compression;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -80,7 +80,7 @@ class ReactiveProducerIT {
 
   @ParameterizedTest
   @EnumSource
-  void recordsOfEveryCodecAreReadByOthers(io.gofka.record.compression.Codec codec)
+  void recordsOfEveryCodecAreReadByOthers(io.gofka.protocol.record.compression.Codec codec)
       throws Exception {
     TopicPartition partition =
         KafkaClients.createTopic(admin, KafkaClients.fresh(codec.configName()));
@@ -135,7 +135,8 @@ class ReactiveProducerIT {
   @EnabledIf(
       value = "io.gofka.system.Kcat#isInstalled",
       disabledReason = "kcat is not installed (apt-get install kcat)")
-  void recordsOfEveryCodecAreReadByKcat(io.gofka.record.compression.Codec codec) throws Exception {
+  void recordsOfEveryCodecAreReadByKcat(io.gofka.protocol.record.compression.Codec codec)
+      throws Exception {
     TopicPartition partition =
         KafkaClients.createTopic(admin, KafkaClients.fresh("kcat-" + codec.configName()));
     var topic = Topic.ofStrings(partition.topic());

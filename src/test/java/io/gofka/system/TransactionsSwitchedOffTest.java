@@ -7,7 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import io.gofka.api.group.FindCoordinatorHandler;
+import io.gofka.broker.api.group.FindCoordinatorHandler;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.support.InLongRuns;

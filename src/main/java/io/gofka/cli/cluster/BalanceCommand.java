@@ -1,13 +1,13 @@
 package io.gofka.cli.cluster;
 
-import io.gofka.balance.BalancePlan;
-import io.gofka.balance.BalancePlanner;
-import io.gofka.balance.ClusterLoad;
-import io.gofka.balance.ClusterLoad.Member;
-import io.gofka.balance.ClusterLoad.Participation;
-import io.gofka.balance.ClusterLoad.Placement;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ServerRunner;
+import io.gofka.cli.balance.BalancePlan;
+import io.gofka.cli.balance.BalancePlanner;
+import io.gofka.cli.balance.ClusterLoad;
+import io.gofka.cli.balance.ClusterLoad.Member;
+import io.gofka.cli.balance.ClusterLoad.Participation;
+import io.gofka.cli.balance.ClusterLoad.Placement;
 import io.gofka.client.admin.ClusterAdmin;
 import io.gofka.client.admin.ClusterDescription;
 import io.gofka.client.admin.ClusterDescription.Broker;

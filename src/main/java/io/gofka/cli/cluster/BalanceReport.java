@@ -1,12 +1,12 @@
 package io.gofka.cli.cluster;
 
-import io.gofka.balance.BalancePlan;
-import io.gofka.balance.BalancePlan.Move;
-import io.gofka.balance.BalancePlan.Share;
-import io.gofka.balance.ClusterLoad;
-import io.gofka.balance.ClusterLoad.Member;
-import io.gofka.balance.ClusterLoad.Participation;
-import io.gofka.balance.ClusterLoad.Placement;
+import io.gofka.cli.balance.BalancePlan;
+import io.gofka.cli.balance.BalancePlan.Move;
+import io.gofka.cli.balance.BalancePlan.Share;
+import io.gofka.cli.balance.ClusterLoad;
+import io.gofka.cli.balance.ClusterLoad.Member;
+import io.gofka.cli.balance.ClusterLoad.Participation;
+import io.gofka.cli.balance.ClusterLoad.Placement;
 import io.gofka.cli.text.Bytes;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.TopicPartition;

@@ -1,7 +1,7 @@
 package io.gofka.cli.cluster;
 
-import io.gofka.balance.BalancePlan;
-import io.gofka.balance.BalancePlan.Move;
+import io.gofka.cli.balance.BalancePlan;
+import io.gofka.cli.balance.BalancePlan.Move;
 import io.gofka.cli.text.Bytes;
 import io.gofka.client.admin.ClusterAdmin;
 import io.gofka.client.admin.ReplicationThrottle.Copy;

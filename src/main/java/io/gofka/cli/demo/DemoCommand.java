@@ -1,9 +1,9 @@
 package io.gofka.cli.demo;
 
+import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.HelpOption;
 import io.gofka.cli.ServerRunner;
-import io.gofka.demo.DemoPlan;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.listener.BindFailure;
 import java.io.IOException;

@@ -1,10 +1,10 @@
 package io.gofka.cli.demo;
 
+import io.gofka.chaos.demo.DemoPlan;
+import io.gofka.chaos.demo.FileDemoFolder;
+import io.gofka.chaos.demo.FreePorts;
+import io.gofka.chaos.demo.ProcessesShell;
 import io.gofka.cli.ServerRunner;
-import io.gofka.demo.DemoPlan;
-import io.gofka.demo.FileDemoFolder;
-import io.gofka.demo.FreePorts;
-import io.gofka.demo.ProcessesShell;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.StartException;
 import io.gofka.node.config.NodeConfigReader;

@@ -1,7 +1,7 @@
 package io.gofka.cli.demo;
 
+import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.cli.ProgramFile;
-import io.gofka.demo.DemoPlan;
 import java.nio.file.Path;
 import java.util.Optional;
 

@@ -5,7 +5,7 @@ import io.gofka.cli.CommandError;
 import io.gofka.client.Gofka;
 import io.gofka.client.admin.GroupTools;
 import io.gofka.common.ErrorCode;
-import io.gofka.group.story.StoryStore;
+import io.gofka.coordinator.group.story.StoryStore;
 import io.vertx.core.json.JsonObject;
 import java.time.ZoneId;
 import java.util.Optional;

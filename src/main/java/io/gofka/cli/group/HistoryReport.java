@@ -1,7 +1,7 @@
 package io.gofka.cli.group;
 
 import io.gofka.cli.text.Counts;
-import io.gofka.group.story.StoryText;
+import io.gofka.coordinator.group.story.StoryText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

@@ -6,7 +6,7 @@ import io.gofka.client.GroupDetails.Assignment;
 import io.gofka.client.GroupDetails.Member;
 import io.gofka.client.GroupDetails.Task;
 import io.gofka.client.TopicPartition;
-import io.gofka.group.story.Numbers;
+import io.gofka.coordinator.group.story.Numbers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;

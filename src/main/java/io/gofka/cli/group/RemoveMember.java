@@ -7,7 +7,7 @@ import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
 import io.gofka.client.admin.GroupTools;
 import io.gofka.common.ErrorCode;
-import io.gofka.group.story.Who;
+import io.gofka.coordinator.group.story.Who;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;

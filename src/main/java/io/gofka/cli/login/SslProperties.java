@@ -1,8 +1,8 @@
 package io.gofka.cli.login;
 
-import io.gofka.security.tls.FileTls;
-import io.gofka.security.tls.TlsException;
-import io.gofka.security.tls.TlsSettings;
+import io.gofka.platform.security.tls.FileTls;
+import io.gofka.platform.security.tls.TlsException;
+import io.gofka.platform.security.tls.TlsSettings;
 import io.vertx.core.net.ClientSSLOptions;
 import java.util.HashMap;
 import java.util.HashSet;

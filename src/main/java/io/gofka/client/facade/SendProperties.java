@@ -6,8 +6,8 @@ import static io.gofka.client.facade.Property.large;
 import static io.gofka.client.facade.Property.number;
 
 import io.gofka.client.send.SendSettings;
-import io.gofka.record.compression.Codec;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Codec;
+import io.gofka.protocol.record.compression.Compression;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.gofka.client.fetch;
 
 import io.gofka.protocol.message.FetchResponse.AbortedTransaction;
-import io.gofka.record.EndTxnMarker;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;

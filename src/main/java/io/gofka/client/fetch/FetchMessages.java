@@ -14,7 +14,7 @@ import io.gofka.protocol.message.FetchResponse;
 import io.gofka.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.gofka.protocol.message.FetchResponse.NodeEndpoint;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.FetchResponse.AbortedTransaction;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.gofka.client.fetch;
 
 import io.gofka.common.Uuids;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;

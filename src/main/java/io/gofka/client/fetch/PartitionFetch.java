@@ -8,7 +8,7 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.FetchResponse.LeaderIdAndEpoch;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;

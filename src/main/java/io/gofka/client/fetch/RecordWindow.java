@@ -1,8 +1,8 @@
 package io.gofka.client.fetch;
 
-import io.gofka.record.RecordBatch;
-import io.gofka.record.compression.Codec;
-import io.gofka.record.compression.InflatedPieces;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.compression.Codec;
+import io.gofka.protocol.record.compression.InflatedPieces;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.gofka.client.send;
 
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

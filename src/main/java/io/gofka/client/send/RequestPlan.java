@@ -2,7 +2,7 @@ package io.gofka.client.send;
 
 import io.gofka.client.send.Effect.Send;
 import io.gofka.common.TopicPartition;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

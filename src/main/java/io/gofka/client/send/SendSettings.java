@@ -1,6 +1,6 @@
 package io.gofka.client.send;
 
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Compression;
 
 /**
  * Settings of the producer, by their Kafka names.

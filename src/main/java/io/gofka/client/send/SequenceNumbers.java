@@ -1,6 +1,6 @@
 package io.gofka.client.send;
 
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 
 /** Producer id, epoch and sequence numbers for the batches of one partition. */
 final class SequenceNumbers {

@@ -1,9 +1,9 @@
 package io.gofka.dashboard.call;
 
 import io.gofka.common.Principal;
-import io.gofka.security.Operation;
-import io.gofka.security.ResourceType;
-import io.gofka.security.audit.AuditEntry;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
+import io.gofka.platform.security.audit.AuditEntry;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
 import java.net.URLEncoder;

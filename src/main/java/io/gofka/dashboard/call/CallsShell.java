@@ -1,7 +1,7 @@
 package io.gofka.dashboard.call;
 
-import io.gofka.security.audit.AuditEntry;
-import io.gofka.security.audit.AuditLog;
+import io.gofka.platform.security.audit.AuditEntry;
+import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;

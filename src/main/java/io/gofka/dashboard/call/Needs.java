@@ -1,20 +1,20 @@
 package io.gofka.dashboard.call;
 
-import static io.gofka.security.Operation.ALTER;
-import static io.gofka.security.Operation.ALTER_CONFIGS;
-import static io.gofka.security.Operation.CREATE;
-import static io.gofka.security.Operation.DELETE;
-import static io.gofka.security.Operation.DESCRIBE;
-import static io.gofka.security.Operation.DESCRIBE_CONFIGS;
-import static io.gofka.security.Operation.READ;
-import static io.gofka.security.Operation.WRITE;
-import static io.gofka.security.ResourceType.CLUSTER;
-import static io.gofka.security.ResourceType.GROUP;
-import static io.gofka.security.ResourceType.TOPIC;
-import static io.gofka.security.ResourceType.TRANSACTIONAL_ID;
+import static io.gofka.platform.security.Operation.ALTER;
+import static io.gofka.platform.security.Operation.ALTER_CONFIGS;
+import static io.gofka.platform.security.Operation.CREATE;
+import static io.gofka.platform.security.Operation.DELETE;
+import static io.gofka.platform.security.Operation.DESCRIBE;
+import static io.gofka.platform.security.Operation.DESCRIBE_CONFIGS;
+import static io.gofka.platform.security.Operation.READ;
+import static io.gofka.platform.security.Operation.WRITE;
+import static io.gofka.platform.security.ResourceType.CLUSTER;
+import static io.gofka.platform.security.ResourceType.GROUP;
+import static io.gofka.platform.security.ResourceType.TOPIC;
+import static io.gofka.platform.security.ResourceType.TRANSACTIONAL_ID;
 
-import io.gofka.security.Operation;
-import io.gofka.security.ResourceType;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;

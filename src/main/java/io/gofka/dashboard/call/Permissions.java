@@ -2,9 +2,9 @@ package io.gofka.dashboard.call;
 
 import io.gofka.common.Principal;
 import io.gofka.metadata.image.AclImage;
-import io.gofka.security.Authorizer;
-import io.gofka.security.Operation;
-import io.gofka.security.ResourceType;
+import io.gofka.platform.security.Authorizer;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
 import java.net.URLDecoder;

@@ -1,6 +1,9 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.bus.Bus;
+import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.cluster.rpc.report.PassedCall;
+import io.gofka.cluster.rpc.report.ReportAsked;
+import io.gofka.cluster.rpc.report.ReportFrame;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -14,10 +17,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
-import io.gofka.network.NetworkAddresses;
-import io.gofka.rpc.report.PassedCall;
-import io.gofka.rpc.report.ReportAsked;
-import io.gofka.rpc.report.ReportFrame;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /** What this node knows of the cluster; collects the reports of all nodes while somebody looks. */
 public final class ClusterShell implements Cluster {
-  /** Name of the passed call whose request is a {@link io.gofka.network.RelayedRequest}. */
+  /** Name of the passed call whose request is a {@link io.gofka.broker.network.RelayedRequest}. */
   public static final String KAFKA_REQUEST = "kafka.request";
 
   private static final Logger LOG = LoggerFactory.getLogger(ClusterShell.class);
@@ -103,7 +103,7 @@ public final class ClusterShell implements Cluster {
     permissions = of;
   }
 
-  /** Has a broker answer a {@link io.gofka.network.RelayedRequest}. */
+  /** Has a broker answer a {@link io.gofka.broker.network.RelayedRequest}. */
   public Future<Buffer> relay(String nodeId, Buffer request, long timeoutMs) {
     if (nodeId.equals(selfNodeId)) {
       return bus.request(NetworkAddresses.RELAYED_REQUEST, request);

@@ -1,11 +1,11 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.config.ConfigResource;
 import io.gofka.dashboard.cluster.ClusterEvent.Level;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.ConfigResource;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,12 +1,12 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.bus.Bus;
+import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.cluster.rpc.report.ReportFrame;
+import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
-import io.gofka.rpc.RpcSettings;
-import io.gofka.rpc.report.ReportFrame;
-import io.gofka.rpc.report.ReportLinks;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;

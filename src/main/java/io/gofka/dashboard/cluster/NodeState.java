@@ -1,8 +1,8 @@
 package io.gofka.dashboard.cluster;
 
+import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.rpc.report.ReportLinks;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.Set;

@@ -1,10 +1,10 @@
 package io.gofka.dashboard.cluster;
 
+import io.gofka.cluster.rpc.report.ReportFrame;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
-import io.gofka.rpc.report.ReportFrame;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;

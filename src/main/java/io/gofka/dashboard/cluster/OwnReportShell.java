@@ -1,8 +1,8 @@
 package io.gofka.dashboard.cluster;
 
+import io.gofka.cluster.rpc.report.ReportAsked;
+import io.gofka.cluster.rpc.report.ReportFrame;
 import io.gofka.common.Clock;
-import io.gofka.rpc.report.ReportAsked;
-import io.gofka.rpc.report.ReportFrame;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -66,7 +66,7 @@ final class OwnReportShell {
   }
 
   /**
-   * See {@link io.gofka.rpc.report.ReportAddresses#DASHBOARD_REPORT}.
+   * See {@link io.gofka.cluster.rpc.report.ReportAddresses#DASHBOARD_REPORT}.
    *
    * @throws io.gofka.common.ApiException when the request can't be read
    */

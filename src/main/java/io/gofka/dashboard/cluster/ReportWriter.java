@@ -16,7 +16,7 @@ final class ReportWriter {
   private long number;
   private long sentMs;
 
-  /** See {@link io.gofka.rpc.report.ReportFrame}. */
+  /** See {@link io.gofka.cluster.rpc.report.ReportFrame}. */
   record Numbered(long number, boolean whole, JsonObject sections) {}
 
   /**

@@ -1,8 +1,8 @@
 package io.gofka.dashboard.cluster;
 
-import io.gofka.bus.Bus;
+import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.HostPort;
-import io.gofka.rpc.report.ReportAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;

@@ -1,16 +1,16 @@
 package io.gofka.dashboard.login;
 
 import io.gofka.common.Principal;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
-import io.gofka.config.SaslConfig;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
-import io.gofka.security.Authorizer;
-import io.gofka.security.Operation;
-import io.gofka.security.ResourceType;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.SaslConfig;
+import io.gofka.platform.security.Authorizer;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;

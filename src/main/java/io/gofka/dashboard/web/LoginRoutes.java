@@ -7,7 +7,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
 import io.gofka.dashboard.login.Session;
-import io.gofka.security.sasl.PasswordCheck;
+import io.gofka.platform.security.sasl.PasswordCheck;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.DecodeException;

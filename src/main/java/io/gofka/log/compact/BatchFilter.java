@@ -1,10 +1,10 @@
 package io.gofka.log.compact;
 
-import io.gofka.record.BatchThinning;
-import io.gofka.record.BatchThinning.Horizon;
-import io.gofka.record.BatchThinning.Outcome;
-import io.gofka.record.RawRecords;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.BatchThinning;
+import io.gofka.protocol.record.BatchThinning.Horizon;
+import io.gofka.protocol.record.BatchThinning.Outcome;
+import io.gofka.protocol.record.RawRecords;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.util.Map;
 

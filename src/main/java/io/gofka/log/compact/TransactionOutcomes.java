@@ -1,8 +1,8 @@
 package io.gofka.log.compact;
 
 import io.gofka.common.ApiException;
-import io.gofka.record.RawRecords;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RawRecords;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

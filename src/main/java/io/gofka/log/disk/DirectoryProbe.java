@@ -1,7 +1,7 @@
 package io.gofka.log.disk;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.gofka.log.disk;
 
-import io.gofka.disk.Disk;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.gofka.log.disk;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.ReserveUse;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.ReserveUse;
 import java.util.OptionalLong;
 import java.util.Set;
 

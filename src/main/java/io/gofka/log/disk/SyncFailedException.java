@@ -1,7 +1,7 @@
 package io.gofka.log.disk;
 
-import io.gofka.disk.DiskFile;
 import io.gofka.log.partition.LogRepair;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 
 /**

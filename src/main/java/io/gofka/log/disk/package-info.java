@@ -1,8 +1,8 @@
 /**
- * What partition logs need from their disk beyond {@code io.gofka.disk}: {@link LogFiles} has the
- * names of all files, {@link Stamp} protects the small files next to the segments. {@link DiskPace}
- * and {@link WriteBack} detect when the disk is too slow for writes on an event loop. {@link
- * DiskTask} is work that has to wait for the disk, {@link FileRemovalShell} deletes files on a
- * thread of its own.
+ * What partition logs need from their disk beyond {@code io.gofka.platform.disk}: {@link LogFiles}
+ * has the names of all files, {@link Stamp} protects the small files next to the segments. {@link
+ * DiskPace} and {@link WriteBack} detect when the disk is too slow for writes on an event loop.
+ * {@link DiskTask} is work that has to wait for the disk, {@link FileRemovalShell} deletes files on
+ * a thread of its own.
  */
 package io.gofka.log.disk;

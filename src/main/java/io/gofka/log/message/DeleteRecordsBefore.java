@@ -1,8 +1,8 @@
 package io.gofka.log.message;
 
-import io.gofka.bus.WaitingRequest;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.platform.bus.WaitingRequest;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.gofka.log.message;
 
-import io.gofka.bus.Address;
-import io.gofka.bus.Announcement;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
-import io.gofka.replica.LeadershipClaim;
+import io.gofka.log.replica.LeadershipClaim;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

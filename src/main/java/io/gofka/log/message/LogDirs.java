@@ -1,9 +1,9 @@
 package io.gofka.log.message;
 
-import io.gofka.disk.DiskFaults;
-import io.gofka.disk.Disks;
-import io.gofka.disk.FileDisks;
-import io.gofka.disk.FileReserve;
+import io.gofka.platform.disk.DiskFaults;
+import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.FileDisks;
+import io.gofka.platform.disk.FileReserve;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

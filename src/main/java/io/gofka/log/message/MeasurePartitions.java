@@ -1,7 +1,7 @@
 package io.gofka.log.message;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.replica.LeaderReplica.FollowerState;
+import io.gofka.log.replica.LeaderReplica.FollowerState;
 import java.util.List;
 
 /** Asks one shard for figures of some of its partitions. Answered with {@link Measured}. */

@@ -1,7 +1,7 @@
 package io.gofka.log.message;
 
-import io.gofka.bus.WaitingRequest;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.platform.bus.WaitingRequest;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package io.gofka.log.message;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.record.EndTxnMarker;
+import io.gofka.protocol.record.EndTxnMarker;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.Disk;
 import io.gofka.log.compact.SegmentShape;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,7 +1,5 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.compact.SegmentShape;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.producer.ProducerMemory;
@@ -9,6 +7,8 @@ import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.HeaderWalk;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

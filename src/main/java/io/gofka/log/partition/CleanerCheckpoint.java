@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

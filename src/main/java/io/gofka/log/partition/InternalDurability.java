@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
-import io.gofka.config.ConfigResource;
-import io.gofka.config.GofkaKeys;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.GofkaKeys;
 import java.util.HashMap;
 import java.util.Map;
 

@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;

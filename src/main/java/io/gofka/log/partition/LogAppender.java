@@ -5,7 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.Disk;
 import io.gofka.log.compact.CleaningScope;
 import io.gofka.log.compact.Expiry;
 import io.gofka.log.compact.SegmentShape;
@@ -10,7 +9,8 @@ import io.gofka.log.partition.LogCleaning.Plan;
 import io.gofka.log.partition.LogCleaning.Replaced;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.Disk;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

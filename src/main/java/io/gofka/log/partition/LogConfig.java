@@ -1,14 +1,14 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.ClockMoves;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ThrottledReplicas;
-import io.gofka.config.TopicConfig;
 import io.gofka.log.compact.CleaningRules;
-import io.gofka.record.RecordRules;
-import io.gofka.record.TimestampType;
-import io.gofka.record.compression.Codec;
-import io.gofka.record.compression.Compression;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ThrottledReplicas;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.protocol.record.RecordRules;
+import io.gofka.protocol.record.TimestampType;
+import io.gofka.protocol.record.compression.Codec;
+import io.gofka.protocol.record.compression.Compression;
 import java.util.Optional;
 
 /**

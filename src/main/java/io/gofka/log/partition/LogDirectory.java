@@ -1,8 +1,8 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.gofka.log.partition;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.disk.Disk;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

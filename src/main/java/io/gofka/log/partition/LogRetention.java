@@ -2,10 +2,10 @@ package io.gofka.log.partition;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.disk.Disk;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,12 +1,12 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

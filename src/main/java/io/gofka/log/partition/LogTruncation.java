@@ -1,13 +1,13 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
 import io.gofka.log.segment.BatchScanner;
 import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.SegmentSummary;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -2,11 +2,11 @@ package io.gofka.log.partition;
 
 import io.gofka.common.HeapShare;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentTail;
+import io.gofka.platform.disk.Disk;
 import java.util.List;
 import java.util.Optional;
 

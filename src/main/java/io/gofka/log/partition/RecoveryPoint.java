@@ -1,7 +1,6 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
@@ -11,6 +10,7 @@ import io.gofka.log.segment.IndexFile;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentSummary;
 import io.gofka.log.segment.SparseIndex;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

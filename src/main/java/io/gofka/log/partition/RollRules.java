@@ -2,7 +2,7 @@ package io.gofka.log.partition;
 
 import io.gofka.common.ClockMoves;
 import io.gofka.log.segment.Segment;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 
 /**
  * Decides when a segment is complete: by its size, by the age of its records, and when offsets get

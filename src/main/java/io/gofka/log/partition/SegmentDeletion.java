@@ -1,9 +1,9 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,6 @@ package io.gofka.log.partition;
 
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.segment.AbortedTransaction;
@@ -14,6 +12,8 @@ import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
 import io.gofka.log.segment.SegmentSummary;
 import io.gofka.log.segment.SparseIndex;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,12 +1,12 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TailRewrite;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

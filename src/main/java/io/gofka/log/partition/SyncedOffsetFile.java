@@ -1,11 +1,11 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;

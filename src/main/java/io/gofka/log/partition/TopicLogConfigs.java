@@ -1,10 +1,10 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.ClockMoves;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
-import io.gofka.config.TopicConfig;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
 import java.util.Map;
 import java.util.function.Consumer;
 

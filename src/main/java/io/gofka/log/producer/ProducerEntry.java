@@ -1,6 +1,6 @@
 package io.gofka.log.producer;
 
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 
 /** One producer in {@link ProducerState}: its last batches, and its open transaction, if any. */
 final class ProducerEntry {

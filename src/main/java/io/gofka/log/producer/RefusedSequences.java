@@ -2,7 +2,7 @@ package io.gofka.log.producer;
 
 import io.gofka.common.HeapShare;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

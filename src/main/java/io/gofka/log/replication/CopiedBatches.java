@@ -2,9 +2,9 @@ package io.gofka.log.replication;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.record.BatchValidator;
-import io.gofka.record.RecordBatch;
-import io.gofka.record.RecordsRefusedException;
+import io.gofka.protocol.record.BatchValidator;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordsRefusedException;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.gofka.log.replication;
 
-import io.gofka.config.BrokerConfig;
 import io.gofka.log.compact.Throttle;
+import io.gofka.platform.config.BrokerConfig;
 import java.util.EnumMap;
 import java.util.concurrent.TimeUnit;
 

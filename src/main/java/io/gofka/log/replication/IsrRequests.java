@@ -1,9 +1,9 @@
 package io.gofka.log.replication;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.replica.IsrChange;
 import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
-import io.gofka.replica.IsrChange;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

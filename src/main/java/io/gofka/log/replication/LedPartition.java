@@ -1,7 +1,7 @@
 package io.gofka.log.replication;
 
 import io.gofka.common.ErrorCode;
-import io.gofka.replica.LeaderReplica;
+import io.gofka.log.replica.LeaderReplica;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -3,7 +3,7 @@ package io.gofka.log.replication;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.producer.ProducerState.Duplicate;
 import io.gofka.log.shard.QueuedAppend;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.Optional;
 
 /**

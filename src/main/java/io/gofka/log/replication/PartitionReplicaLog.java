@@ -3,8 +3,8 @@ package io.gofka.log.replication;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.replica.ReplicaLog;
 import io.gofka.log.shard.ShardPartition;
-import io.gofka.replica.ReplicaLog;
 import java.util.Optional;
 
 /** The partition's current log, as the replication cores see it. */

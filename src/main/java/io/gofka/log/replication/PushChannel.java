@@ -1,7 +1,7 @@
 package io.gofka.log.replication;
 
-import io.gofka.replica.LeaderMessage;
-import io.gofka.replica.LeaderMessage.Pushed;
+import io.gofka.log.replica.LeaderMessage;
+import io.gofka.log.replica.LeaderMessage.Pushed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;

@@ -1,7 +1,7 @@
 package io.gofka.log.replication;
 
 import io.gofka.log.partition.LogAppend;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.util.ArrayList;

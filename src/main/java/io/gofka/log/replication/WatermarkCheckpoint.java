@@ -3,8 +3,8 @@ package io.gofka.log.replication;
 import static java.util.stream.Collectors.toSet;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.disk.Disk;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;

@@ -2,7 +2,7 @@
  * How a log shard leads and follows partitions.
  *
  * <p>{@link ShardReplication} determines from the metadata which partitions this broker leads and
- * follows; start there. The rules are pure classes in {@link io.gofka.replica}; {@link
+ * follows; start there. The rules are pure classes in {@link io.gofka.log.replica}; {@link
  * ShardLeading} and {@link ShardFollowing} carry them out. {@link ShardPush} sends a leader's
  * records to its followers, {@link CopyAppends} writes them to a follower's log, {@link
  * LogTruncations} removes records that the leader doesn't have. {@link ShardWatermarks} stores the

@@ -1,6 +1,6 @@
 package io.gofka.log.segment;
 
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 
 /**
  * A running hash over the header fields that a batch's CRC doesn't cover: base offset, length and

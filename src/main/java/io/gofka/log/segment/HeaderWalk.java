@@ -1,7 +1,7 @@
 package io.gofka.log.segment;
 
-import io.gofka.disk.DiskFile;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.util.Optional;
 

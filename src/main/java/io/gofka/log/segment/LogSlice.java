@@ -1,7 +1,7 @@
 package io.gofka.log.segment;
 
 import io.gofka.common.Payload;
-import io.gofka.disk.DiskFile;
+import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;

@@ -2,12 +2,12 @@ package io.gofka.log.segment;
 
 import io.gofka.common.ClockMoves;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.segment.IndexFile.Indexed;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;

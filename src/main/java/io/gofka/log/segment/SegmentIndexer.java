@@ -1,6 +1,6 @@
 package io.gofka.log.segment;
 
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 
 /** Updates a segment's summary and sparse index with each batch that is appended or scanned. */
 public final class SegmentIndexer {

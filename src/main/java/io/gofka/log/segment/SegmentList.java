@@ -1,7 +1,7 @@
 package io.gofka.log.segment;
 
 import io.gofka.common.ClockMoves;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

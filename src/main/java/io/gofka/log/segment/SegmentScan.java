@@ -1,10 +1,10 @@
 package io.gofka.log.segment;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.segment.IndexFile.Indexed;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
 import java.io.IOException;
 
 /**

@@ -1,6 +1,6 @@
 package io.gofka.log.segment;
 
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 
 /**
  * What is known of a segment without reading it.

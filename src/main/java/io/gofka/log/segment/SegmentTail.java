@@ -1,8 +1,8 @@
 package io.gofka.log.segment;
 
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogCorruptException;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;

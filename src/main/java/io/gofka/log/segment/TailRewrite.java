@@ -1,6 +1,6 @@
 package io.gofka.log.segment;
 
-import io.gofka.disk.DiskFile;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 
 /**

@@ -1,10 +1,10 @@
 package io.gofka.log.segment;
 
 import io.gofka.common.ApiException;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogCorruptException;
-import io.gofka.record.RecordBatch;
-import io.gofka.record.RecordReader;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import io.gofka.log.producer.ProducerState.Duplicate;
 import io.gofka.log.replication.LedPartition;
 import io.gofka.log.replication.Parked;
 import io.gofka.log.replication.ShardLeading;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

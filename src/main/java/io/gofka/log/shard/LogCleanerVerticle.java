@@ -1,8 +1,5 @@
 package io.gofka.log.shard;
 
-import io.gofka.bus.Bus;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.log.compact.Throttle;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.CleanerLimits;
@@ -13,6 +10,9 @@ import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.PlatformAddresses;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;

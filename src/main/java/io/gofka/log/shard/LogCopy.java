@@ -1,8 +1,6 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogDirectory;
@@ -11,6 +9,8 @@ import io.gofka.log.segment.BatchScanner;
 import io.gofka.log.segment.HeaderHash;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;

@@ -3,7 +3,6 @@ package io.gofka.log.shard;
 import static java.util.stream.Collectors.toSet;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.disk.LogFiles;
@@ -18,6 +17,7 @@ import io.gofka.log.replication.ThrottledCopy;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.LogCopy.Last;
 import io.gofka.log.shard.LogCopy.Part;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;

@@ -1,12 +1,12 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.DiskFile;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.IndexFile.Indexed;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentScan;
 import io.gofka.log.segment.SegmentScan.Part;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.Optional;
 

@@ -12,7 +12,7 @@ import io.gofka.log.partition.LogAppend;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState.Duplicate;
-import io.gofka.record.TimestampType;
+import io.gofka.protocol.record.TimestampType;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;

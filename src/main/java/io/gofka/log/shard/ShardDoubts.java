@@ -7,7 +7,7 @@ import io.gofka.log.message.FindDoubtfulTransactions.Found;
 import io.gofka.log.message.FindDoubtfulTransactions.Unended;
 import io.gofka.log.message.FindDoubtfulTransactions.Writer;
 import io.gofka.log.producer.ProducerState;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

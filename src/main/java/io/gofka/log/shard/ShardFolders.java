@@ -1,8 +1,8 @@
 package io.gofka.log.shard;
 
-import io.gofka.disk.Disk;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.shard.ShardDirectories.Place;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -6,7 +6,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

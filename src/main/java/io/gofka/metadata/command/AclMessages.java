@@ -1,10 +1,10 @@
 package io.gofka.metadata.command;
 
+import io.gofka.platform.security.acl.Acl;
+import io.gofka.platform.security.acl.AclFilter;
 import io.gofka.protocol.message.CreateAclsRequest.AclCreation;
 import io.gofka.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.gofka.protocol.message.DescribeAclsRequest;
-import io.gofka.security.acl.Acl;
-import io.gofka.security.acl.AclFilter;
 
 /** Reads ACLs and filters from requests. Each method throws INVALID_REQUEST for invalid ones. */
 public final class AclMessages {

@@ -2,8 +2,8 @@ package io.gofka.metadata.command;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.config.ConfigOp;
-import io.gofka.config.ConfigResource;
+import io.gofka.platform.config.ConfigOp;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import java.util.Collections;

@@ -1,6 +1,6 @@
 package io.gofka.metadata.command;
 
-import io.gofka.bus.WaitingRequest;
+import io.gofka.platform.bus.WaitingRequest;
 
 /**
  * Asks the active controller whether a node may stop now. It is told so only when no other node is

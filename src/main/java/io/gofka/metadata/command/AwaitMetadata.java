@@ -1,6 +1,6 @@
 package io.gofka.metadata.command;
 
-import io.gofka.bus.WaitingRequest;
+import io.gofka.platform.bus.WaitingRequest;
 
 /**
  * Waits until this node's image has reached an offset of the metadata log. Answered with that

@@ -1,8 +1,8 @@
 package io.gofka.metadata.command;
 
-import io.gofka.bus.Address;
-import io.gofka.bus.Announcement;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
 
 /** The addresses on the way between a node and the active controller. */
 public final class CommandAddresses {

@@ -1,7 +1,7 @@
 package io.gofka.metadata.command;
 
-import io.gofka.bus.WaitingRequest;
 import io.gofka.common.Principal;
+import io.gofka.platform.bus.WaitingRequest;
 
 /**
  * A request to the active controller, with its principal and timeout.

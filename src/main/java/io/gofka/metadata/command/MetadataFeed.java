@@ -1,7 +1,7 @@
 package io.gofka.metadata.command;
 
+import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.record.MetadataSnapshot;
-import io.gofka.raft.LogEntry;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 

@@ -1,6 +1,5 @@
 package io.gofka.metadata.controller;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.BrokerHeartbeat;
@@ -17,7 +16,8 @@ import io.gofka.metadata.decision.MetadataDecisions;
 import io.gofka.metadata.decision.Steps;
 import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.BrokerImage;
-import io.gofka.raft.ReplicatedLog;
+import io.gofka.metadata.raft.ReplicatedLog;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Locale;

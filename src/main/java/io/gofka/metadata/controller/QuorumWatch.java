@@ -1,8 +1,8 @@
 package io.gofka.metadata.controller;
 
-import io.gofka.raft.NodeStatus;
-import io.gofka.raft.Voter;
-import io.gofka.raft.VoterSet;
+import io.gofka.metadata.raft.NodeStatus;
+import io.gofka.metadata.raft.Voter;
+import io.gofka.metadata.raft.VoterSet;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

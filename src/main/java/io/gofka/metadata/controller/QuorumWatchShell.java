@@ -1,12 +1,12 @@
 package io.gofka.metadata.controller;
 
-import io.gofka.bus.Bus;
 import io.gofka.metadata.controller.QuorumWatch.Answer;
-import io.gofka.raft.Hello;
-import io.gofka.raft.NodeStatus;
-import io.gofka.raft.ReplicatedLog;
-import io.gofka.raft.VoterSet;
-import io.gofka.raft.shell.RaftAddresses;
+import io.gofka.metadata.raft.Hello;
+import io.gofka.metadata.raft.NodeStatus;
+import io.gofka.metadata.raft.ReplicatedLog;
+import io.gofka.metadata.raft.VoterSet;
+import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;

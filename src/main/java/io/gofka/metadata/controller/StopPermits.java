@@ -5,7 +5,7 @@ import io.gofka.metadata.command.AskToStop.Answer;
 import io.gofka.metadata.decision.StopRules;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.raft.QuorumState;
+import io.gofka.metadata.raft.QuorumState;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;

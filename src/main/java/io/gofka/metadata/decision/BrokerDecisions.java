@@ -2,8 +2,6 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.image.BrokerImage;
@@ -16,6 +14,8 @@ import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
 import io.gofka.metadata.record.MetadataRecord.ConfigSet;
 import io.gofka.metadata.record.MetadataRecord.ControllerRegistered;
 import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
 import io.gofka.protocol.message.UnregisterBrokerRequest;

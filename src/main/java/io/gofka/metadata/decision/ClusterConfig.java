@@ -1,8 +1,8 @@
 package io.gofka.metadata.decision;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import java.util.Map;
 
 /**

@@ -1,10 +1,10 @@
 package io.gofka.metadata.decision;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.DeadLetterKeys;
-import io.gofka.config.TopicConfigs;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.DeadLetterKeys;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.gofka.metadata.decision;
 
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.AlterPartition;
 import io.gofka.metadata.command.FirstUsers;
 import io.gofka.metadata.command.RegisterBroker;
@@ -13,6 +12,7 @@ import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecord.ConfigSet;
 import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterConfigsRequest;

@@ -3,9 +3,9 @@ package io.gofka.metadata.decision;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.ConfigResource;
 
 /** Creates the {@link ElectionRules} of a topic from its settings and the states of the brokers. */
 public final class TopicRules {

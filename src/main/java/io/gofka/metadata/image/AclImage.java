@@ -1,6 +1,6 @@
 package io.gofka.metadata.image;
 
-import io.gofka.security.acl.Acl;
+import io.gofka.platform.security.acl.Acl;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.UUID;

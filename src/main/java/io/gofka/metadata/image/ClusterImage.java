@@ -1,6 +1,6 @@
 package io.gofka.metadata.image;
 
-import io.gofka.config.ConfigResource;
+import io.gofka.platform.config.ConfigResource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,8 +1,8 @@
 package io.gofka.metadata.image;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
-import io.gofka.config.GroupConfig;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.GroupConfig;
 import java.util.Map;
 
 /** The settings of one broker and of groups under an image. Confined to one thread. */

@@ -1,7 +1,7 @@
 package io.gofka.metadata.image;
 
-import io.gofka.bus.Address;
-import io.gofka.bus.Announcement;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
 
 /** How every part of a node learns the metadata. */
 public final class ImageAddresses {

@@ -1,6 +1,6 @@
 package io.gofka.metadata.image;
 
-import io.gofka.config.ConfigResource;
+import io.gofka.platform.config.ConfigResource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -23,9 +22,10 @@ import io.gofka.metadata.node.BrokerLifecycle.Refused;
 import io.gofka.metadata.node.BrokerLifecycle.Register;
 import io.gofka.metadata.node.BrokerLifecycle.State;
 import io.gofka.metadata.node.BrokerLifecycle.StateChanged;
+import io.gofka.metadata.raft.NodeStatus;
+import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
-import io.gofka.raft.NodeStatus;
-import io.gofka.raft.shell.RaftAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;

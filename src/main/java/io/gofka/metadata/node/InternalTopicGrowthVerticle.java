@@ -1,15 +1,15 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicGrowth.Move;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;

@@ -1,14 +1,14 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
 import io.vertx.core.Future;

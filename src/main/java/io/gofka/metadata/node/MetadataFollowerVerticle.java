@@ -1,6 +1,5 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.NodeFaults;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
@@ -12,11 +11,12 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
+import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.PlatformAddresses;
-import io.gofka.raft.LogEntry;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;

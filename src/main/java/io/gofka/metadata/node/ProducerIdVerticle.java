@@ -1,6 +1,5 @@
 package io.gofka.metadata.node;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
@@ -11,6 +10,7 @@ import io.gofka.metadata.node.ProducerIdSupply.BlockWanted;
 import io.gofka.metadata.node.ProducerIdSupply.Effect;
 import io.gofka.metadata.node.ProducerIdSupply.Given;
 import io.gofka.metadata.node.ProducerIdSupply.Refused;
+import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;

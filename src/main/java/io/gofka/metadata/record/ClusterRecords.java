@@ -1,6 +1,5 @@
 package io.gofka.metadata.record;
 
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
@@ -13,6 +12,7 @@ import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
 import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.gofka.metadata.record.MetadataRecord.ScramCredentialRemoved;
 import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
 import io.gofka.protocol.message.AclRemovalRecord;
 import io.gofka.protocol.message.ClientQuotaRecord;

@@ -1,6 +1,5 @@
 package io.gofka.metadata.record;
 
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -32,6 +31,7 @@ import io.gofka.metadata.record.MetadataRecord.ScramCredentialRemoved;
 import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
 import io.gofka.metadata.record.MetadataRecord.TopicCreated;
 import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
+import io.gofka.platform.config.ConfigResource;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -2,7 +2,6 @@ package io.gofka.metadata.record;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Uuids;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
@@ -12,6 +11,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.VersionRange;
+import io.gofka.platform.config.ConfigResource;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;

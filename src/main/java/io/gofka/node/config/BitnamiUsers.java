@@ -1,7 +1,7 @@
 package io.gofka.node.config;
 
-import io.gofka.config.JaasModule;
-import io.gofka.config.SecurityProtocol;
+import io.gofka.platform.config.JaasModule;
+import io.gofka.platform.config.SecurityProtocol;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

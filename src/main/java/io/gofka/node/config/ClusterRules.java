@@ -2,7 +2,7 @@ package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.config.Listener;
+import io.gofka.platform.config.Listener;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

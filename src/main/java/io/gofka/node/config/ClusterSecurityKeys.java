@@ -1,7 +1,7 @@
 package io.gofka.node.config;
 
 import io.gofka.common.ClusterSecret;
-import io.gofka.security.tls.TlsSettings;
+import io.gofka.platform.security.tls.TlsSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

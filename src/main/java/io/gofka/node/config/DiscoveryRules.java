@@ -1,7 +1,7 @@
 package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
-import io.gofka.config.Listener;
+import io.gofka.platform.config.Listener;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package io.gofka.node.config;
 
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.ConfigKey;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigKey;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;

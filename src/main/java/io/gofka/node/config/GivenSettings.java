@@ -1,6 +1,6 @@
 package io.gofka.node.config;
 
-import io.gofka.config.SecurityProtocol;
+import io.gofka.platform.config.SecurityProtocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -1,8 +1,8 @@
 package io.gofka.node.config;
 
-import io.gofka.config.JaasModule;
-import io.gofka.config.JaasText;
-import io.gofka.config.RefusedValueException;
+import io.gofka.platform.config.JaasModule;
+import io.gofka.platform.config.JaasText;
+import io.gofka.platform.config.RefusedValueException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.gofka.node.config;
 
-import io.gofka.config.SecurityProtocol;
+import io.gofka.platform.config.SecurityProtocol;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.gofka.node.config;
 
-import io.gofka.config.BrokerConfigs;
+import io.gofka.platform.config.BrokerConfigs;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package io.gofka.node.config;
 
-import io.gofka.config.ConfigKey;
+import io.gofka.platform.config.ConfigKey;
 import java.util.Locale;
 import java.util.regex.Pattern;
 

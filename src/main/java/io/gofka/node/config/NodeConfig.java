@@ -1,6 +1,6 @@
 package io.gofka.node.config;
 
-import io.gofka.config.BrokerConfig;
+import io.gofka.platform.config.BrokerConfig;
 import java.util.List;
 
 /**

@@ -1,11 +1,11 @@
 package io.gofka.node.config;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.ConfigError;
-import io.gofka.config.IdleProtection;
-import io.gofka.config.JaasConfig;
 import io.gofka.node.directory.FileVolumes;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigError;
+import io.gofka.platform.config.IdleProtection;
+import io.gofka.platform.config.JaasConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;

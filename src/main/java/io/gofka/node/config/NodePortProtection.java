@@ -1,11 +1,11 @@
 package io.gofka.node.config;
 
 import io.gofka.common.ClusterSecret;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.JaasText;
-import io.gofka.config.ListenerConfig;
-import io.gofka.config.SecurityProtocol;
-import io.gofka.security.tls.TlsSettings;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.JaasText;
+import io.gofka.platform.config.ListenerConfig;
+import io.gofka.platform.config.SecurityProtocol;
+import io.gofka.platform.security.tls.TlsSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -2,8 +2,8 @@ package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.BrokerConfigs;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerConfigs;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;

@@ -1,10 +1,10 @@
 package io.gofka.node.config;
 
 import io.gofka.common.SimilarName;
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.ConfigError;
-import io.gofka.config.ConfigKey;
-import io.gofka.config.ConfigType;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigError;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.ConfigType;
 import java.io.File;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

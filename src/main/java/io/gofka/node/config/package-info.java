@@ -3,8 +3,8 @@
  * variables, which take precedence.
  *
  * <p>Start with {@link NodeConfigReader}. {@link NodeKeys} defines the node's own settings; Kafka's
- * are in {@link io.gofka.config}. All mistakes are collected and reported together, each with its
- * file and line.
+ * are in {@link io.gofka.platform.config}. All mistakes are collected and reported together, each
+ * with its file and line.
  *
  * <p>What others have written becomes settings first: {@link EnvironmentSettings} reads the
  * variables of Kafka's images, with {@link BitnamiImage}, {@link SecretsFolder} and {@link

@@ -1,7 +1,7 @@
 package io.gofka.node.directory;
 
-import io.gofka.disk.Disk;
 import io.gofka.log.message.LogDirs;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

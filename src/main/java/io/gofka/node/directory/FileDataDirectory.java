@@ -1,11 +1,11 @@
 package io.gofka.node.directory;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.Disks;
-import io.gofka.disk.FileDisks;
-import io.gofka.disk.FileReserve;
 import io.gofka.log.message.LogDirs;
 import io.gofka.node.StartException;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.FileDisks;
+import io.gofka.platform.disk.FileReserve;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

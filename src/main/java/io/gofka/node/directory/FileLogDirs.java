@@ -1,10 +1,10 @@
 package io.gofka.node.directory;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.Disks;
-import io.gofka.disk.FileReserve;
 import io.gofka.log.message.LogDirs;
 import io.gofka.node.StartException;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.Disks;
+import io.gofka.platform.disk.FileReserve;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;

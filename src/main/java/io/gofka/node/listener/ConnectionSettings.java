@@ -1,8 +1,8 @@
 package io.gofka.node.listener;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
-import io.gofka.network.ConnectionLimits;
+import io.gofka.broker.network.ConnectionLimits;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HashMap;

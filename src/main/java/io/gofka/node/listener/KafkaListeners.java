@@ -1,17 +1,17 @@
 package io.gofka.node.listener;
 
-import io.gofka.api.ApiRegistry;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
-import io.gofka.config.SecurityProtocol;
-import io.gofka.network.ConnectionGate;
-import io.gofka.network.KafkaServerVerticle;
-import io.gofka.network.LoopTraffic;
+import io.gofka.broker.api.ApiRegistry;
+import io.gofka.broker.network.ConnectionGate;
+import io.gofka.broker.network.KafkaServerVerticle;
+import io.gofka.broker.network.LoopTraffic;
 import io.gofka.node.EventLoops;
 import io.gofka.node.Stages;
 import io.gofka.node.StartException;
 import io.gofka.node.login.SaslListeners;
-import io.gofka.quota.ClientQuotas;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.SecurityProtocol;
+import io.gofka.platform.quota.ClientQuotas;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,15 +1,15 @@
 package io.gofka.node.listener;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
-import io.gofka.config.ListenerConfig;
 import io.gofka.node.StartException;
-import io.gofka.security.tls.FileTls;
-import io.gofka.security.tls.PrincipalRules;
-import io.gofka.security.tls.ServerTls;
-import io.gofka.security.tls.ServerTls.ClientAuth;
-import io.gofka.security.tls.TlsException;
-import io.gofka.security.tls.TlsSettings;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.ListenerConfig;
+import io.gofka.platform.security.tls.FileTls;
+import io.gofka.platform.security.tls.PrincipalRules;
+import io.gofka.platform.security.tls.ServerTls;
+import io.gofka.platform.security.tls.ServerTls.ClientAuth;
+import io.gofka.platform.security.tls.TlsException;
+import io.gofka.platform.security.tls.TlsSettings;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.gofka.node.listener;
 
 import io.gofka.common.Role;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
 import java.util.List;
 import java.util.Set;
 

@@ -1,8 +1,8 @@
 package io.gofka.node.listener;
 
-import io.gofka.config.Listener;
 import io.gofka.node.StartException;
 import io.gofka.node.config.HttpEndpoint;
+import io.gofka.platform.config.Listener;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;

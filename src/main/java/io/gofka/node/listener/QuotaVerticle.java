@@ -1,15 +1,15 @@
 package io.gofka.node.listener;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
-import io.gofka.quota.ClientQuotas;
-import io.gofka.quota.QuotaAddresses;
-import io.gofka.quota.QuotaRules;
-import io.gofka.quota.QuotaWindow;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.quota.ClientQuotas;
+import io.gofka.platform.quota.QuotaAddresses;
+import io.gofka.platform.quota.QuotaRules;
+import io.gofka.platform.quota.QuotaWindow;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.HashMap;

@@ -2,7 +2,6 @@ package io.gofka.node.login;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.metadata.command.Commands;
@@ -12,6 +11,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.StartException;
+import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.netty.buffer.Unpooled;

@@ -1,8 +1,8 @@
 package io.gofka.node.login;
 
 import io.gofka.common.ClientName;
-import io.gofka.config.SaslConfig;
-import io.gofka.security.oauth.SigningKeys;
+import io.gofka.platform.config.SaslConfig;
+import io.gofka.platform.security.oauth.SigningKeys;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -1,11 +1,11 @@
 package io.gofka.node.login;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
-import io.gofka.config.ListenerConfig;
-import io.gofka.config.SaslConfig;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.ListenerConfig;
+import io.gofka.platform.config.SaslConfig;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;

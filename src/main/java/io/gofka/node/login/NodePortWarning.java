@@ -1,9 +1,9 @@
 package io.gofka.node.login;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.SecurityProtocol;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.SecurityProtocol;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;

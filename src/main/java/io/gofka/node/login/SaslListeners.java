@@ -1,12 +1,12 @@
 package io.gofka.node.login;
 
-import io.gofka.bus.Bus;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.SaslConfig;
-import io.gofka.network.ListenerLogin;
-import io.gofka.security.audit.AuditLog;
-import io.gofka.security.sasl.LoginAddresses;
-import io.gofka.security.sasl.SaslSettings;
+import io.gofka.broker.network.ListenerLogin;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.SaslConfig;
+import io.gofka.platform.security.audit.AuditLog;
+import io.gofka.platform.security.sasl.LoginAddresses;
+import io.gofka.platform.security.sasl.SaslSettings;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

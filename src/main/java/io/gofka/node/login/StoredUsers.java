@@ -6,8 +6,8 @@ import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
-import io.gofka.security.sasl.ScramCredential;
-import io.gofka.security.sasl.Users;
+import io.gofka.platform.security.sasl.ScramCredential;
+import io.gofka.platform.security.sasl.Users;
 import java.util.Base64;
 import java.util.Optional;
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.balance.BalancePlan;
-import io.gofka.balance.BalancePlan.Move;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.cli.ScriptedPartitions;
+import io.gofka.cli.balance.BalancePlan;
+import io.gofka.cli.balance.BalancePlan.Move;
 import io.gofka.client.admin.ClusterAdmin;
 import io.gofka.client.connection.ClientSettings;
 import io.gofka.common.ManualClock;

@@ -12,7 +12,7 @@ import io.gofka.client.OpenTransaction.State;
 import io.gofka.client.admin.TransactionCalls.AtCoordinator;
 import io.gofka.client.admin.TransactionCalls.InPartition;
 import io.gofka.common.TopicPartition;
-import io.gofka.coordinator.CoordinatorPartitions;
+import io.gofka.coordinator.runtime.CoordinatorPartitions;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.gofka.client.fetch;
 
 import io.gofka.client.value.StoredRecord;
-import io.gofka.record.EndTxnMarker;
-import io.gofka.record.RecordBatch;
-import io.gofka.record.RecordBatchBuilder;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;

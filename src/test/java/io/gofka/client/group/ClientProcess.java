@@ -18,15 +18,15 @@ import io.gofka.client.value.Place;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
-import io.gofka.group.consumer.DescribeConsumerGroups;
-import io.gofka.group.epoch.MemberHeartbeat;
-import io.gofka.group.message.Bytes;
-import io.gofka.group.message.CommitOffsets;
-import io.gofka.group.message.JoinGroup;
-import io.gofka.group.message.JoinGroupResult;
-import io.gofka.group.message.LeaveGroup;
-import io.gofka.group.message.SyncGroup;
-import io.gofka.group.message.SyncGroupResult;
+import io.gofka.coordinator.group.consumer.DescribeConsumerGroups;
+import io.gofka.coordinator.group.epoch.MemberHeartbeat;
+import io.gofka.coordinator.group.message.Bytes;
+import io.gofka.coordinator.group.message.CommitOffsets;
+import io.gofka.coordinator.group.message.JoinGroup;
+import io.gofka.coordinator.group.message.JoinGroupResult;
+import io.gofka.coordinator.group.message.LeaveGroup;
+import io.gofka.coordinator.group.message.SyncGroup;
+import io.gofka.coordinator.group.message.SyncGroupResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -182,7 +182,7 @@ final class ClientProcess implements GroupWorld.GroupProcess {
       Identity identity = heartbeat.identity();
       ask(
           heartbeat.turn(),
-          new io.gofka.group.message.Heartbeat(
+          new io.gofka.coordinator.group.message.Heartbeat(
               GroupWorld.GROUP, identity.generationId(), identity.memberId(), instanceId),
           answer ->
               perform(

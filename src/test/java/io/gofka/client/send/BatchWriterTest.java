@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.common.TopicPartition;
-import io.gofka.record.compression.Codec;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Codec;
+import io.gofka.protocol.record.compression.Compression;
 import io.gofka.support.TestLoop;
 import io.vertx.core.Context;
 import io.vertx.core.Future;

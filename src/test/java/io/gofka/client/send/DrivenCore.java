@@ -12,7 +12,7 @@ import io.gofka.client.send.Effect.Send;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.ProduceResponse.PartitionProduceResponse;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Compression;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;

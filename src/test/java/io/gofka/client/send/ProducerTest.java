@@ -20,7 +20,7 @@ import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Compression;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.smallrye.mutiny.Multi;
@@ -180,7 +180,7 @@ class ProducerTest {
   @Test
   void zstdIsRefusedWhereTheBrokerDoesNotKnowIt() {
     nodes.offer(ApiKey.PRODUCE, 0, 6);
-    producer = producer(Compression.of(io.gofka.record.compression.Codec.ZSTD), 120_000);
+    producer = producer(Compression.of(io.gofka.protocol.record.compression.Codec.ZSTD), 120_000);
 
     var refused =
         assertThrows(
@@ -192,7 +192,7 @@ class ProducerTest {
   /** Large requests are compressed on another thread, and small ones behind them aren't faster. */
   @Test
   void compressedRequestsOfAllSizesKeepTheirOrder() {
-    producer = producer(Compression.of(io.gofka.record.compression.Codec.GZIP), 120_000);
+    producer = producer(Compression.of(io.gofka.protocol.record.compression.Codec.GZIP), 120_000);
     String large = "x".repeat(45_000);
     List<String> values =
         IntStream.range(0, 300).mapToObj(i -> i + (i % 10 < 3 ? large : "")).toList();

@@ -20,7 +20,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.ProduceResponse.BatchIndexAndErrorMessage;
 import io.gofka.protocol.message.ProduceResponse.PartitionProduceResponse;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Compression;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -11,7 +11,7 @@ import io.gofka.client.send.Effect.Failed;
 import io.gofka.client.send.Effect.Send;
 import io.gofka.client.send.ProducerIdentity.TransactionVersion;
 import io.gofka.common.ErrorCode;
-import io.gofka.record.compression.Compression;
+import io.gofka.protocol.record.compression.Compression;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,10 +1,10 @@
 package io.gofka.dashboard.login;
 
 import io.gofka.common.Clock;
-import io.gofka.config.BrokerConfig;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.security.audit.AuditLog;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
 import java.util.Optional;
 

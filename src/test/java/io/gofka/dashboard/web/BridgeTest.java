@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import io.gofka.bus.Address;
-import io.gofka.bus.Announcement;
 import io.gofka.dashboard.feed.FeedsShell;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Announcement;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.chaos.ChaosCommand;
-import io.gofka.security.tls.CertificateAuthority;
-import io.gofka.security.tls.FileTls;
-import io.gofka.security.tls.Identity;
-import io.gofka.security.tls.TlsSettings;
+import io.gofka.platform.security.tls.CertificateAuthority;
+import io.gofka.platform.security.tls.FileTls;
+import io.gofka.platform.security.tls.Identity;
+import io.gofka.platform.security.tls.TlsSettings;
 import io.gofka.support.InLongRuns;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
@@ -14,7 +13,8 @@ import io.gofka.log.replication.CopiedBatches;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.shard.ShardFixture;
-import io.gofka.record.RecordBatch;
+import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package io.gofka.log.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
-import io.gofka.disk.StoppingDisk;
-import io.gofka.disk.StoppingDisk.StoppedException;
 import io.gofka.log.SampledLeaks;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.StoppingDisk;
+import io.gofka.platform.disk.StoppingDisk.StoppedException;
 import io.gofka.support.Amount;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.support.Amount;
 import java.io.IOException;
 import java.util.ArrayList;

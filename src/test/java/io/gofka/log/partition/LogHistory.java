@@ -2,9 +2,9 @@ package io.gofka.log.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.TopicConfig;
 import io.gofka.log.RandomHistory;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfig;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Random;

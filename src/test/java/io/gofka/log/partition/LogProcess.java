@@ -2,10 +2,10 @@ package io.gofka.log.partition;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.segment.Segment;
+import io.gofka.platform.disk.MemoryDisk;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;

@@ -3,12 +3,12 @@ package io.gofka.log.partition;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.TopicConfig;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.disk.MemoryDisk;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;

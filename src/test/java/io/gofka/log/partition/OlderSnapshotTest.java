@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.shard.ShardFixture;
-import io.gofka.record.EndTxnMarker;
+import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
-import io.gofka.disk.FileDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.FileDisk;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.gofka.log.partition;
 
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
-import io.gofka.disk.ForwardingFile;
 import io.gofka.log.Interception;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.ForwardingFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 

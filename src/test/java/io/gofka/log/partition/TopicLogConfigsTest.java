@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.gofka.common.ClockMoves;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.Batches;
 import io.gofka.log.producer.ProducerState.Duplicate;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.Optional;

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.shard.ManualShardHost;
 import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.TopicConfig;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.replication.CopyThrottles.Side;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfig;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
-import io.gofka.disk.Disk;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.config.BrokerConfig;
 import io.gofka.log.replication.CopyThrottles.Side;
 import io.gofka.log.shard.ManualShardHost;
+import io.gofka.platform.config.BrokerConfig;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;

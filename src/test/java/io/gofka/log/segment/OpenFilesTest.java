@@ -5,14 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.Disk;
-import io.gofka.disk.DiskFile;
-import io.gofka.disk.ForwardingFile;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Interception;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.platform.disk.ForwardingFile;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.FileDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -17,7 +16,8 @@ import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.partition.SegmentReads;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.record.EndTxnMarker;
+import io.gofka.platform.disk.FileDisk;
+import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.file.Path;

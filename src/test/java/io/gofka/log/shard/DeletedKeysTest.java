@@ -14,7 +14,7 @@ import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.ReplicatedShards.Broker;
-import io.gofka.record.RecordBatchBuilder;
+import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.util.List;

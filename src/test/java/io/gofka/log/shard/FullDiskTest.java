@@ -5,15 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.FaultyDisk;
-import io.gofka.disk.FaultyDisk.Fault;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
 import io.gofka.log.partition.LogState;
+import io.gofka.platform.disk.FaultyDisk;
+import io.gofka.platform.disk.FaultyDisk.Fault;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

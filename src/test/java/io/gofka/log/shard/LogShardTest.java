@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Inbox;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.disk.LogFiles;
@@ -19,6 +18,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.LogState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,13 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -35,8 +32,11 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.record.RecordBatch;
-import io.gofka.record.RecordReader;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordReader;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.FileRegion;
 import io.vertx.core.Future;
@@ -321,7 +321,8 @@ class LogShardVerticleTest {
     startShard();
     TopicIdPartition topic = create("topic", Map.of("cleanup.policy", "compact"));
     ByteBuf keyless =
-        new io.gofka.record.RecordBatchBuilder(io.netty.buffer.UnpooledByteBufAllocator.DEFAULT)
+        new io.gofka.protocol.record.RecordBatchBuilder(
+                io.netty.buffer.UnpooledByteBufAllocator.DEFAULT)
             .add(
                 NOW,
                 java.util.Optional.of(Batches.utf8("k")),

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.FileDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.FindOffsets;
@@ -14,6 +13,7 @@ import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.SegmentReads;
+import io.gofka.platform.disk.FileDisk;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogDirectory;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalLong;

@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.FaultyDisk.Fault;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionMetadata;
+import io.gofka.platform.disk.FaultyDisk.Fault;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.FaultyDisk;
-import io.gofka.disk.FaultyDisk.Fault;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.QuietRecovery;
+import io.gofka.platform.disk.FaultyDisk;
+import io.gofka.platform.disk.FaultyDisk.Fault;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

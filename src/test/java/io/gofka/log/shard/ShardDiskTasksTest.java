@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.FaultyDisk;
-import io.gofka.disk.FaultyDisk.Fault;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.partition.LogState;
+import io.gofka.platform.disk.FaultyDisk;
+import io.gofka.platform.disk.FaultyDisk.Fault;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.gofka.disk.FaultyDisk.Fault;
+import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.support.Amount;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;

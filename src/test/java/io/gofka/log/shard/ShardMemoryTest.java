@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.HeapShare;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -14,7 +13,8 @@ import io.gofka.log.message.AppendRecords.Transaction;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadResult;
-import io.gofka.record.EndTxnMarker;
+import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.EndTxnMarker;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.List;

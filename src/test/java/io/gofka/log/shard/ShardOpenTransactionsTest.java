@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.FindOpenTransactions.Open;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

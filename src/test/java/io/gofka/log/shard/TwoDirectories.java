@@ -4,14 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.config.BrokerConfig;
-import io.gofka.disk.FaultyDisk;
-import io.gofka.disk.MemoryDisk;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.DescribeLogs.LogDescription;
 import io.gofka.log.message.MoveLogs;
 import io.gofka.log.message.MoveLogs.Move;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.disk.FaultyDisk;
+import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

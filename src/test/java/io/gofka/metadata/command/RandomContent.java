@@ -1,8 +1,8 @@
 package io.gofka.metadata.command;
 
 import io.gofka.common.HostPort;
-import io.gofka.config.ConfigOp;
 import io.gofka.metadata.image.VersionRange;
+import io.gofka.platform.config.ConfigOp;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.lang.reflect.Method;

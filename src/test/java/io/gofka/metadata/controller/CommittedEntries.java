@@ -1,8 +1,8 @@
 package io.gofka.metadata.controller;
 
+import io.gofka.log.replica.MemoryLog;
 import io.gofka.metadata.WorldBroker;
 import io.gofka.metadata.decision.ReplicationWorld;
-import io.gofka.replica.MemoryLog;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.Steps.Step;
@@ -24,6 +23,7 @@ import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
 import io.gofka.metadata.record.MetadataRecord.BrokerUnregistered;
 import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
+import io.gofka.platform.config.BrokerConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.config.BrokerConfig;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
@@ -17,6 +16,7 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
 import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.protocol.message.UpdateFeaturesResponse;

@@ -1,11 +1,11 @@
 package io.gofka.metadata.decision;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.replica.IsrChange;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.replica.IsrChange;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

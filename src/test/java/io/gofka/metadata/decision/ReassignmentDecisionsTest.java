@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
@@ -18,6 +16,8 @@ import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecord.ConfigSet;
 import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.support.Requests;
 import java.util.List;

@@ -1,6 +1,13 @@
 package io.gofka.metadata.decision;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.replica.FollowerMessage;
+import io.gofka.log.replica.FollowerReplica;
+import io.gofka.log.replica.IsrChange;
+import io.gofka.log.replica.LeaderMessage;
+import io.gofka.log.replica.LeaderMessage.Pushed;
+import io.gofka.log.replica.LeaderReplica;
+import io.gofka.log.replica.MemoryLog;
 import io.gofka.metadata.Chances;
 import io.gofka.metadata.WorldBroker;
 import io.gofka.metadata.WorldBroker.Feed;
@@ -12,13 +19,6 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.replica.FollowerMessage;
-import io.gofka.replica.FollowerReplica;
-import io.gofka.replica.IsrChange;
-import io.gofka.replica.LeaderMessage;
-import io.gofka.replica.LeaderMessage.Pushed;
-import io.gofka.replica.LeaderReplica;
-import io.gofka.replica.MemoryLog;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayDeque;

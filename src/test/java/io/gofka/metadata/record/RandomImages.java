@@ -1,7 +1,6 @@
 package io.gofka.metadata.record;
 
 import io.gofka.common.HostPort;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
@@ -26,6 +25,7 @@ import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
 import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
 import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
 import io.gofka.metadata.record.MetadataRecord.TopicCreated;
+import io.gofka.platform.config.ConfigResource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -3,11 +3,11 @@ package io.gofka.node.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.config.JaasText;
-import io.gofka.config.ListenerConfig;
-import io.gofka.config.SaslConfig;
 import io.gofka.node.directory.FileDataDirectory;
 import io.gofka.node.directory.FileLogDirs;
+import io.gofka.platform.config.JaasText;
+import io.gofka.platform.config.ListenerConfig;
+import io.gofka.platform.config.SaslConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.gofka.node.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.config.ListenerConfig;
-import io.gofka.config.SaslConfig;
+import io.gofka.platform.config.ListenerConfig;
+import io.gofka.platform.config.SaslConfig;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Role;
-import io.gofka.config.Listener;
 import io.gofka.node.listener.NodeListeners;
+import io.gofka.platform.config.Listener;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;

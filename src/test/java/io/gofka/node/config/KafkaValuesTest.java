@@ -3,11 +3,11 @@ package io.gofka.node.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.GroupConfig;
-import io.gofka.config.Listener;
-import io.gofka.config.TopicConfig;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.GroupConfig;
+import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.TopicConfig;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.Listener;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.Listener;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,13 +2,13 @@ package io.gofka.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.gofka.config.AbsentSettings;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.BrokerConfigs;
-import io.gofka.config.ConfigDescriptions;
-import io.gofka.config.ConfigKey;
-import io.gofka.config.ConfigResource;
 import io.gofka.metadata.record.MetadataRecord;
+import io.gofka.platform.config.AbsentSettings;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigDescriptions;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.support.InLongRuns;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.gofka.node.listener;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Role;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.Listener;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.Listener;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

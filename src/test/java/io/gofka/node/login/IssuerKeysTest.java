@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Clock;
-import io.gofka.config.SaslConfig;
-import io.gofka.security.oauth.SigningKeys;
-import io.gofka.security.oauth.TestKey;
+import io.gofka.platform.config.SaslConfig;
+import io.gofka.platform.security.oauth.SigningKeys;
+import io.gofka.platform.security.oauth.TestKey;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;

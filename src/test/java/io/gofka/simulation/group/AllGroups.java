@@ -1,11 +1,11 @@
 package io.gofka.simulation.group;
 
-import io.gofka.group.SimulatedCoordinator;
-import io.gofka.group.table.GroupRecord;
-import io.gofka.record.RecordBatch;
-import io.gofka.share.state.StateOperation;
-import io.gofka.share.state.StateRequest;
-import io.gofka.share.state.StateResult;
+import io.gofka.coordinator.group.SimulatedCoordinator;
+import io.gofka.coordinator.group.table.GroupRecord;
+import io.gofka.coordinator.share.state.StateOperation;
+import io.gofka.coordinator.share.state.StateRequest;
+import io.gofka.coordinator.share.state.StateResult;
+import io.gofka.protocol.record.RecordBatch;
 import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;

@@ -1,14 +1,14 @@
 package io.gofka.simulation.group;
 
 import io.gofka.common.ErrorCode;
-import io.gofka.group.message.Bytes;
-import io.gofka.group.message.GroupAddresses;
-import io.gofka.group.message.Heartbeat;
-import io.gofka.group.message.JoinGroup;
-import io.gofka.group.message.JoinGroupResult;
-import io.gofka.group.message.LeaveGroup;
-import io.gofka.group.message.SyncGroup;
-import io.gofka.group.message.SyncGroupResult;
+import io.gofka.coordinator.group.message.Bytes;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.message.Heartbeat;
+import io.gofka.coordinator.group.message.JoinGroup;
+import io.gofka.coordinator.group.message.JoinGroupResult;
+import io.gofka.coordinator.group.message.LeaveGroup;
+import io.gofka.coordinator.group.message.SyncGroup;
+import io.gofka.coordinator.group.message.SyncGroupResult;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

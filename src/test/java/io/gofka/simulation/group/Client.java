@@ -2,7 +2,7 @@ package io.gofka.simulation.group;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.group.epoch.Profile;
+import io.gofka.coordinator.group.epoch.Profile;
 import io.gofka.simulation.group.Surroundings.Broker;
 import io.vertx.core.Future;
 import java.util.List;

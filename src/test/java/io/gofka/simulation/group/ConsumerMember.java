@@ -1,10 +1,10 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.PartitionId;
-import io.gofka.group.consumer.ConsumerHeartbeat;
-import io.gofka.group.epoch.MemberHeartbeat;
-import io.gofka.group.message.GroupAddresses;
+import io.gofka.coordinator.group.consumer.ConsumerHeartbeat;
+import io.gofka.coordinator.group.epoch.MemberHeartbeat;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ErrorCode;
-import io.gofka.group.epoch.Current;
-import io.gofka.group.epoch.MemberHeartbeat;
+import io.gofka.coordinator.group.epoch.Current;
+import io.gofka.coordinator.group.epoch.MemberHeartbeat;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.Set;

@@ -1,8 +1,8 @@
 package io.gofka.simulation.group;
 
-import io.gofka.group.epoch.EpochRecord;
-import io.gofka.group.table.GroupRecord;
-import io.gofka.group.table.GroupRecord.GroupMetadataRecord;
+import io.gofka.coordinator.group.epoch.EpochRecord;
+import io.gofka.coordinator.group.table.GroupRecord;
+import io.gofka.coordinator.group.table.GroupRecord.GroupMetadataRecord;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;

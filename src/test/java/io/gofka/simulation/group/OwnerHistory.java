@@ -1,6 +1,6 @@
 package io.gofka.simulation.group;
 
-import io.gofka.group.table.GroupRecord;
+import io.gofka.coordinator.group.table.GroupRecord;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package io.gofka.simulation.group;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.group.message.CommitOffsets;
-import io.gofka.group.message.FetchOffsets;
-import io.gofka.group.message.GroupAddresses;
+import io.gofka.coordinator.group.message.CommitOffsets;
+import io.gofka.coordinator.group.message.FetchOffsets;
+import io.gofka.coordinator.group.message.GroupAddresses;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;

@@ -1,15 +1,15 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
-import io.gofka.group.message.DeleteGroups;
-import io.gofka.group.message.GroupAddresses;
-import io.gofka.group.share.AlterShareOffsets;
-import io.gofka.group.share.DeleteShareOffsets;
-import io.gofka.group.share.DescribeShareOffsets;
-import io.gofka.share.state.ShareState;
+import io.gofka.coordinator.group.message.DeleteGroups;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.share.AlterShareOffsets;
+import io.gofka.coordinator.group.share.DeleteShareOffsets;
+import io.gofka.coordinator.group.share.DescribeShareOffsets;
+import io.gofka.coordinator.share.state.ShareState;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

@@ -1,11 +1,11 @@
 package io.gofka.simulation.group;
 
 import io.gofka.common.ErrorCode;
-import io.gofka.share.partition.message.AcknowledgeRecords;
-import io.gofka.share.partition.message.AcquireRecords;
-import io.gofka.share.state.ShareState;
-import io.gofka.share.state.StateBatch;
-import io.gofka.share.state.StateOperation;
+import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
+import io.gofka.coordinator.share.partition.message.AcquireRecords;
+import io.gofka.coordinator.share.state.ShareState;
+import io.gofka.coordinator.share.state.StateBatch;
+import io.gofka.coordinator.share.state.StateOperation;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

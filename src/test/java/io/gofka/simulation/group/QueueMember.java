@@ -2,10 +2,10 @@ package io.gofka.simulation.group;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
-import io.gofka.group.epoch.Current;
-import io.gofka.group.epoch.MemberHeartbeat;
-import io.gofka.group.message.GroupAddresses;
-import io.gofka.group.share.ShareHeartbeat;
+import io.gofka.coordinator.group.epoch.Current;
+import io.gofka.coordinator.group.epoch.MemberHeartbeat;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.share.ShareHeartbeat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.gofka.simulation.group;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.share.ShareAddresses;
-import io.gofka.share.partition.message.AcknowledgeRecords;
-import io.gofka.share.partition.message.AcknowledgeRecords.Batch;
-import io.gofka.share.partition.message.AcquireRecords;
-import io.gofka.share.partition.message.ReleaseRecords;
-import io.gofka.share.partition.message.ShareMember;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
+import io.gofka.coordinator.share.partition.message.AcknowledgeRecords.Batch;
+import io.gofka.coordinator.share.partition.message.AcquireRecords;
+import io.gofka.coordinator.share.partition.message.ReleaseRecords;
+import io.gofka.coordinator.share.partition.message.ShareMember;
 import io.gofka.simulation.group.Surroundings.Broker;
 import io.vertx.core.Future;
 import java.util.ArrayList;

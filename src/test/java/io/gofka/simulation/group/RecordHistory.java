@@ -1,6 +1,6 @@
 package io.gofka.simulation.group;
 
-import io.gofka.share.partition.message.AcknowledgeRecords;
+import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -1,11 +1,11 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.Bus;
-import io.gofka.group.epoch.MemberHeartbeat;
-import io.gofka.group.message.GroupAddresses;
-import io.gofka.group.streams.StreamsHeartbeat;
-import io.gofka.group.streams.Task;
-import io.gofka.group.streams.topology.Topology;
+import io.gofka.coordinator.group.epoch.MemberHeartbeat;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.streams.StreamsHeartbeat;
+import io.gofka.coordinator.group.streams.Task;
+import io.gofka.coordinator.group.streams.topology.Topology;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;

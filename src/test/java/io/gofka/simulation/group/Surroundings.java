@@ -1,7 +1,7 @@
 package io.gofka.simulation.group;
 
-import io.gofka.bus.Bus;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.HostPort;
-import io.gofka.config.Listener;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.platform.config.Listener;
 import io.gofka.system.docker.ComposeFile.Service;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.network.MeasureTraffic.Connected;
+import io.gofka.broker.network.MeasureTraffic.Connected;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Bus;
+import io.gofka.broker.network.MeasureTraffic;
+import io.gofka.broker.network.MeasureTraffic.Connected;
+import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.MeasureTraffic.Traffic;
+import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
-import io.gofka.network.MeasureTraffic;
-import io.gofka.network.MeasureTraffic.Connected;
-import io.gofka.network.MeasureTraffic.Latency;
-import io.gofka.network.MeasureTraffic.Traffic;
-import io.gofka.network.NetworkAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

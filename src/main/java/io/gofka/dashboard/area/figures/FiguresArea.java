@@ -1,10 +1,10 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Bus;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.Surroundings;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Vertx;
 import java.util.List;
 

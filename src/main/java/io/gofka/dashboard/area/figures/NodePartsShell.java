@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Bus;
-import io.gofka.network.NetworkAddresses;
-import io.gofka.network.NetworkAddresses.NodeParts;
+import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.broker.network.NetworkAddresses.NodeParts;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 
 /** Asks once how many parts this node has. */

@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
 import io.gofka.log.message.MeasurePartitions.Measured;
-import io.gofka.replica.LeaderReplica.FollowerState;
+import io.gofka.log.replica.LeaderReplica.FollowerState;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;

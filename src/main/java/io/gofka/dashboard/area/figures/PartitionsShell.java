@@ -1,6 +1,6 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Bus;
+import io.gofka.broker.network.NetworkAddresses.NodeParts;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.dashboard.cluster.Cluster;
@@ -10,7 +10,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasurePartitions;
 import io.gofka.log.message.MeasurePartitions.Measured;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.network.NetworkAddresses.NodeParts;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

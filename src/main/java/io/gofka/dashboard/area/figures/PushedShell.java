@@ -1,12 +1,12 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Bus;
+import io.gofka.broker.telemetry.ListPushed;
+import io.gofka.broker.telemetry.ListPushed.Client;
+import io.gofka.broker.telemetry.Series;
+import io.gofka.broker.telemetry.TelemetryAddresses;
 import io.gofka.common.Uuids;
 import io.gofka.dashboard.cluster.ReportSource;
-import io.gofka.telemetry.ListPushed;
-import io.gofka.telemetry.ListPushed.Client;
-import io.gofka.telemetry.Series;
-import io.gofka.telemetry.TelemetryAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.raft.QuorumState;
-import io.gofka.raft.QuorumState.Replica;
-import io.gofka.raft.RaftReport;
-import io.gofka.raft.RaftReport.Elected;
+import io.gofka.metadata.raft.QuorumState;
+import io.gofka.metadata.raft.QuorumState.Replica;
+import io.gofka.metadata.raft.RaftReport;
+import io.gofka.metadata.raft.RaftReport.Elected;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Locale;

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Bus;
 import io.gofka.common.Clock;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.cluster.ReportSource;
@@ -8,11 +7,12 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.raft.QuorumState.Role;
+import io.gofka.metadata.raft.RaftReport;
+import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
-import io.gofka.raft.QuorumState.Role;
-import io.gofka.raft.RaftReport;
-import io.gofka.raft.shell.RaftAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 

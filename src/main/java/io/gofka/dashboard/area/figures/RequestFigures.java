@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.network.Latencies;
-import io.gofka.network.MeasureTraffic.Requests;
+import io.gofka.broker.network.Latencies;
+import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;

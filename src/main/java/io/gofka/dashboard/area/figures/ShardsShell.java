@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
-import io.gofka.bus.Address;
-import io.gofka.bus.Bus;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;

@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.figures;
 
+import io.gofka.broker.network.MeasureTraffic.Requests;
+import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.log.message.CountAppends.Appended;
-import io.gofka.network.MeasureTraffic.Requests;
-import io.gofka.network.MeasureTraffic.Traffic;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;

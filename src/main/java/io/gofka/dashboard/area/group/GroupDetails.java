@@ -1,12 +1,12 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.api.group.HistoryJson;
+import io.gofka.broker.api.group.HistoryJson;
 import io.gofka.common.ClientName;
 import io.gofka.common.GroupType;
-import io.gofka.group.story.GroupStory;
-import io.gofka.group.story.Numbers;
-import io.gofka.group.story.Observed.Assigned;
-import io.gofka.group.story.Observed.Member;
+import io.gofka.coordinator.group.story.GroupStory;
+import io.gofka.coordinator.group.story.Numbers;
+import io.gofka.coordinator.group.story.Observed.Assigned;
+import io.gofka.coordinator.group.story.Observed.Member;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;

@@ -2,12 +2,12 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.GroupType;
 import io.gofka.common.Uuids;
-import io.gofka.group.message.FollowGroups.Followed;
-import io.gofka.group.message.FollowGroups.Part;
-import io.gofka.group.share.DescribeShareOffsets;
-import io.gofka.group.story.GroupStory;
-import io.gofka.group.story.StoryText;
-import io.gofka.group.story.Unowned;
+import io.gofka.coordinator.group.message.FollowGroups.Followed;
+import io.gofka.coordinator.group.message.FollowGroups.Part;
+import io.gofka.coordinator.group.share.DescribeShareOffsets;
+import io.gofka.coordinator.group.story.GroupStory;
+import io.gofka.coordinator.group.story.StoryText;
+import io.gofka.coordinator.group.story.Unowned;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonArray;

@@ -1,12 +1,12 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.bus.Bus;
+import io.gofka.coordinator.group.message.FollowGroups;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.share.DescribeShareOffsets;
+import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
-import io.gofka.group.message.FollowGroups;
-import io.gofka.group.message.GroupAddresses;
-import io.gofka.group.share.DescribeShareOffsets;
-import io.gofka.group.story.GroupStory;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

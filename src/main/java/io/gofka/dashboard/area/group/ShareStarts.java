@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.common.ErrorCode;
-import io.gofka.group.share.DescribeShareOffsets;
+import io.gofka.coordinator.group.share.DescribeShareOffsets;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

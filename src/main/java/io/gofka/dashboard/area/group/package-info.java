@@ -22,8 +22,8 @@
  * <p>For a share group, {@code offset} is the start offset, and {@code lag} beside it counts the
  * records after it that are not done.
  *
- * <p>{@code history} is written by {@link io.gofka.api.group.HistoryJson}; {@code named} has the
- * topics in it. {@code unowned} and {@code target} are missing when there is nothing to tell.
+ * <p>{@code history} is written by {@link io.gofka.broker.api.group.HistoryJson}; {@code named} has
+ * the topics in it. {@code unowned} and {@code target} are missing when there is nothing to tell.
  *
  * <p>{@link io.gofka.dashboard.area.group.GroupLags} turns the reports of all nodes into what
  * people ask for: who is behind, and how far.

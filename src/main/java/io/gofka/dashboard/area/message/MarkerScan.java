@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.record.EndTxnMarker;
-import io.gofka.record.RecordBatch;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.KafkaRecord;
-import io.gofka.group.GroupRecordText;
+import io.gofka.coordinator.group.GroupRecordText;
+import io.gofka.coordinator.share.state.ShareRecordText;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.share.state.ShareRecordText;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.gofka.dashboard.area.node;
 
-import io.gofka.dashboard.area.chaos.FaultsOnPurpose;
+import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;

@@ -1,6 +1,6 @@
 package io.gofka.dashboard.area.now;
 
-import io.gofka.dashboard.area.chaos.FaultsOnPurpose;
+import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.group.UnownedGroup;

@@ -8,7 +8,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.security.Operation;
+import io.gofka.platform.security.Operation;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

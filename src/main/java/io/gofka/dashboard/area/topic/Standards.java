@@ -2,16 +2,16 @@ package io.gofka.dashboard.area.topic;
 
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
-import io.gofka.config.BrokerConfig;
-import io.gofka.config.ConfigDescriptions;
-import io.gofka.config.ConfigEntry;
-import io.gofka.config.ConfigKey;
-import io.gofka.config.TopicConfig;
-import io.gofka.config.TopicConfigs;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigDescriptions;
+import io.gofka.platform.config.ConfigEntry;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -94,7 +94,7 @@ public final class Standards {
 
   private Map<String, Optional<String>> described() {
     return ConfigDescriptions.describe(
-            io.gofka.config.ConfigResource.topic("any"), Map.of(), broker)
+            io.gofka.platform.config.ConfigResource.topic("any"), Map.of(), broker)
         .stream()
         .collect(Collectors.toMap(ConfigEntry::name, ConfigEntry::value));
   }

@@ -1,15 +1,15 @@
 package io.gofka.dashboard.area.topic;
 
-import io.gofka.config.ConfigResource;
-import io.gofka.config.TopicConfig;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.security.Operation;
-import io.gofka.security.ResourceType;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;

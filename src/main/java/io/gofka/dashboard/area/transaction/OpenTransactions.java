@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.transaction;
 
 import io.gofka.client.OpenTransaction.State;
+import io.gofka.coordinator.transaction.TransactionState;
 import io.gofka.dashboard.area.node.NodeName;
 import io.gofka.dashboard.area.transaction.ShownTransaction.Coordinated;
 import io.gofka.dashboard.area.transaction.ShownTransaction.Part;
@@ -9,7 +10,6 @@ import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.transaction.TransactionState;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.gofka.dashboard.area.transaction;
 
+import io.gofka.coordinator.transaction.MeasureTransactions.Ended;
+import io.gofka.coordinator.transaction.MeasureTransactions.Measures;
+import io.gofka.coordinator.transaction.TransactionDescription;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.FindOpenTransactions.Open;
-import io.gofka.transaction.MeasureTransactions.Ended;
-import io.gofka.transaction.MeasureTransactions.Measures;
-import io.gofka.transaction.TransactionDescription;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;

@@ -1,13 +1,13 @@
 package io.gofka.dashboard.area.transaction;
 
-import io.gofka.bus.Bus;
+import io.gofka.coordinator.transaction.MeasureTransactions;
+import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.dashboard.area.figures.ShardsShell;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.LogAddresses;
-import io.gofka.transaction.MeasureTransactions;
-import io.gofka.transaction.TransactionAddresses;
+import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;

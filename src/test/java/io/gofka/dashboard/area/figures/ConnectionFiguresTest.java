@@ -2,7 +2,7 @@ package io.gofka.dashboard.area.figures;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.network.MeasureTraffic.Connected;
+import io.gofka.broker.network.MeasureTraffic.Connected;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;

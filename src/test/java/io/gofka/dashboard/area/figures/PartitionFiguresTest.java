@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.MeasurePartitions.Measured;
-import io.gofka.replica.LeaderReplica.FollowerState;
+import io.gofka.log.replica.LeaderReplica.FollowerState;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;

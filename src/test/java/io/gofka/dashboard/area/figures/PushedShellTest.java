@@ -2,11 +2,11 @@ package io.gofka.dashboard.area.figures;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.broker.telemetry.ClientTraits;
+import io.gofka.broker.telemetry.ListPushed.Client;
+import io.gofka.broker.telemetry.Series;
 import io.gofka.common.Principal;
 import io.gofka.common.Uuids;
-import io.gofka.telemetry.ClientTraits;
-import io.gofka.telemetry.ListPushed.Client;
-import io.gofka.telemetry.Series;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;

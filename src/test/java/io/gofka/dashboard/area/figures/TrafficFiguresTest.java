@@ -3,10 +3,10 @@ package io.gofka.dashboard.area.figures;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.gofka.broker.network.LatencyAmounts;
+import io.gofka.broker.network.MeasureTraffic.Requests;
+import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.log.message.CountAppends.Appended;
-import io.gofka.network.LatencyAmounts;
-import io.gofka.network.MeasureTraffic.Requests;
-import io.gofka.network.MeasureTraffic.Traffic;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.group.share.DescribeShareOffsets.Offset;
-import io.gofka.group.share.DescribeShareOffsets.Result;
+import io.gofka.coordinator.group.share.DescribeShareOffsets.Offset;
+import io.gofka.coordinator.group.share.DescribeShareOffsets.Result;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;

@@ -1,2 +1,0 @@
-/** The APIs that describe, create and delete ACLs. */
-package io.gofka.api.acl;

@@ -1,4 +1,0 @@
-/**
- * Handlers for the cluster as a whole: configurations, the controller quorum, features, brokers.
- */
-package io.gofka.api.cluster;

@@ -1,0 +1,52 @@
+package io.gofka.broker.api.acl;
+
+import io.gofka.broker.api.ApiRegistry;
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.Reply;
+import io.gofka.broker.api.RequestContext;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.metadata.command.Command;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.platform.security.Operation;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.ApiMessage;
+import io.vertx.core.Future;
+
+/** Registers the handlers for ACLs, and has what they share. */
+public final class AclApis {
+  private AclApis() {}
+
+  public static void register(ApiRegistry apis, BrokerContext node) {
+    apis.register(ApiKey.DESCRIBE_ACLS, new DescribeAclsHandler(node));
+    apis.register(ApiKey.CREATE_ACLS, new CreateAclsHandler(node));
+    apis.register(ApiKey.DELETE_ACLS, new DeleteAclsHandler(node));
+  }
+
+  /**
+   * @throws ApiException CLUSTER_AUTHORIZATION_FAILED, or SECURITY_DISABLED without an authorizer
+   */
+  static void require(BrokerContext node, RequestContext client, Operation operation) {
+    node.requireOnCluster(client, operation);
+    if (!node.authorizer().isEnabled()) {
+      throw new ApiException(
+          ErrorCode.SECURITY_DISABLED,
+          "node "
+              + node.brokerId()
+              + " has no authorizer; set authorizer.class.name to StandardAuthorizer");
+    }
+  }
+
+  /**
+   * Answers when this node's authorizer has the change, however long its event loop is busy: a
+   * permission that is reported as deleted must not work any more.
+   */
+  static <Q, R extends ApiMessage> Future<Reply> change(
+      BrokerContext node, RequestContext client, Command<Q, R> command, Q request) {
+    require(node, client, Operation.ALTER);
+    return node.askController(command, request, Command.DEFAULT_TIMEOUT_MS, client)
+        .compose(
+            response ->
+                node.bus().delivered(ImageAddresses.METADATA_CHANGED).map(Reply.of(response)));
+  }
+}

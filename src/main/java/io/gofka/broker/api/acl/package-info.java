@@ -1,0 +1,2 @@
+/** The APIs that describe, create and delete ACLs. */
+package io.gofka.broker.api.acl;

@@ -1,0 +1,200 @@
+package io.gofka.broker.api.cluster;
+
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.RequestContext;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.metadata.command.Alteration;
+import io.gofka.metadata.command.Alteration.Change;
+import io.gofka.metadata.command.Alteration.Replacement;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.security.Operation;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * One request that alters settings, on its way: what concerns this broker's loggers is done here,
+ * the rest goes to the controller in one request of the same kind. Answers stand in the order of
+ * the resources.
+ *
+ * @param <T> resource of the request
+ */
+final class ConfigAlteration<T> {
+  /** What became of one resource; the message is null without error. */
+  record Outcome(short errorCode, String message) {
+    private static final Outcome DONE = new Outcome(ErrorCode.NONE.code(), null);
+
+    private static Outcome refused(ApiException error) {
+      return new Outcome(error.errorCode().code(), error.getMessage());
+    }
+  }
+
+  /** Settings that this broker can hold only if its machine lets it. */
+  private static final Set<String> ON_SOCKETS =
+      Set.of("listeners", "listener.security.protocol.map", "max.connections.per.ip.overrides");
+
+  private record Asked<T>(T resource, byte typeCode, String name, Supplier<Alteration> wanted) {
+    ConfigResource configResource() {
+      return new ConfigResource(ConfigResource.Type.of(typeCode), name);
+    }
+  }
+
+  private final BrokerContext broker;
+  private final RequestContext client;
+  private final BrokerLoggers loggers;
+  private final boolean validateOnly;
+  private final Function<List<T>, Future<List<Outcome>>> controller;
+  private final List<Asked<T>> asked = new ArrayList<>();
+
+  /**
+   * @param controller asks the active controller for what is wanted of these resources, and answers
+   *     for each, in the same order
+   */
+  ConfigAlteration(
+      BrokerContext broker,
+      RequestContext client,
+      BrokerLoggers loggers,
+      boolean validateOnly,
+      Function<List<T>, Future<List<Outcome>>> controller) {
+    this.broker = broker;
+    this.client = client;
+    this.loggers = loggers;
+    this.validateOnly = validateOnly;
+    this.controller = controller;
+  }
+
+  /**
+   * @param resource as it stands in the request
+   * @param wanted what it asks for; throws what is wrong with that
+   */
+  void add(T resource, byte typeCode, String name, Supplier<Alteration> wanted) {
+    asked.add(new Asked<>(resource, typeCode, name, wanted));
+  }
+
+  /** Has everything done, and answers for every resource. */
+  Future<List<Outcome>> carryOut() {
+    Map<ConfigResource, Integer> times = new HashMap<>();
+    asked.forEach(one -> times.merge(one.configResource(), 1, Integer::sum));
+    Outcome[] outcomes = new Outcome[asked.size()];
+    List<Integer> forController = new ArrayList<>();
+    Future<Void> checked = Future.succeededFuture();
+    for (int i = 0; i < outcomes.length; i++) {
+      Asked<T> one = asked.get(i);
+      int position = i;
+      try {
+        Alteration alteration = check(one, times.get(one.configResource()));
+        if (one.configResource().type() == ConfigResource.Type.BROKER_LOGGER) {
+          alterLoggers(alteration);
+          outcomes[position] = Outcome.DONE;
+        } else if (concernsSockets(alteration)) {
+          checked =
+              checked
+                  .compose(
+                      next -> broker.bus().request(CommandAddresses.CHECK_ALTERATION, alteration))
+                  .onSuccess(possible -> forController.add(position))
+                  .otherwise(
+                      cause -> {
+                        outcomes[position] = refused(cause);
+                        return null;
+                      });
+        } else {
+          forController.add(position);
+        }
+      } catch (ApiException refused) {
+        outcomes[position] = Outcome.refused(refused);
+      }
+    }
+    return checked.compose(next -> store(forController, outcomes));
+  }
+
+  private Future<List<Outcome>> store(List<Integer> positions, Outcome[] outcomes) {
+    if (positions.isEmpty()) {
+      return Future.succeededFuture(Arrays.asList(outcomes));
+    }
+    Collections.sort(positions);
+    return controller
+        .apply(positions.stream().map(position -> asked.get(position).resource()).toList())
+        .map(
+            stored -> {
+              for (int i = 0; i < positions.size(); i++) {
+                outcomes[positions.get(i)] = stored.get(i);
+              }
+              return Arrays.asList(outcomes);
+            });
+  }
+
+  private static Outcome refused(Throwable cause) {
+    if (cause instanceof ApiException refused) {
+      return Outcome.refused(refused);
+    }
+    throw new IllegalStateException(cause);
+  }
+
+  private Alteration check(Asked<T> one, int times) {
+    if (times > 1) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST, "resource '" + one.name + "' stands twice in the request");
+    }
+    OwnConfigResource.require(
+        broker, client, operation(one.configResource()), one.configResource());
+    requireConcern(one.configResource(), one.typeCode);
+    return one.wanted.get();
+  }
+
+  /** At a controller's listener, levels of loggers are a matter of the cluster's nodes. */
+  private Operation operation(ConfigResource resource) {
+    return resource.type() == ConfigResource.Type.BROKER_LOGGER
+            && broker.endpointType() == EndpointType.CONTROLLERS
+        ? Operation.CLUSTER_ACTION
+        : Operation.ALTER_CONFIGS;
+  }
+
+  private void requireConcern(ConfigResource resource, byte typeCode) {
+    switch (resource.type()) {
+      case BROKER -> {
+        if (broker.endpointType() == EndpointType.BROKERS) { // A controller knows every broker.
+          OwnConfigResource.requireOwnOrAll(broker.brokerId(), resource.name());
+        }
+      }
+      case BROKER_LOGGER -> OwnConfigResource.requireOwn(broker.brokerId(), resource.name());
+      case UNKNOWN ->
+          throw new ApiException(
+              ErrorCode.INVALID_REQUEST, "there are no resources of type " + typeCode);
+      default -> {} // The controller knows which topics, groups and subscriptions there may be.
+    }
+  }
+
+  private void alterLoggers(Alteration alteration) {
+    if (!(alteration instanceof Change change)) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "levels of loggers are changed one by one (IncrementalAlterConfigs)");
+    }
+    loggers.alter(change.operations(), validateOnly);
+  }
+
+  /** Only this broker knows whether it can listen somewhere: a controller would store anything. */
+  private boolean concernsSockets(Alteration alteration) {
+    return broker.endpointType() == EndpointType.BROKERS
+        && alteration.resource().type() == ConfigResource.Type.BROKER
+        && (alteration instanceof Change change
+            ? change.operations().stream().anyMatch(each -> ON_SOCKETS.contains(each.name()))
+            : !Collections.disjoint(
+                ON_SOCKETS,
+                Stream.of(
+                        ((Replacement) alteration).overrides(),
+                        broker.image().get().overrides(alteration.resource()))
+                    .flatMap(overrides -> overrides.keySet().stream())
+                    .toList()));
+  }
+}

@@ -1,0 +1,127 @@
+package io.gofka.broker.api.streams;
+
+import io.gofka.broker.api.ApiHandler;
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.Reply;
+import io.gofka.broker.api.RequestContext;
+import io.gofka.broker.api.group.GroupApis;
+import io.gofka.broker.api.group.HeartbeatFields;
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.gofka.common.GroupType;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.streams.StreamsHeartbeat;
+import io.gofka.coordinator.group.streams.Task;
+import io.gofka.coordinator.group.streams.topology.Status;
+import io.gofka.coordinator.group.streams.topology.Topology;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
+import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.message.StreamsGroupHeartbeatRequest;
+import io.gofka.protocol.message.StreamsGroupHeartbeatResponse;
+import io.gofka.protocol.message.StreamsGroupHeartbeatResponse.Endpoint;
+import io.gofka.protocol.message.StreamsGroupHeartbeatResponse.EndpointToPartitions;
+import io.gofka.protocol.message.StreamsGroupHeartbeatResponse.TaskIds;
+import io.gofka.protocol.message.StreamsGroupHeartbeatResponse.TopicPartition;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * StreamsGroupHeartbeat, key 88, version 0 (KIP-1071): a stream thread joins with its topology,
+ * shows that it is alive, gets its tasks, or leaves. Missing internal topics are created in the
+ * client's name; the answer doesn't wait for that.
+ */
+public final class StreamsGroupHeartbeatHandler
+    implements ApiHandler<StreamsGroupHeartbeatRequest> {
+  private final BrokerContext broker;
+  private final InternalTopicCreation creation;
+
+  public StreamsGroupHeartbeatHandler(BrokerContext broker) {
+    this.broker = broker;
+    this.creation = new InternalTopicCreation(broker, Clock.SYSTEM);
+  }
+
+  @Override
+  public boolean releasesEarly() {
+    return true;
+  }
+
+  @Override
+  public Future<Reply> handle(StreamsGroupHeartbeatRequest request, RequestContext context) {
+    GroupApis.require(GroupType.STREAMS, broker);
+    broker.require(context, Operation.READ, ResourceType.GROUP, request.groupId());
+    Optional<Topology> topology = HeartbeatRequests.topology(request);
+    topology.ifPresent(sent -> HeartbeatFields.requireDescribe(broker, context, sent.topics()));
+    StreamsHeartbeat heartbeat = HeartbeatRequests.heartbeat(request, topology, context);
+    return broker
+        .bus()
+        .request(GroupAddresses.STREAMS_HEARTBEAT, heartbeat)
+        .map(result -> Reply.of(response(result, context).memberId(heartbeat.beat().memberId())));
+  }
+
+  private StreamsGroupHeartbeatResponse response(
+      StreamsHeartbeat.Result result, RequestContext context) {
+    Optional<String> failure = creation.create(result.missingTopics(), context);
+    var response =
+        new StreamsGroupHeartbeatResponse()
+            .memberEpoch(result.memberEpoch())
+            .heartbeatIntervalMs(result.heartbeatIntervalMs())
+            // Never null: the client would keep the statuses that it has.
+            .status(result.statuses().stream().map(status -> status(status, failure)).toList())
+            .endpointInformationEpoch(result.endpointEpoch());
+    result
+        .endpoints()
+        .ifPresent(
+            all ->
+                response.partitionsByUserEndpoint(
+                    all.stream().map(StreamsGroupHeartbeatHandler::endpoint).toList()));
+    result
+        .tasks()
+        .ifPresent(
+            tasks ->
+                response
+                    .activeTasks(taskIds(tasks, Task.Role.ACTIVE))
+                    .standbyTasks(taskIds(tasks, Task.Role.STANDBY))
+                    .warmupTasks(List.of()));
+    return response;
+  }
+
+  private static StreamsGroupHeartbeatResponse.Status status(
+      Status status, Optional<String> creationFailure) {
+    String more =
+        status.code() == Status.Code.MISSING_INTERNAL_TOPICS
+            ? creationFailure.map(why -> "; " + why).orElse("")
+            : "";
+    return new StreamsGroupHeartbeatResponse.Status()
+        .statusCode(status.code().id())
+        .statusDetail(status.detail() + more);
+  }
+
+  private static List<TaskIds> taskIds(Set<Task> tasks, Task.Role role) {
+    return Task.bySubtopology(
+        tasks, role, (id, partitions) -> new TaskIds().subtopologyId(id).partitions(partitions));
+  }
+
+  private static EndpointToPartitions endpoint(StreamsHeartbeat.EndpointPartitions at) {
+    return new EndpointToPartitions()
+        .userEndpoint(new Endpoint().host(at.endpoint().host()).port(at.endpoint().port()))
+        .activePartitions(partitions(at.active()))
+        .standbyPartitions(partitions(at.standby()));
+  }
+
+  private static List<TopicPartition> partitions(Map<String, List<Integer>> byTopic) {
+    return byTopic.entrySet().stream()
+        .map(topic -> new TopicPartition().topic(topic.getKey()).partitions(topic.getValue()))
+        .toList();
+  }
+
+  @Override
+  public ApiMessage errorResponse(StreamsGroupHeartbeatRequest request, ApiException error) {
+    return new StreamsGroupHeartbeatResponse()
+        .errorCode(GroupApis.forMember(error.errorCode()).code())
+        .errorMessage(error.getMessage());
+  }
+}

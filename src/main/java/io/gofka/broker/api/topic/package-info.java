@@ -1,0 +1,5 @@
+/**
+ * Handlers for topics and partitions: Metadata, creating and deleting topics, moving partitions,
+ * elections, log directories.
+ */
+package io.gofka.broker.api.topic;

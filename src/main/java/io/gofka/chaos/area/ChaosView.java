@@ -1,0 +1,80 @@
+package io.gofka.chaos.area;
+
+import io.gofka.common.Role;
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.feed.Query;
+import io.gofka.dashboard.feed.View;
+import io.vertx.core.json.JsonObject;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** The page Chaos: what can be broken, and a story; the latest one unless another is asked for. */
+final class ChaosView implements View {
+  private final Cluster cluster;
+  private final Supplier<Map<Integer, Integer>> led;
+  private final Optional<String> wanted;
+
+  /**
+   * @param led number of partitions that each broker leads
+   */
+  ChaosView(Cluster cluster, Supplier<Map<Integer, Integer>> led, Query query) {
+    this.cluster = cluster;
+    this.led = led;
+    this.wanted = query.text("story");
+  }
+
+  @Override
+  public JsonObject show() {
+    Map<String, NodeState> nodes = cluster.nodes();
+    JsonObject targets = new JsonObject();
+    Map<Integer, Integer> leads = led.get();
+    nodes.forEach(
+        (name, node) -> {
+          if (!node.roles().equals(Set.of(Role.VISUALIZER))) { // Not a part of the cluster.
+            targets.put(name, target(node, leads, nodes));
+          }
+        });
+    JsonObject earlier = new JsonObject();
+    Map<String, JsonObject> stories = StorySource.all(nodes.values());
+    stories.forEach(
+        (id, story) ->
+            earlier.put(
+                id,
+                new JsonObject()
+                    .put("title", story.getString("title"))
+                    .put("at", story.getLong("at"))
+                    .put("outcome", story.getString("outcome"))
+                    .put("said", story.getString("said"))));
+    JsonObject shown =
+        new JsonObject()
+            .put("allowed", nodes.values().stream().anyMatch(ChaosSource::isAllowed))
+            .put("nodes", targets)
+            .put("earlier", earlier);
+    wanted
+        .or(() -> stories.keySet().stream().findFirst())
+        .filter(stories::containsKey)
+        .ifPresent(id -> shown.put("story", stories.get(id).copy().put("id", id)));
+    return shown;
+  }
+
+  private JsonObject target(
+      NodeState node, Map<Integer, Integer> leads, Map<String, NodeState> nodes) {
+    boolean broker = node.roles().contains(Role.BROKER);
+    return new JsonObject()
+        .put("id", node.id())
+        .put("name", NodeNames.first(nodes, node.nodeId()))
+        .put("role", (broker ? Role.BROKER : Role.CONTROLLER).name().toLowerCase(Locale.ROOT))
+        .put("controller", node.roles().contains(Role.CONTROLLER))
+        .put("active", node.id() == cluster.image().controllerId())
+        .put("leads", leads.getOrDefault(node.id(), 0))
+        .put("allowed", ChaosSource.isAllowed(node))
+        .put(
+            "processes",
+            nodes.values().stream().anyMatch(owner -> ChaosSource.owns(owner, node.nodeId())))
+        .put("lost", node.lost().orElse(""));
+  }
+}

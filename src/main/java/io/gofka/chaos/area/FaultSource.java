@@ -1,0 +1,33 @@
+package io.gofka.chaos.area;
+
+import io.gofka.dashboard.cluster.ReportSource;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+
+/** The section {@code faults} of this node's report. */
+final class FaultSource implements ReportSource {
+  static final String SECTION = "faults";
+
+  private final FaultsShell faults;
+
+  FaultSource(FaultsShell faults) {
+    this.faults = faults;
+  }
+
+  @Override
+  public String section() {
+    return SECTION;
+  }
+
+  @Override
+  public Future<JsonObject> read(JsonObject interest) {
+    return faults
+        .running()
+        .map(
+            running -> {
+              JsonObject all = new JsonObject();
+              running.forEach(fault -> all.put(fault.id(), fault.asJson()));
+              return all;
+            });
+  }
+}

@@ -1,0 +1,200 @@
+package io.gofka.chaos.area;
+
+import io.gofka.chaos.demo.Processes;
+import io.gofka.chaos.fault.FaultAddresses;
+import io.gofka.chaos.fault.FaultCommand;
+import io.gofka.chaos.fault.RunningFault;
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Begins and ends faults: in this node itself, in the processes of a demo cluster when this node
+ * has its page, and otherwise by asking the node that can.
+ */
+final class FaultsShell {
+  static final String BEGIN = "faults.begin";
+  static final String END = "faults.undo";
+
+  private final Bus bus;
+  private final Cluster cluster;
+  private final boolean allowed;
+  private final Optional<ProcessFaults> processes;
+  private long lastNumber;
+
+  /**
+   * @param owned the nodes of a demo cluster, if this node has its page
+   * @param allowed whether faults may be made in this node
+   */
+  FaultsShell(Vertx vertx, Bus bus, Cluster cluster, Optional<Processes> owned, boolean allowed) {
+    this.bus = bus;
+    this.cluster = cluster;
+    this.allowed = allowed;
+    this.processes = owned.map(nodes -> new ProcessFaults(vertx, nodes));
+  }
+
+  private String self() {
+    return cluster.selfNodeId();
+  }
+
+  boolean isAllowed() {
+    return allowed;
+  }
+
+  /** Names of the nodes that can be killed and paused from this one. */
+  List<String> processNames() {
+    return processes.map(owned -> List.copyOf(owned.names())).orElse(List.of());
+  }
+
+  /** The faults that this node can end. */
+  Future<List<SeenFault>> running() {
+    List<SeenFault> ofProcesses = processes.map(ProcessFaults::running).orElse(List.of());
+    if (!allowed) {
+      return Future.succeededFuture(ofProcesses);
+    }
+    return bus.request(FaultAddresses.FAULTS, new FaultCommand.Look())
+        .map(
+            inNode -> {
+              List<SeenFault> all = new ArrayList<>(ofProcesses);
+              inNode.forEach(running -> all.add(seen(running)));
+              return all;
+            });
+  }
+
+  private SeenFault seen(RunningFault running) {
+    NodeState own = cluster.nodes().get(self());
+    boolean broker = own == null || own.roles().contains(io.gofka.common.Role.BROKER);
+    return SeenFault.of(running, self(), broker ? "broker" : "controller");
+  }
+
+  /**
+   * Completes with the fault's id when it has begun.
+   *
+   * @param passedOn whether another node has asked this one, which then doesn't ask a third
+   */
+  Future<JsonObject> begin(FaultOrder order, boolean passedOn) {
+    if (order.kind().isOfProcess()) {
+      if (processes.filter(owned -> owned.owns(order.node())).isPresent()) {
+        requireAllowed();
+        return processes.get().begin(order, newId(), self()).map(fault -> answer(fault.id()));
+      }
+      requireFirst(order, passedOn);
+      return cluster.ask(ownerOf(order.node()), BEGIN, order.asRequest());
+    }
+    if (!order.node().equals(self())) {
+      requireFirst(order, passedOn);
+      return cluster.ask(order.node(), BEGIN, order.asRequest());
+    }
+    requireAllowed();
+    if (order.kind() == FaultKind.ELECTION) {
+      return bus.request(RaftAddresses.STEP_DOWN, new RaftAddresses.StepDown())
+          .recover(cause -> Future.failedFuture(noElection(cause)))
+          .map(done -> answer(newId()));
+    }
+    String id = newId();
+    return bus.request(FaultAddresses.FAULTS, new FaultCommand.Begin(order.fault(id)))
+        .map(running -> answer(id));
+  }
+
+  private void requireFirst(FaultOrder order, boolean passedOn) {
+    if (passedOn) {
+      throw new Refused(self() + " can't do that to " + order.node() + ". Try again.");
+    }
+  }
+
+  private static Throwable noElection(Throwable cause) {
+    return cause instanceof ApiException refused && refused.errorCode() == ErrorCode.NOT_CONTROLLER
+        ? new Refused(
+            "There was no election: this node doesn't lead the controllers any more, or it is the"
+                + " only one. Try again, or add controllers.")
+        : cause;
+  }
+
+  private static JsonObject answer(String id) {
+    return new JsonObject().put("id", id);
+  }
+
+  void requireAllowed() {
+    if (!allowed) {
+      throw new Refused(
+          "Faults are switched off on "
+              + self()
+              + ". Set chaos.enabled: true in its file and start it again.");
+    }
+  }
+
+  /** The node with the page of the demo, which can kill and pause others. */
+  private String ownerOf(String victim) {
+    return cluster.nodes().values().stream()
+        .filter(other -> !other.nodeId().equals(self()) && ChaosSource.owns(other, victim))
+        .map(NodeState::nodeId)
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new Refused(
+                    victim
+                        + " is not touched. Killing and pausing need “gofka demo”, which owns"
+                        + " the processes of its nodes."));
+  }
+
+  private String newId() {
+    lastNumber = Math.max(lastNumber + 1, Clock.SYSTEM.timestampMs());
+    return self() + "-" + Long.toString(lastNumber, Character.MAX_RADIX);
+  }
+
+  /**
+   * Ends a fault, wherever it runs. One that has ended is no error.
+   *
+   * @param passedOn as in {@link #begin}
+   */
+  Future<JsonObject> end(String id, boolean passedOn) {
+    SeenFault fault = SeenFault.all(cluster.nodes().values(), cluster.nowMs()).get(id);
+    return passedOn || fault == null || fault.reporter().equals(self())
+        ? endHere(Optional.of(id))
+        : cluster.ask(fault.reporter(), END, new JsonObject().put("id", id).put("told", true));
+  }
+
+  /** Ends all faults of the cluster. */
+  Future<JsonObject> endAll() {
+    List<Future<?>> ends = new ArrayList<>(List.of(endHere(Optional.empty())));
+    SeenFault.all(cluster.nodes().values(), cluster.nowMs()).values().stream()
+        .filter(fault -> !fault.reporter().equals(self()))
+        .forEach(fault -> ends.add(end(fault.id(), false)));
+    return Future.join(ends).map(done -> new JsonObject());
+  }
+
+  /**
+   * Ends what runs in this node, and what it has done to processes.
+   *
+   * @param id empty for all
+   */
+  /** Whether a node can be killed and paused, from here or by another node. */
+  boolean canKill(String nodeId) {
+    return processes.filter(owned -> owned.owns(nodeId)).isPresent()
+        || cluster.nodes().values().stream().anyMatch(owner -> ChaosSource.owns(owner, nodeId));
+  }
+
+  private Future<JsonObject> endHere(Optional<String> id) {
+    List<Future<?>> ends = new ArrayList<>();
+    processes.ifPresent(
+        owned ->
+            owned.running().stream()
+                .filter(fault -> id.isEmpty() || id.get().equals(fault.id()))
+                .forEach(fault -> ends.add(owned.end(fault.id()))));
+    if (allowed) {
+      ends.add(bus.request(FaultAddresses.FAULTS, new FaultCommand.End(id)));
+    }
+    return Future.join(ends).map(done -> new JsonObject());
+  }
+}

@@ -1,0 +1,163 @@
+package io.gofka.chaos.area;
+
+import io.gofka.chaos.story.Moment;
+import io.gofka.chaos.story.Moment.Check;
+import io.gofka.chaos.story.Moment.Partitions;
+import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
+import io.vertx.core.json.JsonObject;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.stream.Collectors;
+
+/**
+ * Takes moments for a story from the metadata and the reports of all nodes. The partitions are
+ * counted only when the metadata has changed.
+ */
+final class MomentReader {
+  private final Cluster cluster;
+  private final Map<String, Long> ackedByNode = new HashMap<>();
+  private long countedOffset;
+  private int countedController;
+  private Partitions partitions;
+  private double records;
+  private long lastMs;
+
+  MomentReader(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  Moment read() {
+    long nowMs = cluster.nowMs();
+    double seconds = lastMs == 0 ? 0 : Math.max(0, nowMs - lastMs) / 1_000.0;
+    lastMs = nowMs;
+    OptionalDouble p99 = OptionalDouble.empty();
+    Optional<Check> check = Optional.empty();
+    double stored = 0;
+    for (NodeState node : cluster.nodes().values()) {
+      if (node.lost().isPresent()) {
+        continue; // Its last report is no news.
+      }
+      JsonObject traffic = node.section("traffic");
+      stored += traffic.getDouble("recordsIn", 0.0) * seconds;
+      double slowest = traffic.getDouble("produceP99", 0.0);
+      if (slowest > 0) {
+        p99 = OptionalDouble.of(Math.max(slowest, p99.orElse(0)));
+      }
+      JsonObject clients = node.section("clients");
+      if (clients.containsKey("checker")) {
+        check = Optional.of(add(check, read(clients, nowMs)));
+        records += newlyAcked(node.nodeId(), clients.getJsonObject("checker"));
+        double latency = clients.getJsonObject("checker").getDouble("p99", 0.0);
+        if (latency > 0) {
+          p99 = OptionalDouble.of(Math.max(latency, p99.orElse(0)));
+        }
+      }
+    }
+    if (check.isEmpty()) {
+      records += stored;
+    }
+    return new Moment(nowMs, partitions(), records, p99, check);
+  }
+
+  private long newlyAcked(String node, JsonObject checker) {
+    long acked = checker.getLong("acked", 0L);
+    Long before = ackedByNode.put(node, acked);
+    return before == null ? 0 : Math.max(0, acked - before);
+  }
+
+  private static Check read(JsonObject clients, long nowMs) {
+    JsonObject checker = clients.getJsonObject("checker");
+    int stuck = 0;
+    for (Map.Entry<String, Object> group : clients.getJsonObject("groups", new JsonObject())) {
+      String state = ((JsonObject) group.getValue()).getString("state", "");
+      stuck += state.equals("failing") ? 1 : 0;
+    }
+    return new Check(
+        checker.getLong("acked", 0L),
+        checker.getLong("lost", 0L),
+        nowMs - checker.getLong("behind", Long.MAX_VALUE / 2),
+        checker.getLong("pending", 0L),
+        stuck);
+  }
+
+  private static Check add(Optional<Check> before, Check more) {
+    return before
+        .map(
+            one ->
+                new Check(
+                    one.acked() + more.acked(),
+                    one.lost() + more.lost(),
+                    Math.min(one.sureUntilMs(), more.sureUntilMs()),
+                    Math.max(one.pendingMs(), more.pendingMs()),
+                    one.stuck() + more.stuck()))
+        .orElse(more);
+  }
+
+  /**
+   * A consumer group that reads, with its topics.
+   *
+   * @throws Refused when there is none
+   */
+  static Map.Entry<String, List<String>> readingGroup(Cluster cluster) {
+    for (NodeState node : cluster.nodes().values()) {
+      for (Map.Entry<String, Object> entry :
+          node.section("clients").getJsonObject("groups", new JsonObject())) {
+        JsonObject group = (JsonObject) entry.getValue();
+        if (group.getString("state", "").equals("reading")) {
+          return Map.entry(
+              entry.getKey(), group.getJsonArray("topics").stream().map(String::valueOf).toList());
+        }
+      }
+    }
+    throw new Refused(
+        "No consumer crashed: the dashboard runs no consumer group. Add one on the page Flow.");
+  }
+
+  /** Addresses of the running brokers, for a client. */
+  static String brokers(ClusterImage image) {
+    return image.brokers().values().stream()
+        .filter(BrokerImage::isActive)
+        .flatMap(broker -> broker.endpoints().stream().limit(1))
+        .map(endpoint -> endpoint.host().orElse("127.0.0.1") + ":" + endpoint.port())
+        .collect(Collectors.joining(","));
+  }
+
+  private Partitions partitions() {
+    ClusterImage image = cluster.image();
+    if (partitions == null
+        || image.metadataOffset() != countedOffset
+        || image.controllerId() != countedController) {
+      countedOffset = image.metadataOffset();
+      countedController = image.controllerId();
+      partitions = count(image);
+    }
+    return partitions;
+  }
+
+  static Partitions count(ClusterImage image) {
+    int leaderless = 0;
+    int behind = 0;
+    Map<Integer, Integer> led = new HashMap<>();
+    for (TopicImage topic : image.topicsByName().values()) {
+      for (PartitionImage partition : topic.partitions()) {
+        if (partition.leader() == PartitionImage.NO_LEADER) {
+          leaderless++;
+        } else {
+          led.merge(partition.leader(), 1, Integer::sum);
+        }
+        behind += partition.isr().size() < partition.replicas().size() ? 1 : 0;
+      }
+    }
+    int fenced = (int) image.brokers().values().stream().filter(BrokerImage::fenced).count();
+    return new Partitions(leaderless, behind, fenced, image.controllerId() >= 0, led);
+  }
+}

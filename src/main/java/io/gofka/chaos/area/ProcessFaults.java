@@ -1,0 +1,116 @@
+package io.gofka.chaos.area;
+
+import io.gofka.chaos.demo.Processes;
+import io.gofka.common.Clock;
+import io.gofka.dashboard.call.Refused;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Nodes of a demo cluster that are killed or paused on purpose: one such fault for each node. When
+ * its time is over, the node is started again or resumed.
+ */
+final class ProcessFaults {
+  private static final Logger LOG = LoggerFactory.getLogger(ProcessFaults.class);
+  private static final int MAX_TRIES = 5;
+  private static final long RETRY_MS = 1_000;
+
+  private record Entry(SeenFault fault, long timer) {}
+
+  private final Vertx vertx;
+  private final Processes processes;
+  private final Map<String, Entry> byNode = new TreeMap<>();
+
+  ProcessFaults(Vertx vertx, Processes processes) {
+    this.vertx = vertx;
+    this.processes = processes;
+  }
+
+  boolean owns(String node) {
+    return processes.names().contains(node);
+  }
+
+  Collection<String> names() {
+    return processes.names();
+  }
+
+  List<SeenFault> running() {
+    return byNode.values().stream().map(Entry::fault).toList();
+  }
+
+  /**
+   * Kills or pauses a node. Killing a paused one replaces that fault.
+   *
+   * @param selfNodeId the node that reports the fault
+   */
+  Future<SeenFault> begin(FaultOrder order, String id, String selfNodeId) {
+    String node = order.node();
+    Processes.State state = processes.state(node);
+    if (state == Processes.State.ENDED
+        || (state == Processes.State.PAUSED && order.kind() == FaultKind.PAUSE)) {
+      return Future.failedFuture(
+          new Refused(
+              "%s was not %s: it is %s already. Undo that first."
+                  .formatted(
+                      node,
+                      order.kind().done(),
+                      state == Processes.State.ENDED ? "down" : "paused")));
+    }
+    return (order.kind() == FaultKind.KILL ? processes.kill(node) : processes.pause(node))
+        .map(
+            done -> {
+              SeenFault fault = order.seen(id, Clock.SYSTEM.timestampMs()).by(selfNodeId);
+              long timer =
+                  order.seconds().isEmpty()
+                      ? -1
+                      : vertx.setTimer(
+                          1_000 * order.seconds().getAsLong(),
+                          due -> end(id).onFailure(this::onNotEnded));
+              Entry before = byNode.put(node, new Entry(fault, timer));
+              if (before != null) {
+                vertx.cancelTimer(before.timer);
+              }
+              return fault;
+            });
+  }
+
+  private void onNotEnded(Throwable cause) {
+    LOG.error("A node that was taken out on purpose doesn't come back", cause);
+  }
+
+  /** Brings a node back; completes when it is. Does nothing when the fault has ended. */
+  Future<Void> end(String id) {
+    for (Entry entry : new ArrayList<>(byNode.values())) {
+      if (entry.fault.id().equals(id)) {
+        vertx.cancelTimer(entry.timer);
+        byNode.remove(entry.fault.node());
+        return bringBack(entry.fault.node(), 1);
+      }
+    }
+    return Future.succeededFuture();
+  }
+
+  private Future<Void> bringBack(String node, int tries) {
+    if (byNode.containsKey(node)) {
+      return Future.succeededFuture(); // It was taken out again meanwhile.
+    }
+    Future<Void> back =
+        switch (processes.state(node)) {
+          case RUNNING -> Future.succeededFuture();
+          case PAUSED -> processes.resume(node);
+          case ENDED -> processes.restart(node);
+        };
+    return back.recover(
+        cause ->
+            tries == MAX_TRIES
+                ? Future.failedFuture(cause)
+                : vertx.timer(RETRY_MS).compose(later -> bringBack(node, tries + 1)));
+  }
+}

@@ -1,0 +1,121 @@
+package io.gofka.chaos.story;
+
+import io.gofka.chaos.story.Moment.Partitions;
+import io.gofka.dashboard.cluster.ClusterEvent;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** How long the cluster has needed, and what it has cost. Times count from the first fault. */
+final class Figures {
+  /** Events by which the cluster shows that it has noticed a fault. */
+  private static final Set<ClusterEvent.Type> NOTICES =
+      EnumSet.of(
+          ClusterEvent.Type.BROKER_FENCED,
+          ClusterEvent.Type.BROKER_LEFT,
+          ClusterEvent.Type.CONTROLLER_LOST,
+          ClusterEvent.Type.CONTROLLER_ELECTED,
+          ClusterEvent.Type.LEADERS_MOVED,
+          ClusterEvent.Type.LEADERS_LOST,
+          ClusterEvent.Type.COPIES_BEHIND);
+
+  private final long beginMs;
+  private final Partitions before;
+  private final double p99Before;
+  private final Set<Integer> victims = new TreeSet<>();
+  private OptionalLong noticedMs = OptionalLong.empty();
+  private OptionalLong leadersMs = OptionalLong.empty();
+  private OptionalLong fullMs = OptionalLong.empty();
+  private double p99;
+  private boolean leadersMissed;
+
+  /**
+   * @param quiet how the cluster was before, the latest moment last; not empty
+   */
+  Figures(long beginMs, List<Moment> quiet) {
+    this.beginMs = beginMs;
+    this.before = quiet.get(quiet.size() - 1).partitions();
+    List<Double> times = new ArrayList<>();
+    quiet.forEach(moment -> moment.p99().ifPresent(times::add));
+    Collections.sort(times);
+    this.p99Before = times.isEmpty() ? 0 : times.get(times.size() / 2);
+  }
+
+  /** Partitions that this broker leads may need another leader. */
+  void addVictim(int brokerId) {
+    victims.add(brokerId);
+    leadersMissed |= before.led().getOrDefault(brokerId, 0) > 0;
+  }
+
+  void onEvent(ClusterEvent event) {
+    if (NOTICES.contains(event.type())) {
+      notice(event.atMs());
+    }
+    if (event.type() == ClusterEvent.Type.CONTROLLER_ELECTED && !leadersMissed) {
+      leadersMs = OptionalLong.of(Math.max(0, event.atMs() - beginMs));
+    }
+  }
+
+  private void notice(long atMs) {
+    if (noticedMs.isEmpty() && atMs >= beginMs) {
+      noticedMs = OptionalLong.of(atMs - beginMs);
+    }
+  }
+
+  void onMoment(Moment now, boolean faultsRun) {
+    Partitions partitions = now.partitions();
+    if (partitions.fenced() > before.fenced()
+        || partitions.leaderless() > before.leaderless()
+        || partitions.behind() > before.behind()
+        || (before.controller() && !partitions.controller())) {
+      notice(now.atMs());
+    }
+    leadersMissed |= partitions.leaderless() > before.leaderless();
+    int stillLed = victims.stream().mapToInt(id -> partitions.led().getOrDefault(id, 0)).sum();
+    if (leadersMissed
+        && leadersMs.isEmpty()
+        && noticedMs.isPresent()
+        && stillLed == 0
+        && partitions.leaderless() <= before.leaderless()) {
+      leadersMs = OptionalLong.of(now.atMs() - beginMs);
+    }
+    if (!partitions.isWhole() || faultsRun) {
+      fullMs = OptionalLong.empty();
+    } else if (fullMs.isEmpty()) {
+      fullMs = OptionalLong.of(now.atMs() - beginMs);
+    }
+    p99 = Math.max(p99, now.p99().orElse(0));
+  }
+
+  /** Time to an acknowledgement before the first fault. */
+  double p99Before() {
+    return p99Before;
+  }
+
+  OptionalLong leadersMs() {
+    return leadersMs;
+  }
+
+  /** Since when everything is as it should be; empty while it isn't. */
+  OptionalLong fullMs() {
+    return fullMs;
+  }
+
+  JsonObject json() {
+    JsonObject json =
+        new JsonObject().put("p99", rounded(p99)).put("p99Before", rounded(p99Before));
+    noticedMs.ifPresent(ms -> json.put("noticed", ms));
+    leadersMs.ifPresent(ms -> json.put("leaders", ms));
+    fullMs.ifPresent(ms -> json.put("full", ms));
+    return json;
+  }
+
+  private static double rounded(double ms) {
+    return Math.round(ms * 10) / 10.0;
+  }
+}

@@ -1,0 +1,48 @@
+package io.gofka.chaos.story;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+
+/**
+ * What can be seen of the cluster at one moment.
+ *
+ * @param atMs in milliseconds since 1970
+ * @param partitions how they are
+ * @param records that were acknowledged or stored up to now, counted from any begin
+ * @param p99 the slowest of a hundred produce requests, in milliseconds
+ * @param check what the checker of the demo's producers knows; empty when none are running
+ */
+public record Moment(
+    long atMs, Partitions partitions, double records, OptionalDouble p99, Optional<Check> check) {
+  /**
+   * The state of all partitions and brokers.
+   *
+   * @param leaderless partitions without a leader
+   * @param behind partitions with a copy that isn't in sync
+   * @param fenced brokers that are registered and out of service
+   * @param controller whether the controllers have a leader
+   * @param led number of partitions that each broker leads
+   */
+  public record Partitions(
+      int leaderless, int behind, int fenced, boolean controller, Map<Integer, Integer> led) {
+    public Partitions {
+      led = Map.copyOf(led);
+    }
+
+    boolean isWhole() {
+      return leaderless == 0 && behind == 0 && fenced == 0 && controller;
+    }
+  }
+
+  /**
+   * The checker looks for each acknowledged record until it has read it or knows that it is lost.
+   *
+   * @param acked records that were acknowledged
+   * @param sureUntilMs it has found every record that was acknowledged before this time, or counted
+   *     it as lost; in milliseconds since 1970
+   * @param pendingMs for how long the oldest record has been waiting for its acknowledgement
+   * @param stuck consumer groups that can't read
+   */
+  public record Check(long acked, long lost, long sureUntilMs, long pendingMs, int stuck) {}
+}

@@ -1,0 +1,393 @@
+package io.gofka.chaos.story;
+
+import io.gofka.dashboard.cluster.ClusterEvent;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * How the cluster recovers from one or more faults, written line by line while it happens.
+ *
+ * <pre>
+ * BROKEN     → RECOVERING   the last fault has ended
+ * RECOVERING → CHECKING     everything has been as it should be for a second
+ * CHECKING   → OVER         it is known whether records were lost, or nobody can know
+ * any        → BROKEN       another fault begins
+ * RECOVERING → OVER         the cluster has not recovered in ten minutes
+ * </pre>
+ *
+ * <p>Only when the checker has looked for every record that was acknowledged before the recovery
+ * does the story say that none was lost. Confined to one thread; all times are milliseconds since
+ * 1970.
+ */
+public final class Story {
+  /** Where the story is. */
+  public enum State {
+    BROKEN,
+    RECOVERING,
+    CHECKING,
+    OVER
+  }
+
+  /** What it came to. */
+  public enum Outcome {
+    /** The cluster is whole, and no record is missing. */
+    RECOVERED,
+    /** The cluster is whole, and acknowledged records are missing. */
+    LOST,
+    /** The cluster is whole; nobody has counted records. */
+    UNCHECKED,
+    /** The cluster isn't whole yet. */
+    BROKEN
+  }
+
+  static final long STEADY_MS = 1_000;
+  static final long PATIENCE_MS = 600_000;
+  static final long CHECK_MS = 60_000;
+  static final int MAX_LINES = 100;
+
+  /** Producers notice that an answer takes so long. */
+  static final long WAITING_MS = 500;
+
+  /** On a busy machine, only what takes so many times longer than before is worth a line. */
+  private static final double UNUSUAL = 2;
+
+  private static final Set<ClusterEvent.Type> TOLD =
+      EnumSet.of(
+          ClusterEvent.Type.CONTROLLER_ELECTED,
+          ClusterEvent.Type.CONTROLLER_LOST,
+          ClusterEvent.Type.BROKER_REGISTERED,
+          ClusterEvent.Type.BROKER_FENCED,
+          ClusterEvent.Type.BROKER_BACK,
+          ClusterEvent.Type.BROKER_LEFT,
+          ClusterEvent.Type.LEADERS_MOVED,
+          ClusterEvent.Type.LEADERS_LOST,
+          ClusterEvent.Type.COPIES_BEHIND,
+          ClusterEvent.Type.COPIES_IN_SYNC,
+          ClusterEvent.Type.GROUP_CHANGED);
+
+  private record Line(long atMs, String level, String text) {}
+
+  private record Fault(String text, long beginMs, OptionalLong endMs) {}
+
+  private final String id;
+  private final String title;
+  private final long beginMs;
+  private final List<Line> lines = new ArrayList<>();
+  private final Map<String, Fault> faults = new TreeMap<>();
+  private final Curve curve = new Curve();
+  private final Figures figures;
+  private final Optional<Moment.Check> checkBefore;
+  private State state = State.BROKEN;
+  private Outcome outcome = Outcome.BROKEN;
+  private Moment latest;
+  private long calmSinceMs;
+  private OptionalLong lost = OptionalLong.empty();
+  private long waitingSinceMs;
+  private boolean outageTold;
+  private int stuck;
+  private boolean moreToCome;
+
+  /**
+   * @param title what is tried, such as {@code kill, broker 2, 10 s}
+   * @param quiet how the cluster was before, the latest moment last; not empty
+   */
+  public Story(String id, String title, long beginMs, List<Moment> quiet) {
+    this.id = id;
+    this.title = title;
+    this.beginMs = beginMs;
+    this.calmSinceMs = beginMs;
+    this.figures = new Figures(beginMs, quiet);
+    this.latest = quiet.get(quiet.size() - 1);
+    this.checkBefore = latest.check();
+    quiet.forEach(moment -> curve.add(moment.atMs(), moment.records()));
+  }
+
+  public String id() {
+    return id;
+  }
+
+  public boolean isOver() {
+    return state == State.OVER;
+  }
+
+  public Outcome outcome() {
+    return outcome;
+  }
+
+  /** Whether the cluster is whole again and no fault runs, so that the next one may begin. */
+  public boolean isCalm(long nowMs) {
+    return state != State.BROKEN
+        && figures.fullMs().isPresent()
+        && nowMs - calmSinceMs >= STEADY_MS;
+  }
+
+  /** Whether more faults are to come, so that the story isn't over before. */
+  public void expectMore(boolean more) {
+    moreToCome = more;
+  }
+
+  // ---- Events.
+
+  /**
+   * A fault has begun.
+   *
+   * @param text such as “Broker 2 was killed”
+   * @param broker whose partitions may need other leaders
+   */
+  public void onFault(String faultId, String text, OptionalInt broker, String by, long orderedMs) {
+    long atMs = faults.isEmpty() ? beginMs : orderedMs; // The story begins with the first one.
+    broker.ifPresent(figures::addVictim);
+    int led = broker.isPresent() ? latest.partitions().led().getOrDefault(broker.getAsInt(), 0) : 0;
+    faults.put(faultId, new Fault(text, atMs, OptionalLong.empty()));
+    state = State.BROKEN;
+    outageTold = false;
+    add(
+        atMs,
+        "fault",
+        text + ", by " + by + "." + (led == 0 ? "" : " It led " + counted(led, "partition") + "."));
+  }
+
+  /**
+   * A fault has ended, by itself or because it was undone.
+   *
+   * @param text such as “Broker 2 was started again”
+   */
+  public void onFaultEnded(String faultId, String text, long atMs) {
+    Fault fault = faults.get(faultId);
+    if (fault == null || fault.endMs.isPresent()) {
+      return;
+    }
+    faults.put(faultId, new Fault(fault.text, fault.beginMs, OptionalLong.of(atMs)));
+    add(atMs, "info", text + ".");
+    if (!isBroken()) {
+      state = State.RECOVERING;
+      calmSinceMs = atMs;
+    }
+  }
+
+  private boolean isBroken() {
+    return faults.values().stream().anyMatch(fault -> fault.endMs.isEmpty());
+  }
+
+  public void onEvent(ClusterEvent event) {
+    if (isOver() || event.atMs() < beginMs || !TOLD.contains(event.type())) {
+      return;
+    }
+    figures.onEvent(event);
+    add(
+        event.atMs(),
+        event.level().name().toLowerCase(Locale.ROOT),
+        event.text().endsWith(".") ? event.text() : event.text() + ".");
+  }
+
+  /** How the cluster is now; called several times a second. */
+  public void onMoment(Moment now) {
+    if (isOver()) {
+      return;
+    }
+    latest = now;
+    curve.add(now.atMs(), now.records());
+    figures.onMoment(now, isBroken());
+    now.check().ifPresent(check -> watchClients(check, now.atMs()));
+    if (figures.fullMs().isEmpty()) {
+      calmSinceMs = now.atMs();
+    }
+    if (state == State.CHECKING && figures.fullMs().isEmpty()) {
+      state = State.RECOVERING;
+    }
+    if (state == State.RECOVERING) {
+      if (isCalm(now.atMs()) && !moreToCome) {
+        state = State.CHECKING;
+        add(now.atMs(), "ok", "Every partition has a leader and all its copies in sync.");
+      } else if (now.atMs() - lastEndMs() > PATIENCE_MS) {
+        finish(Outcome.BROKEN, "bad", "The cluster has not recovered in 10 minutes.");
+      }
+    }
+    if (state == State.CHECKING) {
+      check(now);
+    }
+  }
+
+  private long lastEndMs() {
+    return faults.values().stream()
+        .mapToLong(fault -> fault.endMs.orElse(beginMs))
+        .max()
+        .orElse(beginMs);
+  }
+
+  private void watchClients(Moment.Check check, long atMs) {
+    double limitMs = Math.max(WAITING_MS, UNUSUAL * figures.p99Before());
+    if (!outageTold && waitingSinceMs == 0 && check.pendingMs() >= limitMs) {
+      waitingSinceMs = atMs - check.pendingMs();
+      add(atMs, "warn", "Producers get no answer for some records and try again.");
+    } else if (waitingSinceMs > 0 && check.pendingMs() < limitMs) {
+      add(
+          atMs,
+          "ok",
+          "All producers get answers again, after " + seconds(atMs - waitingSinceMs) + ".");
+      waitingSinceMs = 0;
+      outageTold = true; // One for each fault; what follows are the aftermaths.
+    }
+    if (check.stuck() > 0 && stuck == 0) {
+      add(atMs, "warn", counted(check.stuck(), "consumer group") + " can't read everything.");
+    } else if (check.stuck() == 0 && stuck > 0) {
+      add(atMs, "ok", "All consumer groups read again.");
+    }
+    stuck = check.stuck();
+  }
+
+  /** Every record that was acknowledged before the cluster was calm must have been looked for. */
+  private void check(Moment now) {
+    long acked =
+        now.check().map(Moment.Check::acked).orElse(0L)
+            - checkBefore.map(Moment.Check::acked).orElse(0L);
+    if (now.check().isEmpty() || acked <= 0) {
+      finish(
+          Outcome.UNCHECKED,
+          "info",
+          "Nobody has counted lost records: no producer of the dashboard was sending.");
+    } else if (now.check().get().sureUntilMs() > calmSinceMs) {
+      long missing = now.check().get().lost() - checkBefore.map(Moment.Check::lost).orElse(0L);
+      lost = missing < 0 ? OptionalLong.empty() : OptionalLong.of(missing);
+      if (missing < 0) {
+        finish(
+            Outcome.UNCHECKED,
+            "info",
+            "Records that were lost earlier have come back; others may be lost in their place.");
+      } else if (missing == 0) {
+        finish(
+            Outcome.RECOVERED,
+            "ok",
+            "No record was lost: all that were acknowledged were found again.");
+      } else {
+        finish(
+            Outcome.LOST,
+            "bad",
+            counted(missing, "record")
+                + " of "
+                + count(acked)
+                + " acknowledged ones "
+                + (missing == 1 ? "is" : "are")
+                + " lost.");
+      }
+    } else if (now.atMs() - calmSinceMs > CHECK_MS) {
+      finish(
+          Outcome.UNCHECKED,
+          "warn",
+          "It is not known whether records were lost: the checker could not read them in a"
+              + " minute.");
+    }
+  }
+
+  private void finish(Outcome found, String level, String text) {
+    outcome = found;
+    state = State.OVER;
+    add(latest.atMs(), level, text);
+  }
+
+  private void add(long atMs, String level, String text) {
+    Line last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
+    if (last != null && last.text.equals(text)) {
+      return;
+    }
+    if (lines.size() < MAX_LINES || state == State.OVER) {
+      lines.add(new Line(atMs, level, text));
+    }
+  }
+
+  // ---- The page and the command line show this.
+
+  /** See the package description of {@code area/chaos}. */
+  public JsonObject json() {
+    JsonObject told = new JsonObject();
+    lines.stream()
+        .sorted(java.util.Comparator.comparingLong(Line::atMs))
+        .forEach(
+            line ->
+                told.put(
+                    Integer.toString(told.size() + 1),
+                    new JsonObject()
+                        .put("at", Math.max(0, line.atMs - beginMs))
+                        .put("level", line.level)
+                        .put("text", line.text)));
+    JsonArray spans = new JsonArray();
+    for (Fault fault : faults.values()) {
+      JsonArray span = new JsonArray().add(fault.beginMs - beginMs);
+      fault.endMs.ifPresent(end -> span.add(end - beginMs));
+      spans.add(span);
+    }
+    JsonObject shown = figures.json();
+    lost.ifPresent(count -> shown.put("lost", count));
+    return new JsonObject()
+        .put("title", title)
+        .put("at", beginMs)
+        .put("state", state.name().toLowerCase(Locale.ROOT))
+        .put("outcome", isOver() ? outcome.name().toLowerCase(Locale.ROOT) : "")
+        .put("said", said())
+        .put("rest", rest())
+        .put("lines", told)
+        .put("figures", shown)
+        .put("faults", spans)
+        .put("curve", curve.json(beginMs));
+  }
+
+  private String said() {
+    return switch (state) {
+      case BROKEN ->
+          faults.values().stream()
+                  .filter(fault -> fault.endMs.isEmpty())
+                  .map(Fault::text)
+                  .reduce((first, second) -> second)
+                  .orElse("Something is about to be broken")
+              + ", on purpose.";
+      case RECOVERING -> "The fault is over; the cluster recovers.";
+      case CHECKING -> "The cluster recovered.";
+      case OVER ->
+          switch (outcome) {
+            case RECOVERED -> "The cluster recovered. No record was lost.";
+            case LOST ->
+                "The cluster recovered, but "
+                    + counted(lost.orElse(0), "record")
+                    + (lost.orElse(0) == 1 ? " is lost." : " are lost.");
+            case UNCHECKED -> "The cluster recovered.";
+            case BROKEN -> "The cluster has not recovered.";
+          };
+    };
+  }
+
+  private String rest() {
+    return switch (state) {
+      case BROKEN -> "The cluster writes down how it copes.";
+      case RECOVERING -> "Copies catch up with what they have missed.";
+      case CHECKING -> "Each acknowledged record is looked for.";
+      case OVER ->
+          outcome == Outcome.UNCHECKED
+              ? "Lost records were not counted."
+              : figures.leadersMs().isPresent()
+                  ? "New leaders were there after " + seconds(figures.leadersMs().getAsLong()) + "."
+                  : "No leader had to move.";
+    };
+  }
+
+  private static String seconds(long ms) {
+    return String.format(Locale.ROOT, "%.1f s", ms / 1_000.0);
+  }
+
+  private static String count(long number) {
+    return String.format(Locale.ROOT, "%,d", number);
+  }
+
+  private static String counted(long number, String what) {
+    return count(number) + " " + what + (number == 1 ? "" : "s");
+  }
+}

@@ -1,0 +1,46 @@
+package io.gofka.chaos.traffic;
+
+import io.gofka.dashboard.call.Refused;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+
+/**
+ * What a consumer group should read.
+ *
+ * @param speed records a second that each member handles; 0 for as many as it can
+ * @param fromStart whether a group without offsets begins with the oldest record, and not with new
+ *     ones
+ */
+record GroupPlan(String id, List<String> topics, long members, long speed, boolean fromStart) {
+  static final int MOST_TOPICS = 20;
+  static final int MOST_MEMBERS = 50;
+  static final int MOST_SPEED = 100_000;
+
+  GroupPlan {
+    topics = topics.stream().distinct().toList();
+    Names.check(id, "group");
+    if (topics.isEmpty()) {
+      throw new Refused("The group needs a topic to read.");
+    }
+    Names.between("The number of topics", topics.size(), 1, MOST_TOPICS);
+    Names.between("members", members, 1, MOST_MEMBERS);
+    Names.between("speed", speed, 0, MOST_SPEED);
+  }
+
+  static boolean fromStart(String text) {
+    return switch (text) {
+      case "earliest" -> true;
+      case "latest" -> false;
+      default -> throw new Refused("from is earliest or latest, not “" + text + "”.");
+    };
+  }
+
+  JsonObject json() {
+    return new JsonObject()
+        .put("topics", new JsonArray(topics))
+        .put("members", members)
+        .put("speed", speed)
+        .put("from", fromStart ? "earliest" : "latest");
+  }
+}

@@ -1,0 +1,121 @@
+package io.gofka.chaos.traffic;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Gofka;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.Position;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The members of a consumer group, each with a client of its own. */
+final class GroupShell {
+  private static final Map<String, Integer> SMALL_FETCHES =
+      Map.of("fetch.max.bytes", 1 << 20, "max.partition.fetch.bytes", 256 << 10);
+
+  /** A slow member handles so many lists a second. */
+  private static final int LISTS_PER_SECOND = 10;
+
+  private static final int LONGEST_LIST = 500;
+  private static final Duration LIST_WAIT = Duration.ofMillis(20);
+
+  private final Vertx vertx;
+  private final Function<Map<String, ?>, Gofka> connect;
+  private GroupPlan plan;
+  private final List<Gofka> members = new ArrayList<>();
+  private long read;
+  private String problem = "";
+
+  /**
+   * @param connect makes a client with the given settings
+   */
+  GroupShell(Vertx vertx, Function<Map<String, ?>, Gofka> connect, GroupPlan plan) {
+    this.vertx = vertx;
+    this.connect = connect;
+    this.plan = plan;
+  }
+
+  GroupPlan plan() {
+    return plan;
+  }
+
+  boolean runs() {
+    return !members.isEmpty();
+  }
+
+  /** If it runs, its members leave and join again. */
+  Future<Void> set(GroupPlan wanted) {
+    boolean again = runs();
+    return stop()
+        .onSuccess(
+            stopped -> {
+              plan = wanted;
+              if (again) {
+                start();
+              }
+            });
+  }
+
+  void start() {
+    if (!runs()) {
+      problem = "";
+      for (int number = 1; number <= plan.members(); number++) {
+        members.add(join(plan.id() + "-" + number));
+      }
+    }
+  }
+
+  private Gofka join(String name) {
+    Map<String, Object> settings = new HashMap<>(SMALL_FETCHES);
+    settings.put("client.id", name);
+    Gofka client = connect.apply(settings);
+    String topics = plan.topics().stream().map(Pattern::quote).collect(Collectors.joining("|"));
+    client
+        .consume(Pattern.compile(topics), Codec.bytes(), Codec.bytes())
+        .group(plan.id(), plan.fromStart() ? Position.earliest() : Position.latest())
+        .batches(listSize(), LIST_WAIT)
+        .start(this::handle)
+        .closed()
+        .subscribe()
+        .with(closed -> {}, failure -> problem = String.valueOf(failure.getMessage()));
+    return client;
+  }
+
+  private int listSize() {
+    return plan.speed() == 0
+        ? LONGEST_LIST
+        : (int) Math.min(LONGEST_LIST, Math.max(1, plan.speed() / LISTS_PER_SECOND));
+  }
+
+  private Uni<?> handle(List<KafkaRecord<byte[], byte[]>> records) {
+    read += records.size();
+    return plan.speed() == 0
+        ? Uni.createFrom().voidItem()
+        : Gofka.toUni(() -> vertx.timer(Math.max(1, records.size() * 1_000L / plan.speed())));
+  }
+
+  /** Completes when all members have left. */
+  Future<Void> stop() {
+    List<Future<Void>> leaving = new ArrayList<>();
+    for (Gofka member : members) {
+      member.close();
+      leaving.add(Gofka.toFuture(member.closed()));
+    }
+    members.clear();
+    return Future.join(leaving).mapEmpty();
+  }
+
+  JsonObject report() {
+    String state = !runs() ? "stopped" : problem.isEmpty() ? "reading" : "failing";
+    return plan.json().put("state", state).put("why", problem).put("read", read);
+  }
+}

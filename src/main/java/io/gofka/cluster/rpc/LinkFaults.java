@@ -1,0 +1,101 @@
+package io.gofka.cluster.rpc;
+
+import io.gofka.common.NodeFaults;
+import io.gofka.common.NodeFaults.LinkFault;
+import io.netty.channel.Channel;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.impl.HttpClientConnection;
+import io.vertx.core.http.impl.UnpooledHttpClientConnection;
+import io.vertx.core.net.impl.ConnectionBase;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Cuts and slows the connections of one event loop to other nodes while a fault on purpose says so:
+ * those that are open, and later ones. Without a fault it only knows which connections are open.
+ */
+final class LinkFaults {
+  private final Vertx vertx;
+  private final Map<Channel, String> open = new HashMap<>();
+  private final Map<Channel, LinkFaultHandler> broken = new HashMap<>();
+  private NodeFaults faults = NodeFaults.NONE;
+  private Promise<Void> changed = Promise.promise();
+
+  LinkFaults(Vertx vertx) {
+    this.vertx = vertx;
+  }
+
+  /** Other faults are there, or none any more. */
+  void use(NodeFaults current) {
+    faults = current;
+    Map.copyOf(open).forEach(this::apply);
+    Promise<Void> before = changed;
+    changed = Promise.promise();
+    before.complete();
+  }
+
+  /** Whether no connection to a node can be opened at the moment. */
+  boolean isCut(String nodeId) {
+    return faults.link(nodeId).filter(LinkFault::isCut).isPresent();
+  }
+
+  /**
+   * Completes when connections to a node are possible. Fails after the time that the kernel would
+   * try to connect.
+   */
+  Future<Void> whenWhole(String nodeId) {
+    return whenWhole(nodeId, vertx.timer(Limits.CONNECT_TIMEOUT_MS, TimeUnit.MILLISECONDS));
+  }
+
+  private Future<Void> whenWhole(String nodeId, Future<Void> late) {
+    if (!isCut(nodeId)) {
+      return Future.succeededFuture();
+    }
+    if (late.isComplete()) {
+      return Future.failedFuture(
+          new io.netty.channel.ConnectTimeoutException("the link is cut on purpose"));
+    }
+    return Future.any(changed.future(), late).compose(next -> whenWhole(nodeId, late));
+  }
+
+  /** A connection to another node is open; the greeting has told its name. */
+  void onOpen(String nodeId, HttpConnection connection) {
+    Channel channel = channel(connection);
+    open.put(channel, nodeId);
+    apply(channel, nodeId);
+  }
+
+  void onClosed(HttpConnection connection) {
+    Channel channel = channel(connection);
+    open.remove(channel);
+    broken.remove(channel);
+  }
+
+  private static Channel channel(HttpConnection connection) {
+    if (connection instanceof UnpooledHttpClientConnection client) {
+      HttpClientConnection actual = client.unwrap();
+      return actual.channelHandlerContext().channel();
+    }
+    return ((ConnectionBase) connection).channel();
+  }
+
+  private void apply(Channel channel, String nodeId) {
+    Optional<LinkFault> fault = faults.link(nodeId);
+    LinkFaultHandler handler = broken.get(channel);
+    if (fault.isPresent() && handler == null) {
+      LinkFaultHandler made = new LinkFaultHandler(fault.get());
+      broken.put(channel, made);
+      channel.eventLoop().execute(() -> channel.pipeline().addFirst(made));
+    } else if (fault.isPresent()) {
+      channel.eventLoop().execute(() -> handler.change(fault.get()));
+    } else if (handler != null) {
+      broken.remove(channel);
+      channel.eventLoop().execute(handler::end);
+    }
+  }
+}

@@ -1,0 +1,148 @@
+package io.gofka.cluster.rpc;
+
+import io.gofka.common.Backoff;
+import io.gofka.common.HostNames;
+import io.gofka.common.HostPort;
+import io.gofka.common.NodeFaults;
+import io.gofka.platform.security.tls.TlsMaterial;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpClientAgent;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpVersion;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.random.RandomGenerator;
+
+/** Opens connections to other nodes. */
+public final class NodeDialer {
+  private static final int MAX_KNOWN = 1_000;
+
+  private final Vertx vertx;
+  private final RpcSettings settings;
+  private final Greetings greetings;
+  private final RandomGenerator random;
+  private final HttpClientAgent agent;
+  private final HostNames names;
+  private final LinkFaults faults;
+  private final SecretRefusals refusals = new SecretRefusals();
+
+  /** Names of the nodes that have answered at an address. */
+  private final Map<HostPort, String> known = new HashMap<>();
+
+  /** With which the sessions that the agent may resume were begun. */
+  private Optional<TlsMaterial> ofSessions;
+
+  private Future<?> sessionsForgotten = Future.succeededFuture();
+
+  public NodeDialer(
+      Vertx vertx, RpcSettings settings, Greetings greetings, RandomGenerator random) {
+    this.vertx = vertx;
+    this.settings = settings;
+    this.greetings = greetings;
+    this.random = random;
+    this.ofSessions = tlsMaterial();
+    this.agent =
+        vertx.createHttpClient(
+            settings.tls().map(tls -> tls.applyTo(options())).orElseGet(NodeDialer::options));
+    this.names = new HostNames(vertx);
+    this.faults = new LinkFaults(vertx);
+  }
+
+  private static HttpClientOptions options() {
+    return new HttpClientOptions()
+        .setProtocolVersion(HttpVersion.HTTP_2)
+        .setHttp2ClearTextUpgrade(false)
+        .setTcpNoDelay(true)
+        .setConnectTimeout(Limits.CONNECT_TIMEOUT_MS)
+        .setReadIdleTimeout(Limits.IDLE_TIMEOUT_MS)
+        .setIdleTimeoutUnit(java.util.concurrent.TimeUnit.MILLISECONDS)
+        .setHttp2KeepAliveTimeout(0)
+        .setHttp2ConnectionWindowSize(Limits.WINDOW_BYTES)
+        .setInitialSettings(
+            new Http2Settings()
+                .setInitialWindowSize(Limits.STREAM_WINDOW_BYTES)
+                .setMaxFrameSize(Limits.MAX_FRAME_BYTES)
+                .setMaxHeaderListSize(Limits.MAX_HEADER_BYTES));
+  }
+
+  /** See {@link NodeConnection#open}. */
+  public Future<NodeConnection> dial(HostPort address, String toNodeId) {
+    String nodeId = toNodeId.isEmpty() ? known.getOrDefault(address, "") : toNodeId;
+    return faults.isCut(nodeId)
+        ? faults
+            .whenWhole(nodeId)
+            .recover(cause -> Future.failedFuture(new NodeConnection.NotConnected(address, cause)))
+            .compose(whole -> open(address, toNodeId))
+        : open(address, toNodeId);
+  }
+
+  private Optional<TlsMaterial> tlsMaterial() {
+    return settings.tls().map(tls -> tls.load().current());
+  }
+
+  /** A resumed TLS session would go on with the certificates of files that have changed since. */
+  private Future<NodeConnection> open(HostPort address, String toNodeId) {
+    Optional<TlsMaterial> now = tlsMaterial();
+    if (!now.equals(ofSessions) || sessionsForgotten.failed()) {
+      ofSessions = now;
+      sessionsForgotten =
+          agent.updateSSLOptions(
+              settings.tls().orElseThrow().applyTo(options()).getSslOptions(), true);
+    }
+    return sessionsForgotten.compose(done -> connect(address, toNodeId));
+  }
+
+  private Future<NodeConnection> connect(HostPort address, String toNodeId) {
+    return NodeConnection.open(
+            vertx,
+            agent,
+            names,
+            address,
+            greetings,
+            toNodeId,
+            connection -> new SecretExchange(settings.secret(), connection, refusals))
+        .onSuccess(
+            connection -> {
+              if (known.size() < MAX_KNOWN || known.containsKey(address)) {
+                known.put(address, connection.remote().nodeId());
+              }
+              connection.exposeTo(faults);
+            })
+        .recover(cause -> Future.failedFuture(explained(address, cause)));
+  }
+
+  private Throwable explained(HostPort address, Throwable cause) {
+    return settings
+        .tls()
+        .flatMap(used -> NodeTls.problem(cause))
+        .<Throwable>map(
+            why ->
+                refusals.noConnection(
+                    address, "TLS with the node at " + address + " has failed: " + why))
+        .orElse(cause);
+  }
+
+  /** Applies faults made on purpose to all connections of this dialer. */
+  public void use(NodeFaults current) {
+    faults.use(current);
+  }
+
+  public Backoff backoff() {
+    return new Backoff(settings.initialBackoffMs(), Limits.MAX_BACKOFF_MS, random);
+  }
+
+  int maxReconnectionRetries() {
+    return settings.maxReconnectionRetries();
+  }
+
+  Vertx vertx() {
+    return vertx;
+  }
+
+  public Future<Void> close() {
+    return agent.close();
+  }
+}

@@ -1,0 +1,378 @@
+package io.gofka.cluster.rpc;
+
+import com.google.protobuf.MessageLite;
+import io.gofka.cluster.rpc.NodeMethods.Method;
+import io.gofka.cluster.rpc.metadata.Leaders;
+import io.gofka.cluster.rpc.proto.HelloReply;
+import io.gofka.cluster.rpc.proto.HelloRequest;
+import io.gofka.cluster.rpc.proto.ProofReply;
+import io.gofka.cluster.rpc.proto.ProofRequest;
+import io.gofka.common.HostPort;
+import io.gofka.common.NodeFaults;
+import io.gofka.common.Role;
+import io.gofka.metadata.raft.NodeStatus;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.Http2Settings;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.grpc.common.GrpcHeaderNames;
+import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.server.GrpcProtocol;
+import io.vertx.grpc.server.GrpcServer;
+import io.vertx.grpc.server.GrpcServerOptions;
+import io.vertx.grpc.server.GrpcServerRequest;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Accepts connections from other nodes. With a secret, the greeting is answered only after its
+ * proof. Before the greeting, all other calls and large messages are refused, and the connection is
+ * closed after some seconds. So a client that isn't a node occupies little memory, for a short
+ * time.
+ */
+public final class NodeServer {
+  private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
+
+  private static final Set<String> CONTENT_TYPES =
+      Set.of("application/grpc", "application/grpc+proto");
+
+  private static final String IDENTITY = "identity";
+
+  /** The other end of a connection; its status is empty before the greeting. */
+  private static final class ConnectedNode {
+    private long greetingTimer = -1;
+    private final Set<Runnable> closers = new LinkedHashSet<>();
+    private Optional<NodeStatus> status = Optional.empty();
+    private int version;
+    private final SecretCheck secret;
+
+    ConnectedNode(SecretCheck secret) {
+      this.secret = secret;
+    }
+  }
+
+  private final Vertx vertx;
+  private final RpcSettings settings;
+  private final String selfNodeId;
+  private final SecretRefusals refusals = new SecretRefusals();
+  private final Greetings greetings;
+  private final BiConsumer<NodeStatus, Leaders.Known> signsOfLife;
+  private final GrpcServer forStrangers;
+  private final GrpcServer forNodes;
+  private final LinkFaults faults;
+  private final Map<HttpConnection, ConnectedNode> connected = new HashMap<>();
+  private final Map<String, BiConsumer<HttpServerRequest, NodeStatus>> byHand = new HashMap<>();
+  private HttpServer http;
+
+  /**
+   * @param signsOfLife gets each node that has connected, and who is the active controller as far
+   *     as it knows
+   */
+  NodeServer(
+      Vertx vertx,
+      RpcSettings settings,
+      String selfNodeId,
+      Greetings greetings,
+      BiConsumer<NodeStatus, Leaders.Known> signsOfLife) {
+    this.vertx = vertx;
+    this.settings = settings;
+    this.selfNodeId = selfNodeId;
+    this.greetings = greetings;
+    this.signsOfLife = signsOfLife;
+    this.faults = new LinkFaults(vertx);
+    this.forStrangers = GrpcServer.server(vertx, options(Limits.MAX_GREETING_BYTES));
+    this.forNodes = GrpcServer.server(vertx, options(Limits.MAX_MESSAGE_BYTES));
+    forStrangers.callHandler(NodeMethods.HELLO.server(), this::onHello);
+    forStrangers.callHandler(NodeMethods.PROVE.server(), this::onProof);
+  }
+
+  private static GrpcServerOptions options(int maxMessageBytes) {
+    return new GrpcServerOptions()
+        .setMaxMessageSize(maxMessageBytes)
+        .removeEnabledProtocol(GrpcProtocol.WEB)
+        .removeEnabledProtocol(GrpcProtocol.WEB_TEXT)
+        .removeEnabledProtocol(GrpcProtocol.TRANSCODING);
+  }
+
+  /** Adds a call, only available after the greeting. To be called before {@link #listen}. */
+  public <Q extends MessageLite, R extends MessageLite> void serve(
+      Method<Q, R> method, Handler<GrpcServerRequest<Q, R>> handler) {
+    forNodes.callHandler(method.server(), handler);
+  }
+
+  /**
+   * The same for a call whose handler encodes and decodes the gRPC messages itself.
+   *
+   * @param handler gets the request and the node that sent it
+   */
+  public void serve(String path, BiConsumer<HttpServerRequest, NodeStatus> handler) {
+    byHand.put(path, handler);
+  }
+
+  Future<Void> listen() {
+    http =
+        vertx
+            .createHttpServer(
+                settings
+                    .tls()
+                    .map(tls -> tls.applyTo(httpOptions()))
+                    .orElseGet(NodeServer::httpOptions))
+            .connectionHandler(this::onConnection)
+            .requestHandler(this::onRequest)
+            .exceptionHandler(this::onNotServed);
+    return http.listen(settings.bind().port(), settings.bind().host()).mapEmpty();
+  }
+
+  private void onNotServed(Throwable broken) {
+    LOG.debug("A connection could not be served", broken);
+    settings.tls().flatMap(used -> NodeTls.problem(broken)).ifPresent(refusals::handshakeFailed);
+  }
+
+  private static HttpServerOptions httpOptions() {
+    return new HttpServerOptions()
+        .setHttp2ClearTextEnabled(true)
+        .setTcpNoDelay(true)
+        .setReadIdleTimeout(Limits.IDLE_TIMEOUT_MS)
+        .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
+        .setMaxHeaderSize(Limits.MAX_HEADER_BYTES)
+        .setHttp2RstFloodMaxRstFramePerWindow(Limits.MAX_CANCELLATIONS)
+        .setHttp2RstFloodWindowDuration(Limits.CANCELLATION_WINDOW_S)
+        .setHttp2RstFloodWindowDurationTimeUnit(TimeUnit.SECONDS)
+        .setInitialSettings(
+            new Http2Settings()
+                .setMaxConcurrentStreams(Limits.MAX_STREAMS_PER_CONNECTION)
+                .setInitialWindowSize(Limits.STREAM_WINDOW_BYTES)
+                .setMaxFrameSize(Limits.MAX_FRAME_BYTES)
+                .setMaxHeaderListSize(Limits.MAX_HEADER_BYTES));
+  }
+
+  /** Applies faults made on purpose to all accepted connections. */
+  void use(NodeFaults current) {
+    faults.use(current);
+  }
+
+  int actualPort() {
+    return http.actualPort();
+  }
+
+  Future<Void> close() {
+    return http == null ? Future.succeededFuture() : http.close();
+  }
+
+  /** The node that sent a request. Known, because requests before the greeting are refused. */
+  public NodeStatus sender(GrpcServerRequest<?, ?> request) {
+    return connected.get(request.connection()).status.orElseThrow();
+  }
+
+  /** The visualizers that are connected to this node, with their addresses. */
+  public Map<String, HostPort> visualizers() {
+    Map<String, HostPort> visualizers = new HashMap<>();
+    for (ConnectedNode node : connected.values()) {
+      node.status
+          .filter(status -> status.roles().contains(Role.VISUALIZER))
+          .ifPresent(status -> visualizers.put(status.nodeId(), status.address()));
+    }
+    return visualizers;
+  }
+
+  /**
+   * The version of the protocol between nodes for a connection; newer features must not be used.
+   */
+  int version(HttpConnection connection) {
+    return connected.get(connection).version;
+  }
+
+  /**
+   * Calls {@code closer} when the connection of a stream is closed. The stream itself doesn't
+   * report that after the other side has sent its last message.
+   */
+  public void onClosed(GrpcServerRequest<?, ?> stream, Runnable closer) {
+    onClosed(stream.connection(), closer);
+  }
+
+  /** Calls {@code closer} when the connection is closed. */
+  public void onClosed(HttpConnection connection, Runnable closer) {
+    ConnectedNode node = connected.get(connection);
+    if (node == null) {
+      closer.run();
+    } else {
+      node.closers.add(closer);
+    }
+  }
+
+  /** Removes a callback of {@link #onClosed}, since the stream has ended. */
+  void forget(GrpcServerRequest<?, ?> stream, Runnable closer) {
+    ConnectedNode node = connected.get(stream.connection());
+    if (node != null) {
+      node.closers.remove(closer);
+    }
+  }
+
+  private void onConnection(HttpConnection connection) {
+    if (connected.size() >= Limits.MAX_CONNECTIONS) {
+      LOG.debug("No more than {} connections are accepted", Limits.MAX_CONNECTIONS);
+      connection.close();
+      return;
+    }
+    if (settings.tls().filter(tls -> !tls.stillTrustsClient(connection)).isPresent()) {
+      refusals.refused(
+          host(connection),
+          "it has resumed a TLS session whose certificate is not trusted any more",
+          "certificate");
+      forgetTlsSessions().onComplete(done -> connection.close());
+      return;
+    }
+    if (settings.tls().isPresent() && !NodeTls.isOfNode(connection)) {
+      refusals.refused(
+          host(connection), "its certificate is only for a client, not for a node", "certificate");
+      connection.close();
+      return;
+    }
+    ConnectedNode node = new ConnectedNode(new SecretCheck(settings.secret()));
+    connected.put(connection, node);
+    node.greetingTimer = vertx.setTimer(Limits.GREETING_TIMEOUT_MS, late -> connection.close());
+    connection.exceptionHandler(
+        broken -> LOG.debug("The connection to {} broke", connection.remoteAddress(), broken));
+    connection.closeHandler(
+        v -> {
+          vertx.cancelTimer(node.greetingTimer);
+          connected.remove(connection);
+          faults.onClosed(connection);
+          List.copyOf(node.closers).forEach(Runnable::run);
+        });
+  }
+
+  /** Otherwise a node with a renewed certificate would resume its former session again. */
+  private Future<Boolean> forgetTlsSessions() {
+    return http.updateSSLOptions(
+            settings.tls().orElseThrow().applyTo(httpOptions()).getSslOptions(), true)
+        .onFailure(cause -> LOG.error("The TLS sessions of other nodes can't be ended", cause));
+  }
+
+  private void onRequest(HttpServerRequest request) {
+    ConnectedNode node = connected.get(request.connection());
+    String contentType = request.getHeader("content-type");
+    if (node == null
+        || request.version() != HttpVersion.HTTP_2
+        || contentType == null
+        || !CONTENT_TYPES.contains(contentType)) {
+      request.connection().close(); // No node sends this.
+      return;
+    }
+    String encoding = request.getHeader(GrpcHeaderNames.GRPC_ENCODING);
+    if (encoding != null && !encoding.equals(IDENTITY)) {
+      // Nodes never compress, and a few bytes could expand to gigabytes.
+      refuse(request, GrpcStatus.UNIMPLEMENTED, "messages are not compressed");
+      return;
+    }
+    // Without this, vertx-grpc throws at a compressed message, and the call is never answered.
+    request.headers().set(GrpcHeaderNames.GRPC_ENCODING, IDENTITY);
+    if (request.path().equals(NodeMethods.HELLO.path())
+        || request.path().equals(NodeMethods.PROVE.path())) {
+      forStrangers.handle(request);
+    } else if (node.status.isEmpty()) {
+      refuseBeforeGreeting(request);
+    } else if (byHand.containsKey(request.path())) {
+      byHand.get(request.path()).accept(request, node.status.get());
+    } else {
+      forNodes.handle(request);
+    }
+  }
+
+  static void refuseBeforeGreeting(HttpServerRequest request) {
+    refuse(request, GrpcStatus.FAILED_PRECONDITION, "greet first");
+  }
+
+  private static void refuse(HttpServerRequest request, GrpcStatus status, String message) {
+    request
+        .response()
+        .putHeader("content-type", "application/grpc")
+        .putHeader(GrpcHeaderNames.GRPC_STATUS, status.toString())
+        .putHeader(GrpcHeaderNames.GRPC_MESSAGE, message)
+        .end();
+    request.response().reset();
+  }
+
+  private void onProof(GrpcServerRequest<ProofRequest, ProofReply> stream) {
+    HttpConnection connection = stream.connection();
+    SecretCheck secret = connected.get(connection).secret;
+    IncomingCall<ProofRequest, ProofReply> call = new IncomingCall<>(this, stream);
+    stream.handler(
+        request -> {
+          try {
+            ProofReply reply = secret.onRequest(request, selfNodeId);
+            secret
+                .failedNodeId()
+                .ifPresent(name -> refusals.clientHasAnother(name, host(connection)));
+            call.end(reply);
+          } catch (IllegalArgumentException unreadable) {
+            connection.close(); // No node sends this.
+          }
+        });
+  }
+
+  private static String host(HttpConnection connection) {
+    return connection.remoteAddress().hostAddress();
+  }
+
+  private void onHello(GrpcServerRequest<HelloRequest, HelloReply> stream) {
+    HttpConnection connection = stream.connection();
+    SecretCheck secret = connected.get(connection).secret;
+    IncomingCall<HelloRequest, HelloReply> call = new IncomingCall<>(this, stream);
+    stream.handler(
+        greeting -> {
+          NodeStatus other = Forms.status(greeting.getStatus());
+          if (!secret.admits(other.nodeId(), greeting.getToNodeId())) {
+            call.end(refusals.clientHasNone(other.nodeId(), host(connection)));
+            return;
+          }
+          if (secret.isSkipped()) {
+            refusals.admitted(other.nodeId(), host(connection));
+          }
+          boolean forDashboard = Greetings.isForDashboard(stream.headers());
+          if (!forDashboard && faults.isCut(other.nodeId())) {
+            return; // As if it had not arrived. The connection is closed after some seconds.
+          }
+          greetings
+              .reply(greeting, String.valueOf(connection.remoteAddress()))
+              .onComplete(
+                  reply -> {
+                    if (!reply.hasRefusal()) {
+                      welcome(connection, other, greeting);
+                      if (!forDashboard && connected.containsKey(connection)) {
+                        faults.onOpen(other.nodeId(), connection);
+                      }
+                    }
+                    call.end(reply);
+                  },
+                  call::fail);
+        });
+  }
+
+  private void welcome(HttpConnection connection, NodeStatus other, HelloRequest greeting) {
+    ConnectedNode node = connected.get(connection);
+    if (node == null) {
+      return;
+    }
+    vertx.cancelTimer(node.greetingTimer);
+    if (node.status.isEmpty()) {
+      connection.setWindowSize(Limits.WINDOW_BYTES);
+    }
+    node.status = Optional.of(other);
+    node.version = Greetings.commonVersion(greeting.getVersion());
+    signsOfLife.accept(other, Forms.leader(greeting.getStatus().getLeader()));
+  }
+}

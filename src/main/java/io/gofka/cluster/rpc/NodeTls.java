@@ -1,0 +1,122 @@
+package io.gofka.cluster.rpc;
+
+import io.gofka.common.TlsFailure;
+import io.gofka.platform.security.tls.FileTls;
+import io.gofka.platform.security.tls.TlsException;
+import io.gofka.platform.security.tls.TlsSettings;
+import io.netty.handler.ssl.NotSslRecordException;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.ClientAuth;
+import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpConnection;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpVersion;
+import io.vertx.core.net.JdkSSLEngineOptions;
+import java.security.cert.CertificateParsingException;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/**
+ * TLS between nodes, with a certificate on both sides. One instance serves all connections of a
+ * node, on any thread; new connections use what the files contain at that time.
+ */
+public final class NodeTls {
+  private static final String FOR_SERVERS = "1.3.6.1.5.5.7.3.1";
+  private static final String SETTING = "server.cluster.tls";
+
+  private final TlsSettings settings;
+  private FileTls files;
+
+  public NodeTls(TlsSettings settings) {
+    this.settings = settings;
+  }
+
+  /**
+   * Reads the files, unless that has been done. Blocks, so the start of a node calls it first.
+   *
+   * @throws TlsException when they can't be used
+   */
+  public synchronized FileTls load() {
+    if (files == null) {
+      files = FileTls.load(settings, "TLS between nodes");
+    }
+    return files;
+  }
+
+  /** Follows the files until the calling verticle ends. */
+  void watch(Vertx vertx) {
+    var unused = load().watch(vertx);
+  }
+
+  HttpServerOptions applyTo(HttpServerOptions options) {
+    options
+        .setSsl(true)
+        .setUseAlpn(true)
+        .setAlpnVersions(List.of(HttpVersion.HTTP_2))
+        .setClientAuth(ClientAuth.REQUIRED)
+        .setSslEngineOptions(engine())
+        .setSslHandshakeTimeout(Limits.GREETING_TIMEOUT_MS)
+        .setSslHandshakeTimeoutUnit(TimeUnit.MILLISECONDS);
+    load().applyTo(options.getSslOptions());
+    return options;
+  }
+
+  HttpClientOptions applyTo(HttpClientOptions options) {
+    options
+        .setSsl(true)
+        .setUseAlpn(true)
+        .setVerifyHost(settings.verifiesHostNames())
+        .setSslEngineOptions(engine());
+    load().applyTo(options.getSslOptions());
+    return options;
+  }
+
+  /** The arithmetic of a handshake must not delay heartbeats. */
+  private static JdkSSLEngineOptions engine() {
+    return new JdkSSLEngineOptions().setUseWorkerThread(true);
+  }
+
+  /** The handshake of a resumed session has checked no certificate. */
+  boolean stillTrustsClient(HttpConnection connection) {
+    try {
+      return load().trustsClient(connection.peerCertificates());
+    } catch (SSLPeerUnverifiedException unknown) {
+      return false;
+    }
+  }
+
+  /**
+   * Whether the client's certificate may also be that of a server, as every node's must. So a
+   * certificate that the same CA has issued only for a Kafka client doesn't make its owner a node.
+   */
+  static boolean isOfNode(HttpConnection connection) {
+    try {
+      List<String> uses =
+          ((X509Certificate) connection.peerCertificates().get(0)).getExtendedKeyUsage();
+      return uses == null || uses.contains(FOR_SERVERS);
+    } catch (SSLPeerUnverifiedException | CertificateParsingException unknown) {
+      return false;
+    }
+  }
+
+  /** Why a handshake has failed, about the other side as "it"; empty for other failures. */
+  static Optional<String> problem(Throwable failure) {
+    Optional<String> refusal = TlsFailure.refusal(failure);
+    if (refusal.isPresent()) {
+      return refusal.map(why -> why + "; see " + SETTING);
+    }
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof NotSslRecordException) {
+        return Optional.of("it doesn't use TLS: set " + SETTING + " on all nodes or on none");
+      }
+      if (cause instanceof SSLException && String.valueOf(cause.getMessage()).startsWith("Empty")) {
+        return Optional.of("it has no certificate of a CA that is trusted here; see " + SETTING);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,325 @@
+package io.gofka.cluster.rpc;
+
+import io.gofka.cluster.rpc.metadata.HeartbeatStream;
+import io.gofka.cluster.rpc.metadata.Leaders;
+import io.gofka.cluster.rpc.metadata.MetadataServer;
+import io.gofka.cluster.rpc.metadata.MetadataSubscription;
+import io.gofka.cluster.rpc.metadata.SessionServer;
+import io.gofka.cluster.rpc.proto.Nothing;
+import io.gofka.cluster.rpc.proto.RaftEnvelope;
+import io.gofka.cluster.rpc.replica.LeaderEpochCalls;
+import io.gofka.cluster.rpc.replica.ReplicaServer;
+import io.gofka.cluster.rpc.replica.ReplicaShards;
+import io.gofka.cluster.rpc.report.ReportAddresses;
+import io.gofka.cluster.rpc.report.ReportServer;
+import io.gofka.cluster.rpc.report.VisualizerLink;
+import io.gofka.cluster.rpc.share.DeadLetterCalls;
+import io.gofka.cluster.rpc.share.EndOffsetCalls;
+import io.gofka.cluster.rpc.share.ShareStateCalls;
+import io.gofka.cluster.rpc.transaction.ClaimCalls;
+import io.gofka.cluster.rpc.transaction.TransactionCalls;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.FoundNodes;
+import io.gofka.common.HostPort;
+import io.gofka.common.NodeFaults;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.state.ShareStateAddresses;
+import io.gofka.coordinator.transaction.TransactionAddresses;
+import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.metadata.command.ActiveControllerFound;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.command.ProbeNode;
+import io.gofka.metadata.raft.Hello;
+import io.gofka.metadata.raft.NodeStatus;
+import io.gofka.metadata.raft.PeerAddresses;
+import io.gofka.metadata.raft.ReplicatedLog.Leadership;
+import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.platform.PlatformAddresses;
+import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.grpc.server.GrpcServerRequest;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The gRPC server and clients of this node. Runs on the control loop; only deployed when there are
+ * other nodes, so that a single node loads none of these classes.
+ */
+public final class RpcVerticle extends VerticleBase {
+  private static final Logger LOG = LoggerFactory.getLogger(RpcVerticle.class);
+
+  private final Bus bus;
+  private final RpcSettings settings;
+  private final Leaders leaders;
+  private final Optional<ReplicaShards> shards;
+  private NodeDialer dialer;
+  private NodeLinks links;
+  private NodeServer server;
+  private HeartbeatStream heartbeats;
+  private Optional<MetadataSubscription> subscription = Optional.empty();
+  private Optional<VisualizerLink> visualizer = Optional.empty();
+  private Optional<ReplicaServer> replicas = Optional.empty();
+
+  /** For a node that isn't a broker, or is the only one. */
+  public RpcVerticle(Bus bus, RpcSettings settings) {
+    this(bus, settings, Optional.empty());
+  }
+
+  /**
+   * @param shards the log shards of this broker; empty when the node isn't a broker
+   */
+  public RpcVerticle(Bus bus, RpcSettings settings, Optional<ReplicaShards> shards) {
+    this.bus = bus;
+    this.settings = settings;
+    this.shards = shards;
+    this.leaders = new Leaders(!settings.followsMetadata());
+  }
+
+  /** Completes when other nodes can connect. */
+  @Override
+  public Future<?> start() {
+    return vertx
+        .executeBlocking(
+            () -> {
+              NodeMethods.load();
+              if (settings.secret().isSet()) {
+                SecretProofs.load();
+              }
+              return null;
+            })
+        .compose(loaded -> bus.request(RaftAddresses.NODE_STATUS, new NodeStatus.Asked()))
+        .compose(self -> begin(self.nodeId()))
+        .onSuccess(listening -> follow());
+  }
+
+  private void announce(Leaders.Known leader) {
+    if (leader.isSomebody()) {
+      bus.announce(
+          CommandAddresses.ACTIVE_CONTROLLER_FOUND, new ActiveControllerFound(leader.nodeId()));
+    }
+  }
+
+  private void onNode(NodeStatus node, Leaders.Known leader) {
+    links.onSignOfLife(node.nodeId());
+    bus.announce(RaftAddresses.NODE_CONNECTED, node);
+    subscription.ifPresent(following -> following.onNode(node, leader));
+  }
+
+  private Future<Void> begin(String selfNodeId) {
+    leaders.onChange(this::announce);
+    settings.tls().ifPresent(tls -> tls.watch(vertx));
+    Greetings greetings = new Greetings(bus, leaders);
+    SplittableRandom random = new SplittableRandom();
+    dialer = new NodeDialer(vertx, settings, greetings, random);
+    links = new NodeLinks(bus, dialer);
+    heartbeats = new HeartbeatStream(leaders, links);
+    server = new NodeServer(vertx, settings, selfNodeId, greetings, this::onNode);
+    CommandCalls commands = new CommandCalls(bus, leaders, links, server, selfNodeId);
+    MetadataServer metadata = new MetadataServer(vertx, bus, leaders, server);
+    server.serve(NodeMethods.RAFT, this::onRaft);
+    server.serve(NodeMethods.COMMAND, commands::onCommand);
+    server.serve(
+        NodeMethods.SESSION, new SessionServer(bus, leaders, server, selfNodeId)::onSession);
+    server.serve(NodeMethods.METADATA, metadata::onRequest);
+    LeaderEpochCalls leaderEpochs = new LeaderEpochCalls(bus, links, server);
+    server.serve(NodeMethods.LEADER_EPOCHS, leaderEpochs::onRequest);
+    TransactionCalls transactions = new TransactionCalls(bus, links, server);
+    server.serve(NodeMethods.TRANSACTION_PARTITIONS, transactions::onPartitions);
+    server.serve(NodeMethods.WRITE_MARKERS, transactions::onMarkers);
+    ClaimCalls claims = new ClaimCalls(bus, links, server);
+    server.serve(NodeMethods.CLAIM_TRANSACTIONS, claims::onRequest);
+    ShareStateCalls shareState = new ShareStateCalls(bus, links, server);
+    server.serve(NodeMethods.SHARE_STATE, shareState::onRequest);
+    EndOffsetCalls endOffsets = new EndOffsetCalls(bus, links, server);
+    server.serve(NodeMethods.END_OFFSETS, endOffsets::onRequest);
+    DeadLetterCalls deadLetters = new DeadLetterCalls(bus, links, server);
+    server.serve(NodeMethods.DEAD_LETTERS, deadLetters::onRequest);
+    PromiseCalls promises = new PromiseCalls(bus, dialer, server);
+    server.serve(NodeMethods.PROMISE, promises::onRequest);
+    ReportServer reports = new ReportServer(bus, server);
+    server.serve(NodeMethods.REPORTS, reports::onReports);
+    server.serve(NodeMethods.DASHBOARD, reports::onCall);
+    visualizer = settings.visualizer().map(address -> new VisualizerLink(vertx, dialer, address));
+    replicas = shards.map(map -> new ReplicaServer(vertx, bus, server, selfNodeId, map));
+    return Future.all(
+            List.of(
+                bus.listen(RaftAddresses.PEER_ADDRESSES, this::onAddresses),
+                bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults),
+                bus.listen(PlatformAddresses.NODES_FOUND, this::onFound),
+                bus.listen(RaftAddresses.LEADERSHIP_CHANGED, this::onLeadership),
+                bus.listen(RaftAddresses.COMMITTED_ENTRIES, metadata::onCommitted),
+                bus.serve(RaftAddresses.RAFT_SEND, links::send),
+                bus.serve(RaftAddresses.HELLO, this::hello),
+                bus.serve(RaftAddresses.ASK_PROMISE, promises::ask),
+                bus.serve(ReportAddresses.VISUALIZERS, asked -> visualizers()),
+                bus.serve(CommandAddresses.PROBE_NODE, this::probe),
+                bus.serve(CommandAddresses.FORWARD_COMMAND, commands::send),
+                bus.serve(CommandAddresses.FORWARD_HEARTBEAT, heartbeats::send),
+                bus.serve(TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE, transactions::ask),
+                bus.serve(
+                    TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE, transactions::write),
+                bus.serve(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE, claims::ask),
+                bus.serve(ShareStateAddresses.SHARE_STATE_ELSEWHERE, shareState::ask),
+                bus.serve(GroupAddresses.END_OFFSETS_ELSEWHERE, endOffsets::ask),
+                bus.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, deadLetters::send),
+                bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, leaderEpochs::ask)))
+        .compose(served -> replicas.map(ReplicaServer::start).orElseGet(Future::succeededFuture))
+        .compose(served -> server.listen());
+  }
+
+  private void follow() {
+    if (settings.followsMetadata()) {
+      MetadataSubscription made =
+          new MetadataSubscription(vertx, bus, leaders, dialer, settings.controllers());
+      subscription = Optional.of(made);
+      made.start();
+    }
+    visualizer.ifPresent(VisualizerLink::open);
+  }
+
+  private Future<Map<String, HostPort>> visualizers() {
+    Map<String, HostPort> known = server.visualizers();
+    visualizer
+        .flatMap(VisualizerLink::remote)
+        .ifPresent(remote -> known.put(remote.nodeId(), remote.address()));
+    return Future.succeededFuture(known);
+  }
+
+  @Override
+  public Future<?> stop() {
+    if (server == null) {
+      return Future.succeededFuture();
+    }
+    subscription.ifPresent(MetadataSubscription::stop);
+    visualizer.ifPresent(VisualizerLink::close);
+    heartbeats.close();
+    links.close();
+    return Future.join(
+            List.of(
+                bus.withdraw(CommandAddresses.FORWARD_COMMAND),
+                bus.withdraw(CommandAddresses.FORWARD_HEARTBEAT),
+                bus.withdraw(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE),
+                bus.withdraw(TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE),
+                bus.withdraw(TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE),
+                bus.withdraw(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE),
+                bus.withdraw(ShareStateAddresses.SHARE_STATE_ELSEWHERE),
+                bus.withdraw(GroupAddresses.END_OFFSETS_ELSEWHERE),
+                bus.withdraw(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE),
+                bus.withdraw(RaftAddresses.RAFT_SEND),
+                bus.withdraw(RaftAddresses.HELLO),
+                bus.withdraw(RaftAddresses.ASK_PROMISE),
+                bus.withdraw(ReportAddresses.VISUALIZERS),
+                bus.withdraw(CommandAddresses.PROBE_NODE),
+                replicas.map(ReplicaServer::stop).orElseGet(Future::succeededFuture),
+                server.close()))
+        .transform(done -> dialer.close());
+  }
+
+  /** The listening port; known after the start. */
+  public int actualPort() {
+    return server.actualPort();
+  }
+
+  private void onFaults(NodeFaults faults) {
+    dialer.use(faults);
+    server.use(faults);
+  }
+
+  private void onFound(FoundNodes found) {
+    subscription.ifPresent(following -> following.onFound(found.nodes()));
+  }
+
+  private void onAddresses(PeerAddresses addresses) {
+    links.onAddresses(addresses);
+    String leader = leaders.current().nodeId();
+    links
+        .address(leader)
+        .ifPresent(
+            address ->
+                leaders.learn(
+                    new Leaders.Known(leaders.current().term(), leader, Optional.of(address))));
+  }
+
+  private void onLeadership(Leadership leadership) {
+    bus.request(RaftAddresses.NODE_STATUS, new NodeStatus.Asked())
+        .onSuccess(
+            self -> {
+              Optional<HostPort> address =
+                  leadership.self()
+                      ? Optional.of(self.address())
+                      : links.address(leadership.leaderNodeId());
+              leaders.follow(
+                  new Leaders.Known(leadership.term(), leadership.leaderNodeId(), address));
+            });
+  }
+
+  private void onRaft(GrpcServerRequest<RaftEnvelope, Nothing> stream) {
+    String sender = server.sender(stream).nodeId();
+    IncomingCall<RaftEnvelope, Nothing> call = new IncomingCall<>(server, stream);
+    stream.endHandler(ended -> call.end());
+    stream.handler(
+        form -> {
+          io.gofka.metadata.raft.core.RaftEnvelope envelope = RaftForms.decode(form);
+          if (!envelope.from().nodeId().equals(sender)) {
+            throw new IllegalArgumentException(
+                sender + " sent a message in the name of " + envelope.from().nodeId());
+          }
+          bus.request(RaftAddresses.RAFT_RECEIVED, envelope)
+              .onFailure(cause -> LOG.debug("A message from {} was dropped: {}", sender, cause));
+        });
+  }
+
+  private Future<NodeStatus> hello(Hello hello) {
+    return dialer
+        .dial(hello.address(), "")
+        .map(
+            connection -> {
+              connection.close();
+              return connection.remote();
+            })
+        .recover(cause -> Future.failedFuture(briefly(asApiException(cause))));
+  }
+
+  /** A short form: the greeting has logged the details of an incompatible release. */
+  private static ApiException briefly(ApiException cause) {
+    return cause.errorCode() == ErrorCode.UNSUPPORTED_VERSION
+        ? new ApiException(cause.errorCode(), "runs an incompatible release")
+        : cause;
+  }
+
+  public static ApiException asApiException(Throwable cause) {
+    if (cause instanceof ApiException refused) {
+      return refused;
+    }
+    boolean silent =
+        cause instanceof NodeConnection.NotConnected unconnected && unconnected.timedOut();
+    return new ApiException(
+        silent ? ErrorCode.REQUEST_TIMED_OUT : ErrorCode.BROKER_NOT_AVAILABLE,
+        String.valueOf(cause.getMessage()));
+  }
+
+  private Future<ProbeNode.Result> probe(ProbeNode probe) {
+    return dialer
+        .dial(probe.address(), "")
+        .map(
+            connection -> {
+              connection.close();
+              return new ProbeNode.Result(
+                  ProbeNode.Outcome.ANSWERED, Optional.of(connection.remote().incarnationId()));
+            })
+        .otherwise(
+            cause ->
+                new ProbeNode.Result(
+                    NodeConnection.isRefusal(cause)
+                        ? ProbeNode.Outcome.REFUSED
+                        : ProbeNode.Outcome.SILENT,
+                    Optional.empty()));
+  }
+}

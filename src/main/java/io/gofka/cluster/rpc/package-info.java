@@ -1,0 +1,40 @@
+/**
+ * Communication between nodes, over gRPC. The contract is {@code node.proto}; its generated classes
+ * and gRPC itself are used in this package only. {@link io.gofka.cluster.rpc.RpcVerticle} starts it
+ * all.
+ *
+ * <p>Each node listens on one port and connects to the nodes it sends requests to. A connection
+ * begins with a greeting ({@link io.gofka.cluster.rpc.Greetings}); everything before it is refused.
+ * There are up to three connections to a peer: for urgent messages (Raft, heartbeats), for
+ * commands, and temporarily for large transfers (snapshots). All are pinged and closed when there
+ * is no answer. After a connection breaks, an immediate reconnect shows within milliseconds whether
+ * the process has ended.
+ *
+ * <p>With a secret, both sides prove it before the greeting ({@link
+ * io.gofka.cluster.rpc.SecretProofs}). {@link io.gofka.cluster.rpc.NodeTls} encrypts the
+ * connections.
+ *
+ * <p><b>Neighbouring releases.</b> A cluster is upgraded one node after the other, so what a node
+ * sends must be understood by the release before and the one after. In the greeting, both sides
+ * state which versions of the protocol they speak, from {@link
+ * io.gofka.cluster.rpc.Limits#LEAST_VERSION} to {@link io.gofka.cluster.rpc.Limits#VERSION}, and
+ * then use the latest common one ({@link io.gofka.cluster.rpc.NodeConnection#version}, {@link
+ * io.gofka.cluster.rpc.NodeServer#version}). What a later release may add:
+ *
+ * <ul>
+ *   <li>a field: any time. Older nodes ignore it and never send it, so its absence must mean the
+ *       old behaviour.
+ *   <li>a call, or a message that an older node can't ignore: {@code VERSION} is raised, and it is
+ *       sent only on connections of that version or later.
+ *   <li>a command for the active controller, or a newer version of one: a constant in {@link
+ *       io.gofka.metadata.command.Commands}, or a newer schema. In the greeting, each node lists
+ *       the commands it accepts with their versions; without a common version, a command fails with
+ *       UNSUPPORTED_VERSION.
+ * </ul>
+ *
+ * <p>{@code node.proto} has the rules in full.
+ *
+ * <p>Everything here runs on the control loop, except for the streams to leaders in {@code
+ * rpc/replica}. {@link io.gofka.cluster.rpc.Limits} has the sizes and timeouts.
+ */
+package io.gofka.cluster.rpc;

@@ -1,0 +1,123 @@
+package io.gofka.cluster.rpc.replica;
+
+import io.gofka.cluster.rpc.Greetings;
+import io.gofka.cluster.rpc.Limits;
+import io.gofka.cluster.rpc.NodeDialer;
+import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.cluster.rpc.metadata.Leaders;
+import io.gofka.common.Backoff;
+import io.gofka.common.NodeFaults;
+import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.log.replica.ToLeader;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageChange;
+import io.gofka.platform.PlatformAddresses;
+import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/**
+ * Keeps a stream to each broker that leads partitions which this broker follows. There is one such
+ * verticle per log shard, on the shard's data loop; a stream belongs to the verticle with the
+ * number {@code leaderId % shards}.
+ */
+public final class ReplicaFetcherVerticle extends VerticleBase {
+  private final Bus bus;
+  private final RpcSettings settings;
+  private final int brokerId;
+  private final int number;
+  private final ReplicaShards shards;
+  private final FollowedLeaders followed;
+  private final SortedMap<Integer, LeaderStream> streams = new TreeMap<>();
+  private NodeDialer dialer;
+  private Supplier<Backoff> backoffs;
+  private Optional<ClusterImage> image = Optional.empty();
+
+  /**
+   * @param settings for connections to other nodes
+   * @param number of the log shard, from 0
+   */
+  public ReplicaFetcherVerticle(
+      Bus bus, RpcSettings settings, int brokerId, int number, ReplicaShards shards) {
+    this.bus = bus;
+    this.settings = settings;
+    this.brokerId = brokerId;
+    this.number = number;
+    this.shards = shards;
+    this.followed = new FollowedLeaders(brokerId);
+  }
+
+  /** Completes at once; the streams are opened in the background. */
+  @Override
+  public Future<?> start() {
+    SplittableRandom random = new SplittableRandom();
+    dialer = new NodeDialer(vertx, settings, new Greetings(bus, new Leaders(true)), random);
+    backoffs = () -> new Backoff(Limits.REPLICA_BACKOFF_MS, Limits.MAX_REPLICA_BACKOFF_MS, random);
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
+        .compose(v -> bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults))
+        .compose(v -> bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(number), this::send))
+        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
+        .onSuccess(
+            current -> {
+              current.topicsByName().values().forEach(followed::onTopic);
+              image = Optional.of(current);
+              look();
+            });
+  }
+
+  @Override
+  public Future<?> stop() {
+    List<Future<?>> told = new ArrayList<>();
+    streams.values().forEach(stream -> told.add(stream.close()));
+    streams.clear();
+    // Not removed: shards may still send messages for a stream until they know that it has ended.
+    return Future.join(told)
+        .transform(all -> bus.withdraw(ReplicaAddresses.REPLICA_TO_LEADER.at(number)))
+        .transform(done -> dialer == null ? Future.succeededFuture() : dialer.close());
+  }
+
+  private void onChange(ImageChange change) {
+    if (image.isEmpty()) {
+      return; // Older than the image that was requested at the start.
+    }
+    followed.onChange(change);
+    image = Optional.of(change.image());
+    look();
+  }
+
+  /** A silent broker hears nothing from leaders, but others go on reading from it. */
+  private void onFaults(NodeFaults faults) {
+    dialer.use(faults.brokerSilent() ? NodeFaults.CUT_OFF : faults);
+  }
+
+  private void look() {
+    SortedSet<Integer> leaders = followed.all();
+    for (int leader : leaders) {
+      if (leader % shards.count() == number) {
+        streams.computeIfAbsent(leader, this::stream);
+      }
+    }
+    streams.forEach((leader, stream) -> stream.onImage(image.get(), leaders.contains(leader)));
+    streams.values().removeIf(LeaderStream::isOver);
+  }
+
+  private LeaderStream stream(int leaderId) {
+    return new LeaderStream(vertx, bus, dialer, backoffs.get(), brokerId, leaderId, shards);
+  }
+
+  private Future<Void> send(ToLeader message) {
+    LeaderStream stream = streams.get(message.leaderId());
+    return stream == null
+        ? Future.failedFuture(LeaderStream.noStream(message.leaderId()))
+        : stream.send(message.messages());
+  }
+}

@@ -1,0 +1,178 @@
+package io.gofka.cluster.rpc.share;
+
+import io.gofka.cluster.rpc.Forms;
+import io.gofka.cluster.rpc.proto.EpochStart;
+import io.gofka.cluster.rpc.proto.ShareOperation;
+import io.gofka.cluster.rpc.proto.ShareResult;
+import io.gofka.cluster.rpc.proto.ShareStateBatch;
+import io.gofka.cluster.rpc.proto.ShareValues;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetAndEpoch;
+import io.gofka.common.PartitionId;
+import io.gofka.coordinator.share.state.LogEpochs;
+import io.gofka.coordinator.share.state.ShareKey;
+import io.gofka.coordinator.share.state.ShareState;
+import io.gofka.coordinator.share.state.StateBatch;
+import io.gofka.coordinator.share.state.StateOperation;
+import io.gofka.coordinator.share.state.StateOperation.Delete;
+import io.gofka.coordinator.share.state.StateOperation.Initialize;
+import io.gofka.coordinator.share.state.StateOperation.Read;
+import io.gofka.coordinator.share.state.StateOperation.ReadSummary;
+import io.gofka.coordinator.share.state.StateOperation.Write;
+import io.gofka.coordinator.share.state.StateResult;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The messages of the share coordinator in the forms of {@code node.proto}. Reading a form throws a
+ * runtime exception when it is invalid.
+ */
+final class ShareStateForms {
+  private ShareStateForms() {}
+
+  static ShareOperation form(StateOperation operation) {
+    ShareKey key = operation.key();
+    ShareOperation.Builder form =
+        ShareOperation.newBuilder()
+            .setGroupId(key.groupId())
+            .setTopicId(Forms.uuid(key.partition().topicId()))
+            .setPartition(key.partition().partition());
+    ShareValues.Builder values = ShareValues.newBuilder();
+    if (operation instanceof Initialize one) {
+      form.setInitialize(values.setStateEpoch(one.stateEpoch()).setStartOffset(one.startOffset()));
+      form.addAllLogEpochs(form(one.epochs()));
+    } else if (operation instanceof Read one) {
+      form.addAllLogEpochs(form(one.epochs()));
+      form.setRead(values.setLeaderEpoch(one.leaderEpoch()));
+      one.epochEnd()
+          .ifPresent(
+              end ->
+                  form.setEpochEnd(
+                      ShareValues.newBuilder()
+                          .setLeaderEpoch(end.leaderEpoch())
+                          .setStartOffset(end.offset())));
+    } else if (operation instanceof Write one) {
+      form.setWrite(
+          form(
+              new ShareState(
+                  one.stateEpoch(),
+                  one.leaderEpoch(),
+                  one.startOffset(),
+                  one.deliveryCompleteCount(),
+                  one.batches())));
+    } else if (operation instanceof Delete one) {
+      form.setDelete(values.setStateEpoch(one.stateEpoch()));
+    } else {
+      form.setReadSummary(values);
+    }
+    return form.build();
+  }
+
+  static StateOperation read(ShareOperation form) {
+    ShareKey key =
+        new ShareKey(
+            form.getGroupId(), new PartitionId(Forms.uuid(form.getTopicId()), form.getPartition()));
+    return switch (form.getKindCase()) {
+      case INITIALIZE ->
+          new Initialize(
+              key,
+              form.getInitialize().getStateEpoch(),
+              form.getInitialize().getStartOffset(),
+              epochs(form));
+      case READ -> new Read(key, form.getRead().getLeaderEpoch(), epochEnd(form), epochs(form));
+      case WRITE -> write(key, read(form.getWrite()));
+      case DELETE -> new Delete(key, form.getDelete().getStateEpoch());
+      case READ_SUMMARY -> new ReadSummary(key);
+      case KIND_NOT_SET -> throw new IllegalArgumentException("unknown kind of share operation");
+    };
+  }
+
+  private static Optional<OffsetAndEpoch> epochEnd(ShareOperation form) {
+    ShareValues end = form.getEpochEnd();
+    return form.hasEpochEnd() && end.getStartOffset() >= 0
+        ? Optional.of(new OffsetAndEpoch(end.getStartOffset(), end.getLeaderEpoch()))
+        : Optional.empty();
+  }
+
+  private static List<EpochStart> form(LogEpochs epochs) {
+    return epochs.starts().stream()
+        .map(
+            start ->
+                EpochStart.newBuilder()
+                    .setLeaderEpoch(start.leaderEpoch())
+                    .setStartOffset(start.offset())
+                    .build())
+        .toList();
+  }
+
+  private static LogEpochs epochs(ShareOperation form) {
+    return new LogEpochs(
+        form.getLogEpochsList().stream()
+            .map(start -> new OffsetAndEpoch(start.getStartOffset(), start.getLeaderEpoch()))
+            .toList());
+  }
+
+  private static Write write(ShareKey key, ShareState values) {
+    return new Write(
+        key,
+        values.stateEpoch(),
+        values.leaderEpoch(),
+        values.startOffset(),
+        values.deliveryCompleteCount(),
+        values.batches());
+  }
+
+  static ShareResult form(StateResult result) {
+    ShareResult.Builder form =
+        ShareResult.newBuilder().setErrorCode(result.error().code()).setMessage(result.message());
+    if (!result.state().equals(ShareState.NONE)) {
+      form.setState(form(result.state()));
+    }
+    return form.build();
+  }
+
+  static StateResult read(ShareResult form) {
+    if (form.getErrorCode() != (short) form.getErrorCode()) {
+      throw new IllegalArgumentException(form.getErrorCode() + " is not an error code");
+    }
+    return new StateResult(
+        ErrorCode.of((short) form.getErrorCode()),
+        form.getMessage(),
+        form.hasState() ? read(form.getState()) : ShareState.NONE);
+  }
+
+  private static ShareValues form(ShareState state) {
+    ShareValues.Builder form =
+        ShareValues.newBuilder()
+            .setStateEpoch(state.stateEpoch())
+            .setLeaderEpoch(state.leaderEpoch())
+            .setStartOffset(state.startOffset())
+            .setDeliveryCompleteCount(state.deliveryCompleteCount());
+    for (StateBatch batch : state.batches()) {
+      form.addBatches(
+          ShareStateBatch.newBuilder()
+              .setFirstOffset(batch.firstOffset())
+              .setLastOffset(batch.lastOffset())
+              .setDeliveryState(batch.deliveryState().id())
+              .setDeliveryCount(batch.deliveryCount()));
+    }
+    return form.build();
+  }
+
+  private static ShareState read(ShareValues form) {
+    return new ShareState(
+        form.getStateEpoch(),
+        form.getLeaderEpoch(),
+        form.getStartOffset(),
+        form.getDeliveryCompleteCount(),
+        form.getBatchesList().stream()
+            .map(
+                one ->
+                    StateBatch.of(
+                        one.getFirstOffset(),
+                        one.getLastOffset(),
+                        one.getDeliveryState(),
+                        one.getDeliveryCount()))
+            .toList());
+  }
+}

@@ -1,0 +1,180 @@
+package io.gofka.coordinator.group;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.coordinator.group.message.CommitInTransaction;
+import io.gofka.coordinator.group.message.CommitOffsets;
+import io.gofka.coordinator.group.table.Group;
+import io.gofka.coordinator.group.table.GroupRecord;
+import io.gofka.coordinator.group.table.GroupRecord.OffsetRecord;
+import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.runtime.Step;
+import io.gofka.log.message.PartitionsInTransaction;
+import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
+import io.gofka.log.message.WriteTransactionMarkers.Written;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Commits of offsets, within transactions or not, and the markers that end transactions: from the
+ * request to the answer. Part of {@link GroupCoordinator}. Source: KIP-98, KIP-447, KIP-890.
+ */
+final class OffsetCommits {
+  private final GroupOffsets offsets;
+  private final GroupTable groups;
+  private final Verifications verifications = new Verifications();
+
+  OffsetCommits(GroupOffsets offsets, GroupTable groups) {
+    this.offsets = offsets;
+    this.groups = groups;
+  }
+
+  void commit(Step<GroupRecord> step, long requestId, CommitOffsets commit) {
+    try {
+      checkRequest(step, commit);
+      // A commit without a generation begins a group that has only offsets.
+      Group group =
+          commit.generationId() < 0
+              ? groups.get(commit.groupId())
+              : groups.existing(commit.groupId());
+      group.onCommit(step, commit);
+    } catch (ApiException refused) {
+      step.answer(requestId, sameForAll(commit, refused.errorCode()));
+      return;
+    }
+    List<OffsetRecord> records = offsets.records(commit, step.timestampMs());
+    if (records.isEmpty()) {
+      step.answer(requestId, offsets.check(commit));
+      return;
+    }
+    step.limitWait(requestId, sameForAll(commit, ErrorCode.COORDINATOR_NOT_AVAILABLE));
+    step.append(
+        records,
+        track(
+            requestId,
+            commit,
+            records,
+            offsets.inFlight(),
+            later -> records.forEach(record -> offsets.apply(record, later.nowMs()))));
+  }
+
+  /**
+   * @param partition the one of {@code __consumer_offsets} that these groups are in
+   */
+  void commit(
+      Step<GroupRecord> step,
+      long requestId,
+      CommitInTransaction request,
+      TopicIdPartition partition) {
+    CommitOffsets commit = request.commit();
+    try {
+      checkRequest(step, commit);
+    } catch (ApiException refused) {
+      step.answer(requestId, sameForAll(commit, refused.errorCode()));
+      return;
+    }
+    step.limitWait(requestId, sameForAll(commit, ErrorCode.COORDINATOR_NOT_AVAILABLE));
+    if (request.verification().isEmpty()) {
+      append(step, requestId, request.producer(), commit);
+      return;
+    }
+    verifications.begin(
+        step,
+        new PartitionsInTransaction(
+            request.transactionalId(),
+            request.producer(),
+            List.of(partition),
+            request.verification().get()),
+        (later, error) -> {
+          if (error == ErrorCode.NONE) {
+            append(later, requestId, request.producer(), commit);
+          } else {
+            later.answerUnlessLate(requestId, sameForAll(commit, error));
+          }
+        });
+  }
+
+  /**
+   * The member is checked in the step of the append. If it loses its partitions later, their next
+   * owner finds these offsets pending and waits for the end of the transaction.
+   */
+  private void append(
+      Step<GroupRecord> step, long requestId, ProducerIdAndEpoch producer, CommitOffsets commit) {
+    try {
+      groups.get(commit.groupId()).checkCommitInTransaction(commit);
+    } catch (ApiException refused) {
+      step.answerUnlessLate(requestId, sameForAll(commit, refused.errorCode()));
+      return;
+    }
+    List<OffsetRecord> records = offsets.records(commit, step.timestampMs());
+    if (records.isEmpty()) {
+      step.answerUnlessLate(requestId, offsets.check(commit));
+      return;
+    }
+    long producerId = producer.producerId();
+    step.appendInTransaction(
+        producer,
+        records,
+        track(
+            requestId,
+            commit,
+            records,
+            offsets.inFlightInTransactions(),
+            later -> records.forEach(record -> offsets.applyPending(producerId, record))));
+  }
+
+  /**
+   * @throws ApiException COORDINATOR_NOT_AVAILABLE when too much waits for the log already
+   */
+  void endTransaction(Step<GroupRecord> step, long requestId, PartitionMarker marker) {
+    step.checkRoom();
+    verifications.onMarker(marker);
+    step.limitWait(requestId, new Written(marker.partition(), ErrorCode.REQUEST_TIMED_OUT, -1));
+    step.appendMarker(
+        marker,
+        (later, written) -> {
+          if (written.error() == ErrorCode.NONE) {
+            offsets.applyMarker(marker.producerId(), marker.type(), later.nowMs());
+          }
+          later.answerUnlessLate(requestId, written);
+        });
+  }
+
+  private void checkRequest(Step<GroupRecord> step, CommitOffsets commit) {
+    step.checkRoom();
+    GroupNames.checkSize(commit.groupId(), ErrorCode.INVALID_GROUP_ID);
+    groups.admit(step, commit.groupId(), () -> GroupOffsets.bytesOf(commit));
+  }
+
+  /** Counts the records as in flight until the returned outcome, which answers the request. */
+  private Step.Outcome<GroupRecord> track(
+      long requestId,
+      CommitOffsets commit,
+      List<OffsetRecord> records,
+      OffsetsInFlight inFlight,
+      Consumer<Step<GroupRecord>> apply) {
+    inFlight.begin(records);
+    return new Step.Outcome<>() {
+      @Override
+      public void committed(Step<GroupRecord> later) {
+        inFlight.end(records);
+        apply.accept(later);
+        later.answerUnlessLate(requestId, offsets.check(commit));
+      }
+
+      @Override
+      public void refused(Step<GroupRecord> later, ErrorCode error) {
+        inFlight.end(records);
+        boolean tooLarge = error == ErrorCode.MESSAGE_TOO_LARGE;
+        later.answerUnlessLate(
+            requestId, sameForAll(commit, tooLarge ? ErrorCode.INVALID_COMMIT_OFFSET_SIZE : error));
+      }
+    };
+  }
+
+  private static List<ErrorCode> sameForAll(CommitOffsets commit, ErrorCode error) {
+    return commit.offsets().stream().map(offset -> error).toList();
+  }
+}

@@ -1,0 +1,107 @@
+package io.gofka.coordinator.group.consumer;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.GroupType;
+import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.Described;
+import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.DescribedMember;
+import io.gofka.coordinator.group.epoch.EpochGroups;
+import io.gofka.coordinator.group.epoch.EpochRecord;
+import io.gofka.coordinator.group.table.GroupRecord;
+import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.runtime.Step;
+import io.gofka.metadata.image.ImageChange;
+import java.util.List;
+
+/**
+ * The requests of the consumer protocol, for the groups of one partition of {@code
+ * __consumer_offsets}.
+ */
+public final class ConsumerGroups {
+  private final GroupTable table;
+  private final NewTopics newTopics;
+  private final Conversions conversions;
+  private final EpochGroups<ConsumerGroup> groups;
+
+  /** The change of a group from and to the classic protocol. */
+  public interface Conversions {
+    /**
+     * Converts a classic group with members; does nothing for other groups.
+     *
+     * @throws ApiException GROUP_ID_NOT_FOUND when it can't be converted
+     */
+    void beforeJoin(Step<GroupRecord> step, String groupId);
+
+    /** May convert the group into a classic one. */
+    void afterRemoval(Step<GroupRecord> step, String groupId);
+  }
+
+  public ConsumerGroups(GroupTable table, Conversions conversions) {
+    this.conversions = conversions;
+    this.table = table;
+    this.newTopics = new NewTopics(table.image());
+    this.groups =
+        new EpochGroups<>(
+            table,
+            GroupType.CONSUMER,
+            ConsumerGroup.class,
+            groupId -> new ConsumerGroup(groupId, table, newTopics));
+  }
+
+  public void replay(EpochRecord record) {
+    groups.replay(record);
+  }
+
+  public void onMetadataChanged(ImageChange change) {
+    newTopics.onMetadataChanged(change);
+  }
+
+  /** Answered with {@link MemberHeartbeat.Answer}. */
+  public void heartbeat(Step<GroupRecord> step, long requestId, ConsumerHeartbeat heartbeat) {
+    heartbeat.assignor().ifPresent(name -> checkAssignor(heartbeat.groupId(), name));
+    if (heartbeat.beat().joins()) {
+      conversions.beforeJoin(step, heartbeat.groupId());
+    }
+    ConsumerGroup group = groups.of(step, heartbeat.groupId(), heartbeat.beat());
+    step.commit(requestId, List.of(), group.heartbeat(step, heartbeat));
+    if (heartbeat.beat().leaves()) {
+      conversions.afterRemoval(step, heartbeat.groupId());
+    }
+  }
+
+  private void checkAssignor(String groupId, String name) {
+    List<String> offered = table.config(groupId).consumerAssignors();
+    if (!offered.contains(name)) {
+      throw new ApiException(
+          ErrorCode.UNSUPPORTED_ASSIGNOR,
+          "the broker has no such assignor; set group.remote.assignor to one of " + offered);
+    }
+  }
+
+  /** Answered with {@link Described}. */
+  public void describe(Step<GroupRecord> step, long requestId, String groupId) {
+    ConsumerGroup group = groups.existing(groupId);
+    List<DescribedMember> members =
+        group.members().all().stream()
+            .map(
+                member ->
+                    new DescribedMember(
+                        member.memberId(),
+                        member.epoch(),
+                        member.profile(),
+                        member.current().held(),
+                        member.target()))
+            .toList();
+    step.answer(
+        requestId,
+        new Described(
+            groupId,
+            ErrorCode.NONE,
+            "",
+            group.stateName(),
+            group.groupEpoch(),
+            group.targetEpoch(),
+            group.assignorName(),
+            members));
+  }
+}

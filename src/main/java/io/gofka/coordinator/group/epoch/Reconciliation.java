@@ -1,0 +1,59 @@
+package io.gofka.coordinator.group.epoch;
+
+import io.gofka.coordinator.group.epoch.Current.State;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/**
+ * One step of a member towards its target. A unit is given to a member only when its former holder
+ * has confirmed that it gave the unit up, or was removed.
+ *
+ * <pre>
+ * any → UNREVOKED         it uses units that are not in its target; its epoch stays below the target's
+ * UNREVOKED → as any      a heartbeat shows that it has given them up
+ * any → UNRELEASED        it gets the target's epoch and all units that are free, but some are not
+ * any → STABLE            it gets the target's epoch and all of its units
+ * </pre>
+ *
+ * @param isFree whether the member may take a unit of its target now
+ */
+record Reconciliation<U>(int targetEpoch, Set<U> target, Predicate<U> isFree) {
+  Current<U> next(Current<U> current, MemberHeartbeat<U> beat) {
+    if (current.state() == State.UNREVOKED && beat.mayOwnAny(current.revoking().keySet())) {
+      return current;
+    }
+    Map<U, Integer> assigned = new TreeMap<>();
+    Map<U, Integer> surplus = new TreeMap<>();
+    current
+        .assigned()
+        .forEach((unit, since) -> (target.contains(unit) ? assigned : surplus).put(unit, since));
+    if (beat.mayOwnAny(surplus.keySet())) {
+      return new Current<>(
+          revokingEpoch(current), beat.memberEpoch(), State.UNREVOKED, assigned, surplus);
+    }
+    for (U unit : target) {
+      if (!assigned.containsKey(unit) && isFree.test(unit)) {
+        assigned.put(unit, targetEpoch);
+      }
+    }
+    State state = assigned.size() == target.size() ? State.STABLE : State.UNRELEASED;
+    boolean same =
+        current.memberEpoch() == targetEpoch
+            && current.state() == state
+            && current.assigned().equals(assigned);
+    return same
+        ? current
+        : new Current<>(targetEpoch, beat.memberEpoch(), state, assigned, Map.of());
+  }
+
+  /**
+   * A member that has just confirmed a revocation gets a higher epoch even if the next one follows
+   * at once. Otherwise its delayed commits for the units that it gave up would be accepted.
+   */
+  private int revokingEpoch(Current<U> current) {
+    int epoch = current.memberEpoch();
+    return current.state() == State.UNREVOKED && epoch + 1 < targetEpoch ? epoch + 1 : epoch;
+  }
+}

@@ -1,0 +1,12 @@
+/**
+ * The group coordinator: groups of all kinds, and their committed offsets.
+ *
+ * <p>Read {@code GroupCoordinator} first. There is one for each partition of {@code
+ * __consumer_offsets}; {@link io.gofka.coordinator.group.GroupCoordinatorVerticle} lists the
+ * requests and passes them to the one of the group's partition. Its groups are in a {@code
+ * GroupTable}, behind the interface {@code Group}; the folders {@code classic}, {@code consumer},
+ * {@code share} and {@code streams} have the four kinds. Offsets are in {@code GroupOffsets};
+ * {@code OffsetCommits} writes them, also within transactions, and {@code Deletions} removes them.
+ * Loading, writing and waiting for the log are done by {@code io.gofka.coordinator.runtime}.
+ */
+package io.gofka.coordinator.group;

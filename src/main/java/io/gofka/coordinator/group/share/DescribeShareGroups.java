@@ -1,0 +1,40 @@
+package io.gofka.coordinator.group.share;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.PartitionId;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Asks for the state and the members of share groups. Answered with one {@link Described} for each,
+ * in the same order.
+ */
+public record DescribeShareGroups(List<String> groupIds) {
+  /**
+   * @param errorMessage empty unless there is an error
+   */
+  public record Described(
+      String groupId,
+      ErrorCode error,
+      String errorMessage,
+      String state,
+      int groupEpoch,
+      int targetEpoch,
+      List<DescribedMember> members) {
+    public Described {
+      members = List.copyOf(members);
+    }
+
+    public static Described refused(String groupId, ApiException why) {
+      return new Described(groupId, why.errorCode(), why.getMessage(), "", 0, 0, List.of());
+    }
+  }
+
+  public record DescribedMember(
+      String memberId, int memberEpoch, ShareProfile profile, Set<PartitionId> assigned) {}
+
+  public DescribeShareGroups {
+    groupIds = List.copyOf(groupIds);
+  }
+}

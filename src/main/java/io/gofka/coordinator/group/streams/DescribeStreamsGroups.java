@@ -1,0 +1,40 @@
+package io.gofka.coordinator.group.streams;
+
+import io.gofka.common.ApiException;
+import io.gofka.coordinator.group.streams.topology.Topology;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Asks for the topology, the members and the tasks of streams groups. Answered with one {@link
+ * Described} for each, in the same order.
+ */
+public record DescribeStreamsGroups(List<String> groupIds) {
+  public DescribeStreamsGroups {
+    groupIds = List.copyOf(groupIds);
+  }
+
+  /**
+   * @param topology its internal topics have the numbers of partitions that they need, if known
+   */
+  public record Described(
+      String groupId,
+      Optional<ApiException> error,
+      String state,
+      int groupEpoch,
+      int targetEpoch,
+      Optional<Topology> topology,
+      List<DescribedMember> members) {
+    public static Described refused(String groupId, ApiException why) {
+      return new Described(groupId, Optional.of(why), "", 0, 0, Optional.empty(), List.of());
+    }
+  }
+
+  public record DescribedMember(
+      String memberId,
+      int memberEpoch,
+      StreamsProfile profile,
+      Set<Task> assigned,
+      Set<Task> target) {}
+}

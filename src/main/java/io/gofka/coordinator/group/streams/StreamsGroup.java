@@ -1,0 +1,271 @@
+package io.gofka.coordinator.group.streams;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.GroupType;
+import io.gofka.coordinator.group.epoch.EpochGroup;
+import io.gofka.coordinator.group.epoch.EpochRecord;
+import io.gofka.coordinator.group.epoch.Member;
+import io.gofka.coordinator.group.epoch.MemberHeartbeat;
+import io.gofka.coordinator.group.epoch.TopicInputs;
+import io.gofka.coordinator.group.message.CommitOffsets;
+import io.gofka.coordinator.group.story.Cause;
+import io.gofka.coordinator.group.story.Observed;
+import io.gofka.coordinator.group.streams.DescribeStreamsGroups.Described;
+import io.gofka.coordinator.group.streams.DescribeStreamsGroups.DescribedMember;
+import io.gofka.coordinator.group.streams.assign.TaskAssignor;
+import io.gofka.coordinator.group.streams.topology.ResolvedTopology;
+import io.gofka.coordinator.group.streams.topology.Topology;
+import io.gofka.coordinator.group.table.GroupRecord;
+import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.runtime.Step;
+import io.gofka.metadata.image.ClusterImage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * A streams group (KIP-1071). Its members are stream threads, and they are assigned the tasks of
+ * the topology that the first of them has sent.
+ *
+ * <p>A task is active on at most one member. The threads of a process share a state directory, so a
+ * process has a task at most once, in either role. While topics are missing or don't fit, the group
+ * is {@code NotReady} and its target assignment is empty.
+ */
+final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
+  /** Missing until the first member has joined. */
+  private Optional<GroupTopology> topology = Optional.empty();
+
+  // The rest is not stored.
+
+  private final HeartbeatResults results = new HeartbeatResults(this);
+  private OptionalLong firstAssignmentMs = OptionalLong.empty();
+
+  /** In the latest target assignment, if this coordinator has computed it. */
+  private OptionalInt numStandbys = OptionalInt.empty();
+
+  /** Computed when needed. */
+  private Optional<Processes> processes = Optional.empty();
+
+  StreamsGroup(String groupId, GroupTable table) {
+    super(GroupType.STREAMS, groupId, table);
+  }
+
+  @Override
+  protected void apply(EpochRecord record) {
+    super.apply(record);
+    results.onApplied(record);
+    if (record instanceof TopologyRecord own) {
+      topology = own.value().map(GroupTopology::new);
+    } else if (record instanceof EpochRecord.ProfileRecord<?>) {
+      processes = Optional.empty();
+    }
+  }
+
+  // ---- heartbeats
+
+  /**
+   * @throws ApiException INVALID_REQUEST for another topology, or a task that doesn't exist; those
+   *     of {@link #admit} and {@link #leave}
+   */
+  StreamsHeartbeat.Result heartbeat(Step<GroupRecord> step, StreamsHeartbeat request) {
+    MemberHeartbeat<Task> beat = request.beat();
+    if (beat.leaves()) {
+      leave(step, beat);
+      results.maybeShutDown(step, request);
+      return new StreamsHeartbeat.Result(
+          beat.memberEpoch(), 0, List.of(), Optional.empty(), 0, Optional.empty(), List.of());
+    }
+    request.topology().ifPresent(this::checkTopology);
+    boolean first = isEmpty();
+    Member<StreamsProfile, Task> member = admit(step, beat, request::profile);
+    if (first) {
+      firstAssignmentMs = OptionalLong.of(step.nowMs() + config().initialRebalanceDelayMs());
+    }
+    if (topology.isEmpty()) {
+      write(step, List.of(new TopologyRecord(groupId(), request.topology())));
+    }
+    beat.owned().ifPresent(owned -> checkOwned(member, owned));
+    results.maybeShutDown(step, request);
+    return results.of(step, member, request, reconcile(step, member, beat));
+  }
+
+  private void checkTopology(Topology sent) {
+    Topology own = topology.map(GroupTopology::declared).orElse(sent);
+    if (sent.epoch() >= own.epoch() && !sent.equals(own)) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "Topology updates are not supported yet. Group "
+              + groupId()
+              + " has another topology: use a new application.id, or stop the application and delete the group.");
+    }
+  }
+
+  /** A member may still have tasks of a topic that was deleted. */
+  private void checkOwned(Member<StreamsProfile, Task> member, Set<Task> owned) {
+    ResolvedTopology resolved = resolved();
+    for (Task task : owned) {
+      int numTasks = resolved.numTasks().getOrDefault(task.id().subtopologyId(), 0);
+      boolean exists = task.id().partition() >= 0 && task.id().partition() < numTasks;
+      if (resolved.isReady() && !exists && !member.current().holds(task)) {
+        throw new ApiException(
+            ErrorCode.INVALID_REQUEST, "The topology has no task " + task.id() + ".");
+      }
+    }
+  }
+
+  @Override
+  protected void onRemoved(Step<GroupRecord> step) {
+    if (isEmpty()) {
+      results.onEmpty();
+    }
+  }
+
+  /** Only for a group that has one. */
+  GroupTopology topology() {
+    return topology.orElseThrow();
+  }
+
+  ResolvedTopology resolved() {
+    return topology().resolved(table().image());
+  }
+
+  // ---- assignment
+
+  @Override
+  protected Map<String, Set<Task>> assign(ClusterImage image) {
+    numStandbys = OptionalInt.of(config().numStandbyReplicas());
+    List<TaskAssignor.Member> all =
+        members().all().stream().map(StreamsGroup::forAssignor).toList();
+    Map<String, Set<Task>> targets = new HashMap<>();
+    TaskAssignor.assign(all, resolved().numTasks(), topology().stateful(), numStandbys.getAsInt())
+        .forEach(
+            (memberId, tasks) -> {
+              Set<Task> target = new TreeSet<>();
+              tasks.active().forEach(id -> target.add(new Task(Task.Role.ACTIVE, id)));
+              tasks.standby().forEach(id -> target.add(new Task(Task.Role.STANDBY, id)));
+              targets.put(memberId, target);
+            });
+    return targets;
+  }
+
+  private static TaskAssignor.Member forAssignor(Member<StreamsProfile, Task> member) {
+    return new TaskAssignor.Member(
+        member.memberId(),
+        member.profile().processId(),
+        new TaskAssignor.Tasks(
+            Task.ids(member.target(), Task.Role.ACTIVE),
+            Task.ids(member.target(), Task.Role.STANDBY)));
+  }
+
+  @Override
+  protected long inputHash(ClusterImage image) {
+    return TopicInputs.mix(topology().topicsHash(image), config().numStandbyReplicas());
+  }
+
+  @Override
+  protected Cause inputCause() {
+    int now = config().numStandbyReplicas();
+    return numStandbys.orElse(now) == now
+        ? super.inputCause()
+        : Cause.of(Cause.Kind.SETTINGS_CHANGED, "streams.num.standby.replicas is " + now);
+  }
+
+  @Override
+  protected boolean changesAssignment(StreamsProfile before, StreamsProfile after) {
+    return !before.processId().equals(after.processId());
+  }
+
+  @Override
+  protected boolean mayAssign(Step<GroupRecord> step) {
+    return !waitsForMembers(step) && super.mayAssign(step);
+  }
+
+  /** Otherwise the first member restores all state, and gives most of it up a moment later. */
+  boolean waitsForMembers(Step<GroupRecord> step) {
+    return firstAssignmentMs.isPresent() && step.nowMs() < firstAssignmentMs.getAsLong();
+  }
+
+  @Override
+  protected boolean isFree(Member<StreamsProfile, Task> member, Task task) {
+    boolean taken =
+        task.role() == Task.Role.ACTIVE
+            ? members().isHeldByOther(member, task)
+            : isHeldInProcess(member, task);
+    return !taken && !isHeldInProcess(member, task.inOtherRole());
+  }
+
+  private boolean isHeldInProcess(Member<StreamsProfile, Task> member, Task task) {
+    if (!members().isHeldByOther(member, task)) {
+      return false;
+    }
+    if (processes.isEmpty()) {
+      processes = Optional.of(new Processes(members().all()));
+    }
+    return processes.get().isHeldBeside(member, task);
+  }
+
+  @Override
+  protected Object sourceOf(Task task) {
+    return List.of(task.role(), task.id().subtopologyId());
+  }
+
+  // ---- offsets and administration
+
+  @Override
+  protected Optional<Task> unitOf(CommitOffsets.Offset offset) {
+    return topology.flatMap(known -> known.readerOf(offset.partition()));
+  }
+
+  @Override
+  public Optional<Set<String>> subscribedTopics() {
+    return Optional.of(
+        topology.filter(known -> !isEmpty()).map(GroupTopology::inputs).orElse(Set.of()));
+  }
+
+  @Override
+  public Optional<Observed> observed() {
+    return Optional.of(new StreamsObserved(this, topology));
+  }
+
+  @Override
+  public String stateName() {
+    return isEmpty() || (topology.isPresent() && resolved().isReady())
+        ? super.stateName()
+        : "NotReady";
+  }
+
+  @Override
+  public List<GroupRecord> tombstones() {
+    List<GroupRecord> tombstones = new ArrayList<>();
+    tombstones.add(new TopologyRecord(groupId(), Optional.empty()));
+    tombstones.addAll(super.tombstones());
+    return tombstones;
+  }
+
+  Described described() {
+    return new Described(
+        groupId(),
+        Optional.empty(),
+        stateName(),
+        groupEpoch(),
+        targetEpoch(),
+        topology.map(known -> known.described(table().image())),
+        members().all().stream()
+            .map(
+                member ->
+                    new DescribedMember(
+                        member.memberId(),
+                        member.epoch(),
+                        member.profile(),
+                        member.current().assigned().keySet(),
+                        member.target()))
+            .toList());
+  }
+}

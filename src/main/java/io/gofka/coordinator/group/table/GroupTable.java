@@ -1,0 +1,155 @@
+package io.gofka.coordinator.group.table;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.coordinator.group.story.Stories;
+import io.gofka.coordinator.group.story.StoryStore;
+import io.gofka.coordinator.runtime.Deadlines;
+import io.gofka.coordinator.runtime.Step;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.platform.config.GroupConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+
+/**
+ * The groups of one partition of {@code __consumer_offsets}, of all kinds, and what they share:
+ * timers, the cluster's metadata, and their settings.
+ */
+public final class GroupTable {
+  /** A group of any kind with its timers and its story, without its members and its id. */
+  private static final int GROUP_BYTES = 2_000;
+
+  /** A member with a usual subscription and assignment. */
+  private static final int MEMBER_BYTES = 1_000;
+
+  private final Map<String, Group> groups = new TreeMap<>();
+  private final Deadlines<GroupTimer> deadlines = new Deadlines<>();
+  private final GroupChanges changes;
+  private final ClusterView cluster;
+  private final Offsets offsets;
+  private final Stories stories;
+
+  /** The group ids under which there are offsets, committed or in an open transaction. */
+  public interface Offsets {
+    boolean has(String groupId);
+
+    Set<String> groupIds();
+
+    /** An estimate of their memory. */
+    long heapBytes();
+  }
+
+  public GroupTable(ClusterView cluster, GroupChanges changes, Offsets offsets, StoryStore store) {
+    this.cluster = cluster;
+    this.changes = changes;
+    this.offsets = offsets;
+    this.stories =
+        new Stories(
+            store, cluster::numPartitions, id -> find(id).flatMap(Group::observed), changes::add);
+  }
+
+  /** Empty also for a group of which there are only offsets. */
+  public Optional<Group> find(String groupId) {
+    return Optional.ofNullable(groups.get(groupId));
+  }
+
+  /** A {@link SimpleGroup} if there is none. */
+  public Group get(String groupId) {
+    return find(groupId).orElseGet(() -> new SimpleGroup(groupId));
+  }
+
+  /**
+   * @throws ApiException GROUP_ID_NOT_FOUND when there is neither a group with this id nor an
+   *     offset
+   */
+  public Group existing(String groupId) {
+    if (!groups.containsKey(groupId) && !hasOffsets(groupId)) {
+      throw new ApiException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.");
+    }
+    return get(groupId);
+  }
+
+  /** Of all groups, also of those of which there are only offsets. */
+  public NavigableSet<String> ids() {
+    NavigableSet<String> ids = new TreeSet<>(groups.keySet());
+    ids.addAll(offsets.groupIds());
+    return ids;
+  }
+
+  /** A copy, in the order of the ids. */
+  public List<Group> all() {
+    return List.copyOf(groups.values());
+  }
+
+  /** An estimate of the memory of all groups and their offsets. */
+  public long heapBytes() {
+    return offsets.heapBytes()
+        + groups.values().stream().mapToLong(group -> bytesOf(group.groupId(), group.size())).sum();
+  }
+
+  private static long bytesOf(String groupId, int members) {
+    return GROUP_BYTES + 2L * groupId.length() + (long) members * MEMBER_BYTES;
+  }
+
+  /**
+   * To be called before the first member joins a group.
+   *
+   * @throws ApiException POLICY_VIOLATION when the group is new and there is no memory for it
+   */
+  public void admit(Step<GroupRecord> step, String groupId) {
+    admit(step, groupId, () -> bytesOf(groupId, 1));
+  }
+
+  /** The same for anything else that may create a group. */
+  public void admit(Step<GroupRecord> step, String groupId, LongSupplier bytes) {
+    if (!groups.containsKey(groupId) && !hasOffsets(groupId)) {
+      step.admit("groups", bytes.getAsLong());
+    }
+  }
+
+  /** Adds a group, in place of the one with its id. */
+  public void put(Group group) {
+    groups.put(group.groupId(), group);
+  }
+
+  public void remove(String groupId) {
+    groups.remove(groupId);
+    changes.add(groupId);
+  }
+
+  public void removeIfBlank(String groupId) {
+    if (find(groupId).filter(Group::isBlank).isPresent()) {
+      remove(groupId);
+    }
+  }
+
+  public boolean hasOffsets(String groupId) {
+    return offsets.has(groupId);
+  }
+
+  public Deadlines<GroupTimer> deadlines() {
+    return deadlines;
+  }
+
+  public Stories stories() {
+    return stories;
+  }
+
+  public GroupChanges changes() {
+    return changes;
+  }
+
+  public ClusterImage image() {
+    return cluster.image().get();
+  }
+
+  public GroupConfig config(String groupId) {
+    return cluster.configs().group(image(), groupId);
+  }
+}

@@ -1,0 +1,136 @@
+package io.gofka.coordinator.share.partition;
+
+import io.gofka.common.Clock;
+import io.gofka.common.MovableClock;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.partition.message.MeasureShares;
+import io.gofka.log.message.LogShards;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.ImageChange;
+import io.gofka.platform.PlatformAddresses;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.internal.ContextInternal;
+import java.util.Optional;
+
+/**
+ * Answers {@link ShareAddresses} for a part of the share groups. Runs on a data loop. All
+ * partitions of a group are in the same verticle, so that one request can wait for all of them and
+ * share its limits among them. Until the first request it only keeps the latest image.
+ */
+public final class SharePartitionsVerticle extends VerticleBase {
+  private final Bus bus;
+  private final int shard;
+  private final LogShards shards;
+  private final int brokerId;
+  private final BrokerConfig config;
+  private final Clock clock;
+  private final SharePartitionCount count;
+  private Optional<ShareGroupsShell> groups = Optional.empty();
+  private Optional<ClusterImage> image = Optional.empty();
+  private boolean stopped;
+
+  /**
+   * @param shard which of the {@code shards.count()} verticles this is
+   * @param count the same for all of them
+   */
+  public SharePartitionsVerticle(
+      Bus bus,
+      int shard,
+      LogShards shards,
+      int brokerId,
+      BrokerConfig config,
+      Clock clock,
+      SharePartitionCount count) {
+    this.count = count;
+    this.bus = bus;
+    this.shard = shard;
+    this.shards = shards;
+    this.brokerId = brokerId;
+    this.config = config;
+    this.clock = clock;
+  }
+
+  @Override
+  public Future<?> start() {
+    return bus.listen(ImageAddresses.METADATA_CHANGED, this::onMetadataChanged)
+        .compose(next -> bus.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved))
+        .compose(
+            next -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
+        .compose(
+            first -> {
+              image = image.or(() -> Optional.of(first));
+              return Future.all(
+                  bus.serve(ShareAddresses.SHARE_ACQUIRE.at(shard), one -> groups().acquire(one)),
+                  bus.serve(ShareAddresses.SHARE_END_WAIT.at(shard), one -> groups().endWait(one)),
+                  bus.serve(
+                      ShareAddresses.SHARE_ACKNOWLEDGE.at(shard), one -> groups().acknowledge(one)),
+                  bus.serve(ShareAddresses.SHARE_RELEASE.at(shard), one -> groups().release(one)),
+                  bus.serve(ShareAddresses.SHARE_MEASURE.at(shard), any -> measure()));
+            });
+  }
+
+  @Override
+  public Future<?> stop() {
+    stopped = true;
+    groups.ifPresent(shell -> shell.close());
+    return Future.all(
+        bus.withdraw(ShareAddresses.SHARE_ACQUIRE.at(shard)),
+        bus.withdraw(ShareAddresses.SHARE_END_WAIT.at(shard)),
+        bus.withdraw(ShareAddresses.SHARE_ACKNOWLEDGE.at(shard)),
+        bus.withdraw(ShareAddresses.SHARE_RELEASE.at(shard)),
+        bus.withdraw(ShareAddresses.SHARE_MEASURE.at(shard)));
+  }
+
+  private Future<MeasureShares.Measures> measure() {
+    return Future.succeededFuture(
+        groups.isPresent() ? groups.get().measure() : MeasureShares.Measures.NONE);
+  }
+
+  private ShareGroupsShell groups() {
+    if (groups.isEmpty()) {
+      BrokerShell broker =
+          new BrokerShell(new LoopScheduler(), bus, brokerId, shards, config, clock, count);
+      broker.onImage(image.orElseThrow());
+      groups = Optional.of(new ShareGroupsShell(broker));
+    }
+    return groups.get();
+  }
+
+  private void onMetadataChanged(ImageChange change) {
+    image = Optional.of(change.image());
+    groups.ifPresent(shell -> shell.onMetadataChanged(change));
+  }
+
+  private void onClockMoved(MovableClock.Moved moved) {
+    groups.ifPresent(shell -> shell.onTimeSkipped(moved.byMs()));
+  }
+
+  private final class LoopScheduler implements Scheduler {
+    /** On this verticle's context, also during a direct call from a connection on the same loop. */
+    @Override
+    public long after(long delayMs, Runnable action) {
+      return ((ContextInternal) context)
+          .setTimer(
+              Math.max(1, delayMs),
+              timer -> {
+                if (!stopped) {
+                  action.run();
+                }
+              });
+    }
+
+    @Override
+    public void cancel(long timer) {
+      vertx.cancelTimer(timer);
+    }
+
+    @Override
+    public void soon(Runnable action) {
+      context.runOnContext(nothing -> action.run());
+    }
+  }
+}

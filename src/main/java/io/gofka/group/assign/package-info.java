@@ -1,2 +1,0 @@
-/** The assignors of consumer groups and share groups: functions without state. */
-package io.gofka.group.assign;

@@ -1,6 +1,0 @@
-package io.gofka.group.table;
-
-/** A timer of a {@link Group}; each kind of group has its own timers. */
-public interface GroupTimer {
-  String groupId();
-}

@@ -1,0 +1,128 @@
+package io.gofka.log.replica;
+
+import io.gofka.common.Principal;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.command.ReplicasFailed;
+import io.gofka.metadata.command.ReplicasFailed.Replica;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reports replicas whose disk has failed to the active controller, so that other brokers lead their
+ * partitions and no leader waits for them. Repeats the report as long as such a replica is in an
+ * ISR and another broker is in that ISR too, or in the ELR.
+ */
+public final class FailedReplicasVerticle extends VerticleBase {
+  private static final Logger LOG = LoggerFactory.getLogger(FailedReplicasVerticle.class);
+
+  /** Pause before a report is repeated. */
+  private static final long RETRY_MS = 2_000;
+
+  private final Bus bus;
+  private final int brokerId;
+  private final UUID incarnationId;
+  private final long retryMs;
+  private final SortedMap<Integer, List<TopicIdPartition>> unusable = new TreeMap<>();
+  private ClusterImage image = ClusterImage.EMPTY;
+  private boolean pausing;
+
+  /**
+   * @param incarnationId under which this process is registered
+   */
+  public FailedReplicasVerticle(Bus bus, int brokerId, UUID incarnationId) {
+    this(bus, brokerId, incarnationId, RETRY_MS);
+  }
+
+  FailedReplicasVerticle(Bus bus, int brokerId, UUID incarnationId, long retryMs) {
+    this.retryMs = retryMs;
+    this.bus = bus;
+    this.brokerId = brokerId;
+    this.incarnationId = incarnationId;
+  }
+
+  @Override
+  public Future<?> start() {
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
+        .compose(
+            listening ->
+                bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
+        .onSuccess(this::onImage)
+        .compose(known -> bus.listen(ReplicaAddresses.REPLICAS_UNUSABLE, this::onUnusable));
+  }
+
+  private void onImage(ClusterImage next) {
+    if (next.metadataOffset() >= image.metadataOffset()) {
+      image = next;
+      maybeTell();
+    }
+  }
+
+  private void onUnusable(ReplicasUnusable told) {
+    if (told.partitions().isEmpty()) {
+      unusable.remove(told.shard());
+    } else {
+      unusable.put(told.shard(), told.partitions());
+      maybeTell();
+    }
+  }
+
+  private void maybeTell() {
+    Optional<BrokerImage> self =
+        image.broker(brokerId).filter(broker -> broker.incarnationId().equals(incarnationId));
+    if (pausing || unusable.isEmpty() || self.isEmpty()) {
+      return;
+    }
+    List<Replica> replicas =
+        unusable.values().stream()
+            .flatMap(List::stream)
+            .filter(this::othersMayLead)
+            .map(partition -> new Replica(partition.topicId(), partition.partition()))
+            .toList();
+    if (replicas.isEmpty()) {
+      return;
+    }
+    pausing = true;
+    vertx.setTimer(
+        retryMs,
+        id -> {
+          pausing = false;
+          maybeTell();
+        });
+    LOG.info(
+        "Broker {} reports {} failed replicas to the controller: their disk has failed",
+        brokerId,
+        replicas.size());
+    ForwardingVerticle.ask(
+            bus,
+            Commands.REPLICAS_FAILED,
+            new ReplicasFailed(brokerId, self.get().epoch(), replicas),
+            Principal.ANONYMOUS)
+        .onFailure(
+            cause ->
+                LOG.warn(
+                    "Failed replicas could not be reported to the controller, will retry: {}",
+                    cause.getMessage()));
+  }
+
+  private boolean othersMayLead(TopicIdPartition partition) {
+    return Optional.ofNullable(image.topicsById().get(partition.topicId()))
+        .filter(topic -> partition.partition() < topic.partitions().size())
+        .map(topic -> topic.partitions().get(partition.partition()))
+        .filter(state -> state.isr().contains(brokerId))
+        .filter(state -> state.isr().size() > 1 || !state.elr().isEmpty())
+        .isPresent();
+  }
+}

@@ -1,0 +1,94 @@
+package io.gofka.log.replica;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Principal;
+import io.gofka.metadata.command.AlterPartition;
+import io.gofka.metadata.command.CommandRequest;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Sends the ISR changes of this broker's leaders to the active controller, with the broker epoch of
+ * this process: the controller refuses changes of an earlier or later process with the same broker
+ * id.
+ */
+public final class IsrVerticle extends VerticleBase {
+  /** After this time the leaders try again; another controller may be active by then. */
+  static final int TIMEOUT_MS = 5_000;
+
+  private final Bus bus;
+  private final int brokerId;
+  private final UUID incarnationId;
+
+  /**
+   * @param incarnationId under which this process is registered
+   */
+  public IsrVerticle(Bus bus, int brokerId, UUID incarnationId) {
+    this.bus = bus;
+    this.brokerId = brokerId;
+    this.incarnationId = incarnationId;
+  }
+
+  @Override
+  public Future<?> start() {
+    return bus.serve(ReplicaAddresses.REPLICA_CHANGE_ISRS, this::change);
+  }
+
+  @Override
+  public Future<?> stop() {
+    return bus.withdraw(ReplicaAddresses.REPLICA_CHANGE_ISRS);
+  }
+
+  private Future<List<ErrorCode>> change(ChangeIsrs wanted) {
+    return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+        .map(this::brokerEpoch)
+        .compose(brokerEpoch -> ask(command(wanted, brokerEpoch)));
+  }
+
+  /** A process may register more than once; its incarnation id stays the same. */
+  private long brokerEpoch(ClusterImage image) {
+    Optional<BrokerImage> own = image.broker(brokerId);
+    return own.filter(broker -> broker.incarnationId().equals(incarnationId))
+        .orElseThrow(
+            () ->
+                new ApiException(
+                    ErrorCode.STALE_BROKER_EPOCH,
+                    "broker " + brokerId + " is not registered as " + incarnationId))
+        .epoch();
+  }
+
+  private AlterPartition command(ChangeIsrs wanted, long brokerEpoch) {
+    return new AlterPartition(
+        brokerId, brokerEpoch, wanted.changes().stream().map(IsrVerticle::change).toList());
+  }
+
+  private static AlterPartition.Change change(IsrChange change) {
+    return new AlterPartition.Change(
+        change.topicId(),
+        change.partition(),
+        change.leaderEpoch(),
+        change.partitionEpoch(),
+        change.isr().stream()
+            .map(each -> new AlterPartition.InSync(each.brokerId(), each.brokerEpoch()))
+            .toList(),
+        change.leaderRecoveryState());
+  }
+
+  private Future<List<ErrorCode>> ask(AlterPartition command) {
+    return ForwardingVerticle.ask(
+            bus,
+            new CommandRequest<>(
+                Commands.ALTER_PARTITION, command, Principal.ANONYMOUS, TIMEOUT_MS))
+        .map(results -> results.stream().map(AlterPartition.Result::error).toList());
+  }
+}

@@ -1,0 +1,50 @@
+package io.gofka.log.replica;
+
+import io.gofka.common.OffsetAndEpoch;
+import java.util.Optional;
+
+/**
+ * What {@link LeaderReplica} and {@link FollowerReplica} need to know about the partition's log on
+ * this broker. They call it while they process an event; it answers with the log's current state.
+ */
+public interface ReplicaLog {
+  long logStartOffset();
+
+  /** The offset after the last record. */
+  long logEndOffset();
+
+  /**
+   * Everything below it is as durable as the topic requires: the log end offset, except where
+   * records have to be synced first.
+   */
+  long durableEndOffset();
+
+  long highWatermark();
+
+  /** Compaction may have removed tombstones and transaction markers below this offset. */
+  long expiredEndOffset();
+
+  /** Compaction may have removed records because later ones below this offset replace them. */
+  long replacingEndOffset();
+
+  /**
+   * Whether compaction is putting a segment in place: records that can be read now may be gone in a
+   * moment. The two offsets above include them already.
+   */
+  boolean isReplacingSegments();
+
+  /** Leader epoch of the last record, -1 when the log has none. */
+  int lastRecordEpoch();
+
+  /** Leader epoch at the log's start, -1 for none; earlier epochs are not known any more. */
+  int firstEpoch();
+
+  /** The latest leader epoch that the log knows, with or without records; -1 for none. */
+  int latestEpoch();
+
+  /**
+   * The largest epoch not above {@code leaderEpoch}, and the offset after its last record; empty
+   * when the log has no such epoch.
+   */
+  Optional<OffsetAndEpoch> epochEnd(int leaderEpoch);
+}

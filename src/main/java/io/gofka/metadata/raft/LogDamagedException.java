@@ -1,0 +1,16 @@
+package io.gofka.metadata.raft;
+
+import java.io.IOException;
+
+/**
+ * The log on disk differs from what was written. It is not repaired automatically, because that
+ * could lose acknowledged entries. The message is one sentence that names the file and the
+ * position.
+ */
+public final class LogDamagedException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  public LogDamagedException(String message) {
+    super(message);
+  }
+}

@@ -1,0 +1,325 @@
+package io.gofka.node.metrics;
+
+import io.gofka.broker.network.MeasureTraffic;
+import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.MeasureTraffic.Traffic;
+import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.broker.telemetry.ListPushed;
+import io.gofka.broker.telemetry.TelemetryAddresses;
+import io.gofka.common.Clock;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.story.MeasureGroups;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.partition.message.MeasureShares;
+import io.gofka.coordinator.transaction.MeasureTransactions;
+import io.gofka.coordinator.transaction.TransactionAddresses;
+import io.gofka.log.message.FindOpenTransactions;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.MeasureLogs;
+import io.gofka.log.message.MeasureLogs.LogMeasures;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.quota.QuotaAddresses;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServer;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.http.HttpServerResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Answers {@code GET /metrics}, {@code /health/live}, {@code /health/ready} and {@code
+ * /health/before-stop}.
+ *
+ * <p>It opens its port before the rest of the node starts: a node may have to wait for other
+ * controllers, or to recover its logs, and is alive all the while. {@link #serve} adds the rest.
+ */
+public final class MetricsVerticle extends VerticleBase {
+  private static final Logger LOG = LoggerFactory.getLogger(MetricsVerticle.class);
+
+  /** Time without data after which a connection is closed. Hidden pages send some once a minute. */
+  private static final int IDLE_SECONDS = 100;
+
+  /** Long enough for the names of a topic and a group, and a text to search for. */
+  private static final int MAX_REQUEST_LINE_BYTES = 16 * 1024;
+
+  /** Browsers also send the cookies that other programs on the same host have set. */
+  private static final int MAX_HEADER_BYTES = 32 * 1024;
+
+  private static final String STARTING = "the node is starting\n";
+
+  /**
+   * What there is to see of a node that has started.
+   *
+   * @param shards number of log shards
+   * @param sync empty when there are no other brokers to be in sync with
+   * @param dashboard answers all other requests; empty without a dashboard
+   */
+  public record Parts(
+      int shards, Optional<InitialSync> sync, Optional<Handler<HttpServerRequest>> dashboard) {}
+
+  private final Bus bus;
+  private final HttpSettings settings;
+  private final ReadinessShell readiness;
+  private Optional<Parts> parts = Optional.empty();
+  private HttpServer server;
+  private Optional<UnaryOperator<HttpServerOptions>> tls = Optional.empty();
+  private Optional<BiConsumer<HttpServerRequest, Runnable>> login = Optional.empty();
+
+  public MetricsVerticle(Bus bus, HttpSettings settings) {
+    this.bus = bus;
+    this.settings = settings;
+    this.readiness = new ReadinessShell(bus, this::measures);
+  }
+
+  /** To be called before the start: serves HTTPS with the keys that this puts into the options. */
+  public void useTls(UnaryOperator<HttpServerOptions> keys) {
+    tls = Optional.of(keys);
+  }
+
+  /**
+   * To be called before the start: metrics and health checks need a login. While the node starts,
+   * no password can be checked, and the answers say only that it starts.
+   *
+   * @param check runs the answer of a request that has a login, and refuses others
+   */
+  public void requireLogin(BiConsumer<HttpServerRequest, Runnable> check) {
+    login = Optional.of(check);
+  }
+
+  private static void notFound(HttpServerRequest request) {
+    end(
+        request,
+        404,
+        "not found; there are /metrics, /health/live, /health/ready and /health/before-stop\n");
+  }
+
+  @Override
+  public Future<?> start() {
+    HttpServerOptions options =
+        new HttpServerOptions()
+            .setHost(settings.address())
+            .setPort(settings.port())
+            .setIdleTimeout(IDLE_SECONDS)
+            .setIdleTimeoutUnit(TimeUnit.SECONDS)
+            .setMaxInitialLineLength(MAX_REQUEST_LINE_BYTES)
+            .setMaxHeaderSize(MAX_HEADER_BYTES)
+            .setHttp2ClearTextEnabled(false)
+            .setPerMessageWebSocketCompressionSupported(false)
+            .setMaxWebSocketFrameSize(settings.maxMessageBytes())
+            .setMaxWebSocketMessageSize(settings.maxMessageBytes());
+    server =
+        vertx
+            .createHttpServer(tls.map(keys -> keys.apply(options)).orElse(options))
+            .requestHandler(this::answer);
+    return readiness
+        .listen()
+        .compose(listening -> server.listen())
+        .onSuccess(
+            listening ->
+                LOG.info(
+                    "Metrics at {}://{}:{}/metrics",
+                    options.isSsl() ? "https" : "http",
+                    settings.address(),
+                    listening.actualPort()));
+  }
+
+  /** The node's start is complete. */
+  public Future<Void> serve(Parts started) {
+    Promise<Void> done = Promise.promise();
+    context.runOnContext(
+        v -> {
+          parts = Optional.of(started);
+          readiness.onStarted(started.sync()).onComplete(done);
+        });
+    return done.future();
+  }
+
+  @Override
+  public Future<?> stop() {
+    return server.close();
+  }
+
+  /** The port that the server listens at. */
+  public int actualPort() {
+    return server.actualPort();
+  }
+
+  private void answer(HttpServerRequest request) {
+    if (login.isEmpty() || !isOurs(request.path())) {
+      route(request);
+    } else if (parts.isPresent()) {
+      login.get().accept(request, () -> route(request));
+    } else {
+      end(request, request.path().equals("/health/live") ? 200 : 503, STARTING);
+    }
+  }
+
+  private void route(HttpServerRequest request) {
+    switch (request.path()) {
+      case "/metrics" -> read(request, this::metrics);
+      case "/health/live" -> read(request, asked -> end(asked, 200, "live\n"));
+      case "/health/ready" -> read(request, this::ready);
+      case "/health/before-stop" -> read(request, this::beforeStop);
+      default -> {
+        if (isOurs(request.path())) {
+          read(request, MetricsVerticle::notFound);
+        } else if (parts.isEmpty()) {
+          end(request, 503, STARTING);
+        } else {
+          parts
+              .get()
+              .dashboard()
+              .ifPresentOrElse(
+                  dashboard -> dashboard.handle(request),
+                  () -> read(request, MetricsVerticle::notFound));
+        }
+      }
+    }
+  }
+
+  /** For a check with a mistaken address, the dashboard's page would look like a healthy node. */
+  private static boolean isOurs(String path) {
+    return path.startsWith("/health") || path.startsWith("/metrics");
+  }
+
+  private static void read(HttpServerRequest request, Handler<HttpServerRequest> handler) {
+    if (!request.method().equals(HttpMethod.GET) && !request.method().equals(HttpMethod.HEAD)) {
+      request.response().putHeader("Allow", "GET, HEAD");
+      end(request, 405, "only GET and HEAD are allowed\n");
+    } else {
+      handler.handle(request);
+    }
+  }
+
+  private void metrics(HttpServerRequest request) {
+    if (parts.isEmpty()) {
+      end(request, 503, STARTING);
+      return;
+    }
+    Future<List<LogMeasures>> measures = measures();
+    Future<List<Traffic>> traffic = traffic();
+    Future<TransactionMetrics> transactions = transactions();
+    Future<String> quotas =
+        bus.request(QuotaAddresses.QUOTA_MEASURE, QuotaMetrics.QUESTION)
+            .map(QuotaMetrics::text)
+            .otherwise(""); // A node without Kafka listeners.
+    Future<String> pushed = pushed();
+    Future<String> groups =
+        bus.request(GroupAddresses.GROUP_MEASURE, new MeasureGroups())
+            .map(found -> new GroupMetrics(found, Clock.SYSTEM.timestampMs()).text())
+            .otherwise(""); // Not a broker, or it loads groups.
+    Future<String> shares = shares();
+    Future.all(List.of(measures, traffic, transactions, groups, shares, quotas, pushed))
+        .onSuccess(
+            all -> {
+              request.response().putHeader("Content-Type", MetricsText.CONTENT_TYPE);
+              String text =
+                  NodeMetrics.text(measures.result(), traffic.result(), JvmMetrics.read())
+                      + transactions.result().text()
+                      + groups.result()
+                      + shares.result()
+                      + quotas.result()
+                      + pushed.result();
+              end(request, 200, text);
+            })
+        .onFailure(
+            cause -> end(request, 503, "a part of the node doesn't answer: " + cause + '\n'));
+  }
+
+  /** Empty on a node that isn't a broker. */
+  private Future<String> shares() {
+    List<Future<MeasureShares.Measures>> shards = new ArrayList<>();
+    for (int shard = 0; shard < parts.orElseThrow().shards(); shard++) {
+      shards.add(bus.request(ShareAddresses.SHARE_MEASURE.at(shard), new MeasureShares()));
+    }
+    return Future.all(shards)
+        .map(all -> shards.isEmpty() ? "" : new ShareMetrics(all.list()).text())
+        .otherwise("");
+  }
+
+  /** Empty on a node that isn't a broker. Many series are written on a worker thread. */
+  private Future<String> pushed() {
+    return bus.request(TelemetryAddresses.TELEMETRY_LIST, new ListPushed())
+        .compose(
+            pushed ->
+                pushed.clients().isEmpty()
+                    ? Future.succeededFuture(PushedMetrics.text(pushed))
+                    : context.executeBlocking(() -> PushedMetrics.text(pushed)))
+        .otherwise("");
+  }
+
+  private void ready(HttpServerRequest request) {
+    readiness
+        .obstacle()
+        .onSuccess(why -> end(request, why.isEmpty() ? 200 : 503, why.orElse("ready") + '\n'));
+  }
+
+  private void beforeStop(HttpServerRequest request) {
+    new BeforeStopRoute(vertx, bus)
+        .answer(request)
+        .onSuccess(answer -> end(request, answer.status(), answer.text() + '\n'));
+  }
+
+  private Future<List<LogMeasures>> measures() {
+    int shards = parts.orElseThrow().shards();
+    List<Future<LogMeasures>> asked = new ArrayList<>(shards);
+    for (int shard = 0; shard < shards; shard++) {
+      asked.add(bus.request(LogAddresses.LOG_MEASURE.at(shard), new MeasureLogs()));
+    }
+    return Future.all(asked).map(all -> all.<LogMeasures>list());
+  }
+
+  private Future<TransactionMetrics> transactions() {
+    FindOpenTransactions question = new FindOpenTransactions(TransactionMetrics.MOST_NAMED);
+    List<Future<FindOpenTransactions.Found>> shards = new ArrayList<>();
+    for (int shard = 0; shard < parts.orElseThrow().shards(); shard++) {
+      shards.add(bus.request(LogAddresses.LOG_OPEN_TRANSACTIONS.at(shard), question));
+    }
+    return bus.request(TransactionAddresses.TRANSACTION_MEASURE, new MeasureTransactions())
+        .map(Optional::of)
+        .otherwise(Optional.empty())
+        .compose(
+            coordinator ->
+                Future.all(shards)
+                    .map(
+                        all ->
+                            new TransactionMetrics(
+                                coordinator, all.list(), Clock.SYSTEM.timestampMs())));
+  }
+
+  /** What the clients on each data loop did. */
+  private Future<List<Traffic>> traffic() {
+    MeasureTraffic question = new MeasureTraffic(Latency.AS_BEFORE, false);
+    return bus.request(NetworkAddresses.NODE_PARTS, new NetworkAddresses.AskParts())
+        .compose(
+            parts -> {
+              List<Future<Traffic>> asked = new ArrayList<>();
+              for (int loop = 0; loop < parts.dataLoops(); loop++) {
+                asked.add(bus.request(NetworkAddresses.TRAFFIC_MEASURE.at(loop), question));
+              }
+              return Future.all(asked).map(all -> all.<Traffic>list());
+            });
+  }
+
+  private static void end(HttpServerRequest request, int status, String text) {
+    HttpServerResponse response = request.response().setStatusCode(status);
+    if (!response.headers().contains("Content-Type")) {
+      response.putHeader("Content-Type", "text/plain; charset=utf-8");
+    }
+    response
+        .end(request.method().equals(HttpMethod.HEAD) ? "" : text)
+        .onFailure(
+            cause -> LOG.debug("{} has closed its connection", request.remoteAddress(), cause));
+  }
+}

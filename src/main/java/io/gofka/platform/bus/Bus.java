@@ -1,0 +1,213 @@
+package io.gofka.platform.bus;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.netty.channel.EventLoop;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.EventBus;
+import io.vertx.core.eventbus.Message;
+import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.internal.ContextInternal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The event bus of this process with typed addresses. Messages are immutable and passed by
+ * reference; nothing leaves the process.
+ *
+ * <p>A request whose handler runs on the caller's own event loop is a plain method call: no queue,
+ * no wake-up. That is why a log shard shares its loop with a part of the connections.
+ *
+ * <p>A refused request fails with the {@link ApiException} that the handler threw or returned.
+ * {@link ErrorCode#REQUEST_TIMED_OUT} means that there was no answer in time, so that the request
+ * may have been carried out or not; {@link ErrorCode#COORDINATOR_NOT_AVAILABLE} that the address
+ * has no handler, so that nothing has happened.
+ */
+public class Bus {
+  private static final Logger LOG = LoggerFactory.getLogger(Bus.class);
+
+  /** At least twice the time that a request may ask to wait, so that its handler answers first. */
+  private static final long REPLY_TIMEOUT_MS = 600_000;
+
+  private final EventBus eventBus;
+  private final DeliveryOptions options;
+  private final Map<String, Local<?, ?>> owners = new ConcurrentHashMap<>();
+
+  /** The event loops with listeners, by the name of the announcement. */
+  private final Map<String, Set<EventLoop>> listening = new ConcurrentHashMap<>();
+
+  private record Local<Q, R>(
+      ContextInternal context, Function<Q, Future<R>> handler, MessageConsumer<Q> consumer) {}
+
+  /**
+   * A bus over {@code vertx}; make one for each Vert.x instance, because the codec can be
+   * registered only once.
+   */
+  public Bus(Vertx vertx) {
+    this(vertx, REPLY_TIMEOUT_MS);
+  }
+
+  /**
+   * @param replyTimeoutMs time after which a request without an answer fails, unless it is a {@link
+   *     WaitingRequest} that may take longer
+   */
+  Bus(Vertx vertx, long replyTimeoutMs) {
+    this.eventBus = vertx.eventBus();
+    this.options = options(replyTimeoutMs);
+    eventBus.registerCodec(new ByReferenceCodec());
+  }
+
+  private static DeliveryOptions options(long replyTimeoutMs) {
+    return new DeliveryOptions()
+        .setCodecName(ByReferenceCodec.NAME)
+        .setLocalOnly(true)
+        .setSendTimeout(replyTimeoutMs);
+  }
+
+  /** The shared options, unless the request may wait longer than they allow. */
+  private DeliveryOptions optionsFor(Object message) {
+    long halfMs = options.getSendTimeout() / 2;
+    return message instanceof WaitingRequest waiting && waiting.maxWaitMs() > halfMs
+        ? options(waiting.maxWaitMs() + halfMs)
+        : options;
+  }
+
+  /** For tests that deliver messages without Vert.x. */
+  protected Bus() {
+    this.eventBus = null; // Subclasses override all methods that use it.
+    this.options = null;
+  }
+
+  /** Sends a request to {@code address}. The future completes on the caller's context. */
+  public <Q, R> Future<R> request(Address<Q, R> address, Q message) {
+    Local<Q, R> owner = localOwner(address);
+    if (owner != null && owner.context.nettyEventLoop().inEventLoop()) {
+      return call(owner.handler, message);
+    }
+    return eventBus
+        .<Reply<R>>request(address.name(), message, optionsFor(message))
+        .map(reply -> reply.body().value())
+        .recover(cause -> Future.failedFuture(asApiException(address, cause)));
+  }
+
+  /**
+   * Registers the handler of {@code address}. It is called on the current context, with one message
+   * after the other in the order of arrival.
+   *
+   * @throws IllegalStateException when the address has a handler already
+   */
+  public <Q, R> Future<Void> serve(Address<Q, R> address, Function<Q, Future<R>> handler) {
+    ContextInternal context = ContextInternal.current();
+    if (context == null) {
+      throw new IllegalStateException(address.name() + " must be served from a Vert.x context");
+    }
+    if (owners.containsKey(address.name())) {
+      throw new IllegalStateException(address.name() + " has a handler already");
+    }
+    MessageConsumer<Q> consumer = eventBus.localConsumer(address.name());
+    owners.put(address.name(), new Local<>(context, handler, consumer));
+    consumer.handler(message -> answer(message, handler));
+    return consumer.completion();
+  }
+
+  /** Removes the handler that {@link #serve} registered; later requests fail. */
+  public Future<Void> withdraw(Address<?, ?> address) {
+    Local<?, ?> owner = owners.remove(address.name());
+    return owner == null ? Future.succeededFuture() : owner.consumer.unregister();
+  }
+
+  /** Sends an event to all listeners, each on its own context. */
+  public <T> void announce(Announcement<T> announcement, T event) {
+    eventBus.publish(announcement.name(), event, options);
+  }
+
+  /**
+   * Completes when all listeners have handled what was announced before this call. The future
+   * completes on the caller's context.
+   */
+  public Future<Void> delivered(Announcement<?> announcement) {
+    List<Future<Void>> turns = new ArrayList<>();
+    for (EventLoop loop : listening.getOrDefault(announcement.name(), Set.of())) {
+      Promise<Void> turn = Promise.promise();
+      loop.execute(turn::complete); // Behind the announcements, since a loop keeps the order.
+      turns.add(turn.future());
+    }
+    ContextInternal caller = ContextInternal.current();
+    Promise<Void> all = caller == null ? Promise.promise() : caller.promise();
+    Future.all(turns).<Void>mapEmpty().onComplete(all);
+    return all.future();
+  }
+
+  /** Calls {@code listener} on the current context for each event announced from now on. */
+  public <T> Future<Void> listen(Announcement<T> announcement, Consumer<T> listener) {
+    ContextInternal context = ContextInternal.current();
+    if (context != null) {
+      listening
+          .computeIfAbsent(announcement.name(), name -> ConcurrentHashMap.newKeySet())
+          .add(context.nettyEventLoop());
+    }
+    return eventBus
+        .<T>localConsumer(announcement.name(), message -> listener.accept(message.body()))
+        .completion();
+  }
+
+  @SuppressWarnings(
+      "unchecked") // The address's type parameters are those with which it was served.
+  private <Q, R> Local<Q, R> localOwner(Address<Q, R> address) {
+    return (Local<Q, R>) owners.get(address.name());
+  }
+
+  private static <Q, R> Future<R> call(Function<Q, Future<R>> handler, Q message) {
+    try {
+      return handler.apply(message);
+    } catch (RuntimeException
+        | Error refused) { // The sender of the request must get an answer in any case.
+      return Future.failedFuture(refused);
+    }
+  }
+
+  private <Q, R> void answer(Message<Q> message, Function<Q, Future<R>> handler) {
+    call(handler, message.body())
+        .onComplete(
+            value -> message.reply(new Reply<>(value), options), cause -> fail(message, cause));
+  }
+
+  private static void fail(Message<?> message, Throwable cause) {
+    if (cause instanceof ApiException refused) {
+      message.fail(refused.errorCode().code(), refused.getMessage());
+      return;
+    }
+    LOG.error("Request to {} failed because of a bug", message.address(), cause);
+    message.fail(ErrorCode.UNKNOWN_SERVER_ERROR.code(), cause.toString());
+  }
+
+  private static ApiException asApiException(Address<?, ?> address, Throwable cause) {
+    if (cause instanceof ReplyException failure) {
+      if (failure.failureType() == ReplyFailure.RECIPIENT_FAILURE) {
+        return new ApiException(ErrorCode.of((short) failure.failureCode()), failure.getMessage());
+      }
+      if (failure.failureType() == ReplyFailure.TIMEOUT) {
+        return new ApiException(
+            ErrorCode.REQUEST_TIMED_OUT, address.name() + " didn't answer in time");
+      }
+      return new ApiException(
+          ErrorCode.COORDINATOR_NOT_AVAILABLE, address.name() + " has no handler");
+    }
+    return new ApiException(ErrorCode.UNKNOWN_SERVER_ERROR, String.valueOf(cause));
+  }
+
+  /** Wraps a reply, which may be null, because the codec can't transfer null. */
+  private record Reply<R>(R value) {}
+}

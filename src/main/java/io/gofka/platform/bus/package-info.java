@@ -1,0 +1,6 @@
+/**
+ * The event bus inside a node. {@link Bus} makes addresses typed, and passes messages by reference.
+ * It knows no address: each feature lists its own in a class {@code …Addresses}, beside the records
+ * that are sent there. {@link Address} says how to read such a list.
+ */
+package io.gofka.platform.bus;

@@ -1,0 +1,172 @@
+package io.gofka.platform.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Checks broker settings that depend on each other. */
+final class BrokerRules {
+  private final BrokerConfig config;
+  private final List<ConfigError> errors = new ArrayList<>();
+
+  private BrokerRules(BrokerConfig config) {
+    this.config = config;
+  }
+
+  /** All conflicts; empty when there are none. */
+  static List<ConfigError> check(BrokerConfig config) {
+    List<ConfigError> errors = new ArrayList<>(checkListeners(config));
+    errors.addAll(checkElsewhere(config));
+    return errors;
+  }
+
+  /** Conflicts between the listener settings. */
+  static List<ConfigError> checkListeners(BrokerConfig config) {
+    BrokerRules rules = new BrokerRules(config);
+    rules.checkListeners();
+    return rules.errors;
+  }
+
+  /**
+   * All other conflicts. Every node can check these, while the listener settings depend on values
+   * that each broker has in its own file.
+   */
+  static List<ConfigError> checkElsewhere(BrokerConfig config) {
+    BrokerRules rules = new BrokerRules(config);
+    rules.checkIdentity();
+    rules.checkOrder("group.min.session.timeout.ms", "group.max.session.timeout.ms");
+    rules.checkOrder("log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");
+    rules.checkOrder("replica.fetch.wait.max.ms", "replica.socket.timeout.ms");
+    rules.checkOrder("replica.fetch.wait.max.ms", "replica.lag.time.max.ms");
+    if (config.queuedMaxRequestBytes() > 0) {
+      rules.checkOrder("socket.request.max.bytes", "queued.max.request.bytes");
+    }
+    for (String kind : List.of("consumer", "share", "streams")) {
+      rules.checkBounds("group." + kind + ".", "session.timeout.ms");
+      rules.checkBounds("group." + kind + ".", "heartbeat.interval.ms");
+      rules.checkBounds("group." + kind + ".", "assignment.interval.ms");
+      rules.checkOrder(
+          "group." + kind + ".heartbeat.interval.ms", "group." + kind + ".session.timeout.ms");
+    }
+    rules.checkBounds("group.share.", "delivery.count.limit");
+    rules.checkBounds("group.share.", "record.lock.duration.ms");
+    rules.checkBounds("group.share.", "partition.max.record.locks");
+    return rules.errors;
+  }
+
+  private void checkListeners() {
+    List<Listener> listeners = config.listeners();
+    for (Listener listener : listeners) {
+      Optional<SecurityProtocol> protocol = config.securityProtocolOf(listener.name());
+      if (protocol.isEmpty()) {
+        refuseProtocol(listener, "PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL", "no protocol");
+      } else {
+        checkProtocol(listener, protocol.get());
+      }
+    }
+    checkPrefixes();
+    Set<String> names = listeners.stream().map(Listener::name).collect(Collectors.toSet());
+    for (Listener advertised : config.advertisedListeners().orElse(List.of())) {
+      if (!names.contains(advertised.name())
+          && !config.controllerListenerNames().contains(advertised.name())) {
+        errors.add(
+            ConfigError.of(
+                "advertised.listeners",
+                advertised.toString(),
+                "an address whose name is one of those in listeners: " + String.join(", ", names)));
+      }
+    }
+  }
+
+  private void checkProtocol(Listener listener, SecurityProtocol protocol) {
+    if (protocol.tls() && !hasKey(config.listener(listener.name()))) {
+      errors.add(
+          ConfigError.of(
+              "listeners",
+              listener.toString(),
+              "without TLS as long as the listener has no key: set ssl.keystore.location (gofka"
+                  + " certs demo makes one to start with)"));
+    }
+
+    if (protocol.sasl()) {
+      new SaslConfig(config.listener(listener.name()))
+          .mistake()
+          .filter(mistake -> !errors.contains(mistake))
+          .ifPresent(errors::add);
+    }
+  }
+
+  private static boolean hasKey(ListenerConfig listener) {
+    return !listener.text("ssl.keystore.location").orElse("").isEmpty()
+        || !listener.text("ssl.keystore.key").orElse("").isEmpty();
+  }
+
+  private void refuseProtocol(Listener listener, String allowed, String standsFor) {
+    errors.add(
+        ConfigError.of(
+            "listeners",
+            listener.toString(),
+            "a name that listener.security.protocol.map maps to "
+                + allowed
+                + "; "
+                + listener.name()
+                + " stands for "
+                + standsFor));
+  }
+
+  /** A misspelled name of a listener would leave the listener without the setting. */
+  private void checkPrefixes() {
+    for (BrokerValues.Layer layer : config.layers()) {
+      for (String name : layer.values().keySet()) {
+        ListenerKey.parse(name)
+            .map(key -> key.listener().toUpperCase(Locale.ROOT))
+            .filter(listener -> config.securityProtocolOf(listener).isEmpty())
+            .ifPresent(listener -> errors.add(noSuchListener(name, listener)));
+      }
+    }
+  }
+
+  private static ConfigError noSuchListener(String name, String listener) {
+    String reason = "for a listener in listener.security.protocol.map, which has no " + listener;
+    return ConfigError.badName(
+        name, "[hidden]", reason, "Configuration " + name + " must be " + reason);
+  }
+
+  private void checkIdentity() {
+    Optional<String> nodeId = config.setText("node.id");
+    Optional<String> brokerId = config.setText("broker.id");
+    if (nodeId.isPresent() && brokerId.isPresent() && !nodeId.equals(brokerId)) {
+      errors.add(
+          ConfigError.of(
+              "broker.id", brokerId.get(), "the same as node.id, which is " + nodeId.get()));
+    }
+  }
+
+  private void checkBounds(String prefix, String name) {
+    checkOrder(prefix + "min." + name, prefix + name);
+    checkOrder(prefix + name, prefix + "max." + name);
+  }
+
+  private void checkOrder(String smaller, String larger) {
+    long least = number(smaller);
+    long most = number(larger);
+    if (least <= most) {
+      return;
+    }
+    // Report the setting that the user has made, not a default.
+    boolean blameLarger = config.setText(smaller).isEmpty() && config.setText(larger).isPresent();
+    errors.add(
+        blameLarger
+            ? ConfigError.of(
+                larger, Long.toString(most), "at least " + smaller + ", which is " + least)
+            : ConfigError.of(
+                smaller, Long.toString(least), "at most " + larger + ", which is " + most));
+  }
+
+  private long number(String name) {
+    return ((Number) config.optionalValue(name).orElseThrow()).longValue();
+  }
+}

@@ -1,0 +1,55 @@
+package io.gofka.platform.config;
+
+import static io.gofka.platform.config.ValueRule.between;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** The settings of a client-metrics subscription (KIP-714). */
+public final class ClientMetricsConfigs {
+  private static final Set<String> MATCHABLE =
+      Set.of(
+          "client_instance_id",
+          "client_id",
+          "client_software_name",
+          "client_software_version",
+          "client_source_address",
+          "client_source_port");
+
+  public static final ConfigSet KEYS =
+      new ConfigSet(
+          "client metrics",
+          List.of(
+              ConfigKey.of(
+                  ConfigType.LIST,
+                  "metrics",
+                  "",
+                  "Prefixes of the metrics that clients should send; * stands for all."),
+              ConfigKey.ofInt(
+                  "interval.ms",
+                  300_000,
+                  between(100, 3_600_000),
+                  "Time between two pushes of metrics by a client."),
+              ConfigKey.of(
+                      ConfigType.LIST,
+                      "match",
+                      "",
+                      "Which clients the subscription applies to, as name=pattern; a client must"
+                          + " match all of them.")
+                  .allowing(
+                      ValueRule.readableBy(
+                          "of name=pattern, where name is one of "
+                              + MATCHABLE.stream().sorted().toList(),
+                          value ->
+                              ((List<?>) value).stream().allMatch(ClientMetricsConfigs::match)))));
+
+  private ClientMetricsConfigs() {}
+
+  private static boolean match(Object item) {
+    String[] parts = ((String) item).split("=", -1);
+    return parts.length == 2
+        && MATCHABLE.contains(parts[0].trim())
+        && Pattern.compile(parts[1].trim()) != null;
+  }
+}

@@ -1,0 +1,67 @@
+package io.gofka.platform.disk;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.function.Function;
+
+/**
+ * Where the directories of a node are: on the disks of this computer ({@link FileDisks}), or in
+ * memory ({@link io.gofka.platform.disk.memory.MemoryDisks}). Directories are named by their
+ * absolute paths.
+ */
+public interface Disks {
+  /**
+   * A directory, which doesn't have to exist yet.
+   *
+   * @param description for messages and logs
+   * @param reserve of the same disk
+   * @param reserveUse by the name of a file
+   */
+  Disk disk(
+      String directory,
+      String description,
+      FileReserve reserve,
+      Function<String, ReserveUse> reserveUse);
+
+  /** A directory whose files may all use the reserve. */
+  default Disk disk(String directory, FileReserve reserve) {
+    return disk(directory, directory, reserve, file -> ReserveUse.ALL);
+  }
+
+  /**
+   * Creates a directory if it is missing, and locks it until the returned lock is closed.
+   *
+   * @throws LockedException when another node has locked it
+   */
+  Closeable lock(String directory) throws IOException;
+
+  /** A directory can't be locked. The message says who has locked it, as the end of a sentence. */
+  final class LockedException extends IOException {
+    private static final long serialVersionUID = 1L;
+
+    LockedException(String holder) {
+      super(holder);
+    }
+
+    /** Another node of this process has locked it. */
+    public static LockedException byThisProcess() {
+      return new LockedException("is used by another Gofka node in this process");
+    }
+  }
+
+  /** The reserve of a directory, as the previous run has left it. */
+  FileReserve reserve(String directory);
+
+  /** Whether two directories share their free space. */
+  boolean areOnOneDisk(String one, String other);
+
+  /** Whether there is no disk that somebody could have to wait for. */
+  default boolean areInMemory() {
+    return false;
+  }
+
+  /** How large the disk of a directory is, and how much of it is free. */
+  Space space(String directory) throws IOException;
+
+  record Space(long totalBytes, long usableBytes) {}
+}

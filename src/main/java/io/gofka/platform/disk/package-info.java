@@ -1,0 +1,10 @@
+/**
+ * Disk access for everything that must survive a crash: partition logs, the metadata log, and the
+ * node's own small files.
+ *
+ * <p>{@link io.gofka.platform.disk.Disk} is one directory, {@link io.gofka.platform.disk.DiskFile}
+ * an open file in it; {@link io.gofka.platform.disk.Disks} has all directories of a node; {@link
+ * io.gofka.platform.disk.FileDisk} is the implementation for the local file system. {@link
+ * io.gofka.platform.disk.FileReserve} reserves space for the time when the disk is full.
+ */
+package io.gofka.platform.disk;

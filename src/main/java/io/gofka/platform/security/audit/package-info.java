@@ -1,0 +1,2 @@
+/** The audit log: who was refused, and who changed the cluster. */
+package io.gofka.platform.security.audit;

@@ -1,0 +1,133 @@
+package io.gofka.platform.security.oauth;
+
+import static io.gofka.platform.security.oauth.SigningKeys.text;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.gofka.common.Principal;
+import io.gofka.platform.security.sasl.LoginResult;
+import io.gofka.platform.security.sasl.LoginResult.Accepted;
+import io.gofka.platform.security.sasl.LoginResult.Refused;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.security.PublicKey;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a JSON Web Token (RFC 7519) must fulfil. Its claims are read only after its signature was
+ * verified.
+ *
+ * @param issuer the value of {@code iss}; empty for any
+ * @param audiences {@code aud} must contain one of them; if there are none, it must be absent
+ * @param claim the claim with the user's name
+ * @param skewMs how far the clocks of issuer and node may differ
+ */
+public record TokenRules(
+    Optional<String> issuer, List<String> audiences, String claim, long skewMs) {
+  /** The result for a token whose key isn't known; the issuer may have a new one. */
+  public static final LoginResult UNKNOWN_KEY =
+      Refused.because("", "the token is not signed with a key of the issuer");
+
+  /** The end of the year 9999; later dates count as this one. */
+  private static final double MAX_SECONDS = 253_402_300_799d;
+
+  public TokenRules {
+    audiences = List.copyOf(audiences);
+  }
+
+  /**
+   * Checks a token; takes up to milliseconds.
+   *
+   * @param timestampMs wall-clock time
+   */
+  public LoginResult check(String token, SigningKeys keys, long timestampMs) {
+    String[] parts = token.split("\\.", 4);
+    Optional<JsonObject> header = parts.length == 3 ? json(parts[0]) : Optional.empty();
+    if (header.isEmpty()) {
+      return Refused.because("", "the token is not a signed JSON Web Token");
+    }
+    Optional<Algorithm> algorithm = Algorithm.named(text(header.get(), "alg"));
+    if (algorithm.isEmpty()) {
+      return Refused.because(
+          "", "the token must be signed with one of " + Arrays.toString(Algorithm.values()));
+    }
+    if (header.get().containsKey("crit")) {
+      return Refused.because("", "the token needs extensions (crit) that are not supported");
+    }
+    String keyId = text(header.get(), "kid");
+    List<PublicKey> candidates = keys.candidates(keyId, algorithm.get());
+    byte[] signed = (parts[0] + "." + parts[1]).getBytes(US_ASCII);
+    byte[] signature = bytes(parts[2]);
+    if (candidates.stream().noneMatch(key -> algorithm.get().verifies(key, signed, signature))) {
+      return candidates.isEmpty() || keyId.isEmpty()
+          ? UNKNOWN_KEY
+          : Refused.because("", "the token's signature is wrong");
+    }
+    return json(parts[1])
+        .map(claims -> checkClaims(claims, timestampMs))
+        .orElseGet(() -> Refused.because("", "the token's claims are not a JSON object"));
+  }
+
+  private LoginResult checkClaims(JsonObject claims, long timestampMs) {
+    String user = text(claims, claim);
+    if (issuer.isPresent() && !issuer.get().equals(text(claims, "iss"))) {
+      return Refused.because(
+          user, "the token's issuer is \"" + text(claims, "iss") + "\", not " + issuer.get());
+    }
+    List<?> named = audiencesOf(claims);
+    if (audiences.isEmpty() ? !named.isEmpty() : audiences.stream().noneMatch(named::contains)) {
+      return Refused.because(
+          user, "the token's audience is " + named + ", but this node accepts " + audiences);
+    }
+    if (!(claims.getValue("exp") instanceof Number expires)) {
+      return Refused.because(user, "the token has no time of expiry (exp)");
+    }
+    if (ms(expires) + skewMs <= timestampMs) {
+      return Refused.because(user, "the token has expired at " + Instant.ofEpochMilli(ms(expires)));
+    }
+    if (!(claims.getValue("nbf", 0) instanceof Number begins)) {
+      return Refused.because(user, "the token's nbf is not a time");
+    }
+    if (ms(begins) - skewMs > timestampMs) {
+      return Refused.because(
+          user, "the token is not valid before " + Instant.ofEpochMilli(ms(begins)));
+    }
+    return user.isBlank()
+        ? Refused.because("", "the token has no user name in its claim " + claim)
+        : new Accepted(new Principal("User", user), ms(expires) + skewMs, false, "");
+  }
+
+  private static List<?> audiencesOf(JsonObject claims) {
+    Object named = claims.getValue("aud");
+    return named instanceof JsonArray several
+        ? several.stream().toList()
+        : Stream.ofNullable(named).toList();
+  }
+
+  private static long ms(Number seconds) {
+    return (long) (Math.max(0, Math.min(MAX_SECONDS, seconds.doubleValue())) * 1000);
+  }
+
+  private static Optional<JsonObject> json(String part) {
+    try {
+      return Optional.of(new JsonObject(Buffer.buffer(bytes(part))));
+    } catch (DecodeException noObject) {
+      return Optional.empty();
+    }
+  }
+
+  /** No bytes for a text that isn't base64url. */
+  private static byte[] bytes(String part) {
+    try {
+      return Base64.getUrlDecoder().decode(part);
+    } catch (IllegalArgumentException noBase64) {
+      return new byte[0];
+    }
+  }
+}

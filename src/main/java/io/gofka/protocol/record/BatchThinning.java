@@ -1,0 +1,172 @@
+package io.gofka.protocol.record;
+
+import io.gofka.common.ApiException;
+import io.gofka.protocol.record.compression.Codec;
+import io.gofka.protocol.record.compression.Compression;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+
+/**
+ * Removes records from batches, for compaction. The remaining records keep their offsets,
+ * timestamps and headers; the batch keeps its range of offsets and sequence numbers, its producer,
+ * leader epoch, flags and codec.
+ *
+ * <p>One thread. Keeps buffers of the size of the largest batch so far; has to be released.
+ */
+public final class BatchThinning {
+  private final ByteBuf kept;
+  private final ByteBuf shifted;
+  private int keptCount;
+  private boolean hasKeptTombstone;
+  private long maxTimestampDelta;
+
+  /** The result for a batch. */
+  public enum Outcome {
+    /** Copied byte for byte. */
+    UNCHANGED,
+    /** Copied as well, because not all of its records can be read. */
+    UNREADABLE,
+    /** Written with fewer records. */
+    REWRITTEN,
+    /** No record is left, so nothing was written. */
+    EMPTY
+  }
+
+  /** Takes ownership of two buffers to work with. */
+  public BatchThinning(ByteBuf first, ByteBuf second) {
+    this.kept = first;
+    this.shifted = second;
+  }
+
+  /** When a batch without a delete horizon gets one. */
+  public enum Horizon {
+    NEVER,
+    /** When one of the records that are kept is a tombstone. */
+    WITH_TOMBSTONES,
+    ALWAYS
+  }
+
+  /**
+   * Appends the rest of a batch to {@code out}. A batch that consumers can't read completely
+   * ({@link RawRecords#areReadable}) stays as it is, because it is unknown which of its records are
+   * still needed.
+   *
+   * @param keeps called once for each record, in order
+   * @param horizonMs the delete horizon that it gets, wall clock
+   */
+  public Outcome thin(
+      RecordBatch batch,
+      Predicate<RawRecords> keeps,
+      Horizon horizon,
+      long horizonMs,
+      ByteBuf out) {
+    if (!select(batch, keeps)) {
+      copy(batch, out);
+      return Outcome.UNREADABLE;
+    }
+    if (keptCount == 0) {
+      return Outcome.EMPTY;
+    }
+    boolean setsHorizon =
+        !batch.hasDeleteHorizon()
+            && (horizon == Horizon.ALWAYS
+                || (horizon == Horizon.WITH_TOMBSTONES && hasKeptTombstone));
+    if (keptCount == batch.recordsCount() && !setsHorizon) {
+      return copy(batch, out);
+    }
+    OptionalLong newBaseMs = setsHorizon ? OptionalLong.of(horizonMs) : OptionalLong.empty();
+    write(batch, newBaseMs, out);
+    return Outcome.REWRITTEN;
+  }
+
+  /** Collects the remaining records; false when the batch can't be read completely. */
+  private boolean select(RecordBatch batch, Predicate<RawRecords> keeps) {
+    kept.clear();
+    keptCount = 0;
+    hasKeptTombstone = false;
+    maxTimestampDelta = Long.MIN_VALUE;
+    try (RawRecords records = new RawRecords(batch)) {
+      while (records.next()) {
+        if (!records.isInOrder(batch)) {
+          return false;
+        }
+        if (keeps.test(records)) {
+          records.copyTo(kept);
+          keptCount++;
+          maxTimestampDelta = Math.max(maxTimestampDelta, records.timestampDelta());
+          hasKeptTombstone |= !records.hasValue();
+        }
+      }
+      return true;
+    } catch (ApiException unreadable) {
+      return false;
+    }
+  }
+
+  private static Outcome copy(RecordBatch batch, ByteBuf out) {
+    out.writeBytes(batch.bytes(), batch.start(), batch.sizeInBytes());
+    return Outcome.UNCHANGED;
+  }
+
+  /** Appends the batch without records: its header still has the state of the producer. */
+  public void writeEmpty(RecordBatch batch, ByteBuf out) {
+    int start = out.writerIndex();
+    out.writeBytes(batch.bytes(), batch.start(), RecordBatch.HEADER_BYTES);
+    short attributes =
+        (short) (batch.attributes() & ~(RecordBatch.CODEC_MASK | RecordBatch.DELETE_HORIZON_BIT));
+    out.setShort(start + RecordBatch.ATTRIBUTES_AT, attributes | Codec.NONE.id());
+    out.setLong(start + RecordBatch.BASE_TIMESTAMP_AT, batch.maxTimestamp());
+    finish(out, start, 0);
+  }
+
+  public void release() {
+    kept.release();
+    shifted.release();
+  }
+
+  private void write(RecordBatch batch, OptionalLong newBaseMs, ByteBuf out) {
+    int start = out.writerIndex();
+    out.writeBytes(batch.bytes(), batch.start(), RecordBatch.HEADER_BYTES);
+    if (batch.timestampType() == TimestampType.CREATE_TIME) {
+      long maxTimestampMs = batch.baseTimestamp() + maxTimestampDelta;
+      out.setLong(start + RecordBatch.MAX_TIMESTAMP_AT, maxTimestampMs);
+    }
+    ByteBuf records = kept;
+    if (newBaseMs.isPresent()) {
+      out.setShort(
+          start + RecordBatch.ATTRIBUTES_AT, batch.attributes() | RecordBatch.DELETE_HORIZON_BIT);
+      out.setLong(start + RecordBatch.BASE_TIMESTAMP_AT, newBaseMs.getAsLong());
+      shift(batch.baseTimestamp() - newBaseMs.getAsLong());
+      records = shifted;
+    }
+    Codec codec = batch.codec().orElseThrow();
+    try (OutputStream deflating = Compression.of(codec).deflating(new ByteBufOutputStream(out))) {
+      records.readBytes(deflating, records.readableBytes());
+    } catch (IOException impossible) { // Writing to memory doesn't fail.
+      throw new UncheckedIOException(impossible);
+    }
+    finish(out, start, keptCount);
+  }
+
+  /** Adjusts the timestamp deltas of the remaining records to another base timestamp. */
+  private void shift(long byMs) {
+    shifted.clear();
+    try (RawRecords records = new RawRecords(RecordBytes.of(kept), keptCount, 0)) {
+      while (records.next()) {
+        records.copyTo(shifted, records.timestampDelta() + byMs);
+      }
+    }
+  }
+
+  private static void finish(ByteBuf out, int start, int count) {
+    int size = out.writerIndex() - start;
+    out.setInt(start + RecordBatch.LENGTH_AT, size - RecordBatch.LOG_OVERHEAD_BYTES);
+    out.setInt(start + RecordBatch.RECORDS_COUNT_AT, count);
+    new RecordBatch(out, start).updateCrc();
+  }
+}

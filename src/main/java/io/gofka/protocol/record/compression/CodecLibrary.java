@@ -1,0 +1,31 @@
+package io.gofka.protocol.record.compression;
+
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Which codecs lack their library. */
+final class CodecLibrary {
+  /** Looked up once, with the first compressed batch. */
+  private static final Map<Codec, String> MISSING = new EnumMap<>(Codec.class);
+
+  static {
+    look(Codec.SNAPPY, "org.xerial.snappy.Snappy", "org.xerial.snappy:snappy-java");
+    look(Codec.LZ4, "net.jpountz.lz4.LZ4Factory", "at.yawk.lz4:lz4-java");
+    look(Codec.ZSTD, "com.github.luben.zstd.ZstdDecompressCtx", "com.github.luben:zstd-jni");
+  }
+
+  private CodecLibrary() {}
+
+  private static void look(Codec codec, String itsClass, String artifact) {
+    try {
+      Class.forName(itsClass, false, CodecLibrary.class.getClassLoader());
+    } catch (ClassNotFoundException missing) {
+      MISSING.put(codec, artifact);
+    }
+  }
+
+  static Optional<String> missingFor(Codec codec) {
+    return Optional.ofNullable(MISSING.get(codec));
+  }
+}

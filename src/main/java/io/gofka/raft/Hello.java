@@ -1,6 +1,0 @@
-package io.gofka.raft;
-
-import io.gofka.common.HostPort;
-
-/** Asks the node at an address for its {@link NodeStatus}. */
-public record Hello(HostPort address) {}

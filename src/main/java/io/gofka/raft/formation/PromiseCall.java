@@ -1,6 +1,0 @@
-package io.gofka.raft.formation;
-
-import io.gofka.common.HostPort;
-
-/** Sends a request to the controller with this node id, at this address. */
-public record PromiseCall(HostPort address, String nodeId, PromiseRequest request) {}

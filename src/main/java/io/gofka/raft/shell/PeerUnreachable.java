@@ -1,4 +1,0 @@
-package io.gofka.raft.shell;
-
-/** The connection to a node broke, and a new one was refused: its process has ended. */
-public record PeerUnreachable(String nodeId) {}

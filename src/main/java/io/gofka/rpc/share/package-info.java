@@ -1,6 +1,0 @@
-/**
- * The calls to share coordinators on other brokers: {@link io.gofka.rpc.share.ShareStateCalls}; and
- * those to the leaders of dead-letter topics: {@link io.gofka.rpc.share.DeadLetterCalls}. They use
- * the connection for commands.
- */
-package io.gofka.rpc.share;

@@ -1,5 +1,0 @@
-/**
- * The calls between the coordinator of a transaction and the leaders of its partitions: {@link
- * io.gofka.rpc.transaction.TransactionCalls}. They use the connection for commands.
- */
-package io.gofka.rpc.transaction;

@@ -1,7 +1,0 @@
-/**
- * Access control lists, with the rules of Kafka's StandardAuthorizer (KIP-801); without I/O.
- *
- * <p>{@link io.gofka.security.acl.AclAuthorizer} decides with an immutable {@link
- * io.gofka.security.acl.AclIndex}, which the node replaces when the metadata changes.
- */
-package io.gofka.security.acl;

@@ -1,9 +1,0 @@
-/**
- * The delivery of records to share groups (KIP-932). Who is a member, and which partitions it
- * fetches from, is decided in {@code io.gofka.group.share}.
- *
- * <p>The leader of a partition knows for each share group which records are available, locked for a
- * member, or done: {@code share.partition}. What a new leader has to know of that is kept by the
- * share coordinator, in {@code __share_group_state}: {@code share.state}.
- */
-package io.gofka.share;

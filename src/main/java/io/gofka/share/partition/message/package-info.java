@@ -1,2 +1,0 @@
-/** The requests to the leaders of share partitions; {@code ShareAddresses} says where they go. */
-package io.gofka.share.partition.message;

@@ -1,0 +1,49 @@
+package io.gofka.broker.api.audit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.broker.api.MessageText;
+import io.gofka.common.Scram;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class AdminRequestsTest {
+  @Test
+  void changesOfUsersNameTheMechanism() {
+    var request =
+        new AlterUserScramCredentialsRequest()
+            .upsertions(
+                List.of(new ScramCredentialUpsertion().name("ann").mechanism(Scram.SHA_256.code())))
+            .deletions(
+                List.of(
+                    new ScramCredentialDeletion().name("bob").mechanism(Scram.SHA_512.code()),
+                    new ScramCredentialDeletion().name("eve").mechanism((byte) 9)));
+
+    assertEquals(
+        Optional.of(
+            "set ann (SCRAM-SHA-256), delete bob (SCRAM-SHA-512), delete eve (unknown mechanism)"),
+        AdminRequests.target(ApiKey.ALTER_USER_SCRAM_CREDENTIALS, request));
+  }
+
+  @Test
+  void changesOfShareGroupOffsetsNameTheGroupAndWhatIsChanged() throws Exception {
+    var request =
+        MessageText.tree(
+            "{groupId: g, topics: [{topicName: t, partitions: [{partitionIndex: 1, startOffset: 7}]}]}");
+    ApiKey alter = ApiKey.ALTER_SHARE_GROUP_OFFSETS;
+    assertEquals(
+        Optional.of("g (t (1 to 7))"),
+        AdminRequests.target(alter, MessageText.request(alter, request)));
+
+    request = MessageText.tree("{groupId: g, topics: [{topicName: t}, {topicName: u}]}");
+    ApiKey delete = ApiKey.DELETE_SHARE_GROUP_OFFSETS;
+    assertEquals(
+        Optional.of("g (t, u)"),
+        AdminRequests.target(delete, MessageText.request(delete, request)));
+  }
+}

@@ -1,0 +1,201 @@
+package io.gofka.chaos.story;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.chaos.story.Moment.Check;
+import io.gofka.chaos.story.Moment.Partitions;
+import io.gofka.dashboard.cluster.ClusterEvent;
+import io.gofka.dashboard.cluster.ClusterEvent.Level;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import org.junit.jupiter.api.Test;
+
+/** Stories in virtual time. */
+class StoryTest {
+  private static final long BEGIN = 1_000_000;
+  private static final Partitions WHOLE = new Partitions(0, 0, 0, true, Map.of(1, 8, 2, 8, 3, 8));
+  private static final Partitions LED_BY_OTHERS =
+      new Partitions(0, 24, 1, true, Map.of(1, 12, 3, 12));
+  private static final Partitions BACK = new Partitions(0, 8, 0, true, Map.of(1, 12, 3, 12));
+
+  private Partitions partitions = WHOLE;
+  private boolean checked = true;
+  private long lost;
+  private long lagMs = 300;
+  private long pendingMs;
+  private double p99 = 4;
+  private long nowMs = BEGIN - 2_000;
+  private final Story story = new Story("s", "kill, broker 2, 10 s", BEGIN, List.of(quiet()));
+
+  private Moment quiet() {
+    Moment moment = moment();
+    nowMs = BEGIN;
+    return moment;
+  }
+
+  private Moment moment() {
+    double records = (nowMs - BEGIN + 10_000) * 10.0; // 10,000 a second
+    return new Moment(
+        nowMs,
+        partitions,
+        records,
+        OptionalDouble.of(p99),
+        checked
+            ? Optional.of(new Check((long) records, lost, nowMs - lagMs, pendingMs, 0))
+            : Optional.empty());
+  }
+
+  private void passUntil(double second) {
+    while (nowMs < BEGIN + second * 1_000) {
+      nowMs += 250;
+      story.onMoment(moment());
+    }
+  }
+
+  private void event(ClusterEvent.Type type, Level level, String text) {
+    story.onEvent(new ClusterEvent(1, nowMs, type, level, text, new JsonObject()));
+  }
+
+  private void kill() {
+    story.onFault("f", "Broker 2 was killed", OptionalInt.of(2), "you", nowMs);
+  }
+
+  private List<String> lines() {
+    JsonObject lines = story.json().getJsonObject("lines");
+    return lines.fieldNames().stream()
+        .map(lines::getJsonObject)
+        .map(line -> line.getLong("at") / 100 / 10.0 + " " + line.getString("text"))
+        .toList();
+  }
+
+  /** A killed broker that comes back; ends when the story does, or at the given second. */
+  private void playKill(double untilSecond) {
+    kill();
+    passUntil(0.5);
+    pendingMs = 600;
+    passUntil(1);
+    event(ClusterEvent.Type.BROKER_FENCED, Level.WARN, "Controller 101 fenced broker 2");
+    partitions = LED_BY_OTHERS;
+    event(ClusterEvent.Type.LEADERS_MOVED, Level.OK, "Brokers 1 and 3 lead 4 more partitions each");
+    p99 = 212;
+    passUntil(1.5);
+    pendingMs = 3;
+    p99 = 5;
+    passUntil(10);
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    passUntil(11);
+    partitions = BACK;
+    passUntil(13);
+    partitions = WHOLE;
+    passUntil(untilSecond);
+  }
+
+  @Test
+  void aKilledLeaderIsToldFromTheFaultToTheLastRecord() {
+    playKill(20);
+    assertEquals(
+        List.of(
+            "0.0 Broker 2 was killed, by you. It led 8 partitions.",
+            "0.7 Producers get no answer for some records and try again.",
+            "1.0 Controller 101 fenced broker 2.",
+            "1.0 Brokers 1 and 3 lead 4 more partitions each.",
+            "1.7 All producers get answers again, after 1.6 s.",
+            "10.0 Broker 2 starts again.",
+            "14.0 Every partition has a leader and all its copies in sync.",
+            "14.0 No record was lost: all that were acknowledged were found again."),
+        lines());
+    JsonObject figures = story.json().getJsonObject("figures");
+    assertEquals(1_000, figures.getLong("noticed"));
+    assertEquals(1_250, figures.getLong("leaders"));
+    assertEquals(13_250, figures.getLong("full"));
+    assertEquals(0, figures.getLong("lost"));
+    assertEquals(212, figures.getDouble("p99"));
+    assertEquals(4, figures.getDouble("p99Before"));
+    assertEquals(Story.Outcome.RECOVERED, story.outcome());
+    assertEquals("The cluster recovered. No record was lost.", story.json().getString("said"));
+  }
+
+  @Test
+  void nothingIsSaidAboutLostRecordsBeforeTheCheckerCanKnow() {
+    lagMs = 30_000;
+    playKill(30);
+    assertFalse(story.isOver());
+    assertFalse(story.json().getJsonObject("figures").containsKey("lost"));
+    assertFalse(story.json().encode().contains("No record was lost"));
+    lagMs = 300;
+    passUntil(31);
+    assertTrue(story.isOver());
+    assertEquals(0, story.json().getJsonObject("figures").getLong("lost"));
+  }
+
+  @Test
+  void lostRecordsAreTheOutcome() {
+    lost = 0;
+    kill();
+    passUntil(2);
+    lost = 3;
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    passUntil(10);
+    assertEquals(Story.Outcome.LOST, story.outcome());
+    assertEquals(3, story.json().getJsonObject("figures").getLong("lost"));
+    assertEquals("The cluster recovered, but 3 records are lost.", story.json().getString("said"));
+  }
+
+  @Test
+  void withoutACheckerNobodyClaimsAnything() {
+    checked = false;
+    playKill(20);
+    assertEquals(Story.Outcome.UNCHECKED, story.outcome());
+    assertFalse(story.json().getJsonObject("figures").containsKey("lost"));
+    assertFalse(story.json().encode().contains("No record was lost"));
+  }
+
+  @Test
+  void aClusterThatDoesNotRecoverEndsTheStory() {
+    kill();
+    partitions = LED_BY_OTHERS;
+    passUntil(5);
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    passUntil(604);
+    assertFalse(story.isOver());
+    passUntil(606);
+    assertEquals(Story.Outcome.BROKEN, story.outcome());
+  }
+
+  @Test
+  void anotherFaultKeepsTheStoryGoing() {
+    story.expectMore(true);
+    kill();
+    passUntil(1);
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    passUntil(5);
+    assertTrue(story.isCalm(nowMs), "The next step may begin.");
+    assertFalse(story.isOver());
+    story.expectMore(false);
+    story.onFault("g", "Broker 3 was killed", OptionalInt.of(3), "you", nowMs);
+    assertFalse(story.isCalm(nowMs));
+    story.onFaultEnded("g", "Broker 3 starts again", nowMs);
+    passUntil(10);
+    assertTrue(story.isOver());
+    assertEquals(2, story.json().getJsonArray("faults").size());
+  }
+
+  @Test
+  void theCurveStaysSmallAndKeepsItsHeight() {
+    kill();
+    passUntil(3_600);
+    JsonObject curve = story.json().getJsonObject("curve");
+    int bars = curve.getJsonArray("bars").size();
+    assertTrue(bars > 30 && bars <= Curve.MAX_BARS + 1, bars + " bars");
+    assertEquals(0, curve.getLong("from") % curve.getLong("step"));
+    for (int i = 0; i < bars; i++) {
+      assertEquals(10_000, curve.getJsonArray("bars").getLong(i), 500, "bar " + i);
+    }
+  }
+}

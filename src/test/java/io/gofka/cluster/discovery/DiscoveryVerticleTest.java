@@ -1,0 +1,104 @@
+package io.gofka.cluster.discovery;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import io.gofka.common.FoundNode;
+import io.gofka.common.FoundNodes;
+import io.gofka.common.HostPort;
+import io.gofka.common.Role;
+import io.gofka.platform.PlatformAddresses;
+import io.gofka.platform.bus.Bus;
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Ports;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(600) // Every wait has a limit of its own.
+class DiscoveryVerticleTest {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  private final String group = "verticle-" + ProcessHandle.current().pid();
+  private final List<Integer> ports = Stream.of(Ports.free(), Ports.free()).sorted().toList();
+  private final int contact = ports.get(1);
+  private final Vertx vertx = Vertx.vertx();
+  private final Vertx otherVertx = Vertx.vertx();
+  private final List<FoundNodes> announced = new CopyOnWriteArrayList<>();
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+  }
+
+  @AfterEach
+  void close() throws Exception {
+    await(vertx.close());
+    await(otherVertx.close());
+  }
+
+  private static FoundNode node(String name) {
+    return new FoundNode(name, Set.of(Role.BROKER), new HostPort("127.0.0.1", 1));
+  }
+
+  private DiscoveryVerticle verticle(Vertx on, String name, int port) {
+    Bus bus = new Bus(on);
+    if (on == vertx) {
+      var unused = bus.listen(PlatformAddresses.NODES_FOUND, announced::add);
+    }
+    Places places =
+        new Places(
+            node(name),
+            port,
+            List.of(new HostPort("127.0.0.1", contact)),
+            Optional.empty(),
+            new HostPort("224.2.2.3", 1),
+            group);
+    return new DiscoveryVerticle(bus, places);
+  }
+
+  private void awaitLast(List<FoundNode> nodes) {
+    Await.until(
+        () -> nodes + " after " + announced,
+        LIMIT,
+        () -> !announced.isEmpty() && announced.get(announced.size() - 1).nodes().equals(nodes));
+  }
+
+  /** Of two clusters, Hazelcast moves the one with the higher address, if that knows the other. */
+  @Test
+  void findsAListedNodeThatStartsLaterAndHasTheHigherAddress() throws Exception {
+    await(vertx.deployVerticle(verticle(vertx, "early", ports.get(0))));
+    awaitLast(List.of());
+    await(otherVertx.deployVerticle(verticle(otherVertx, "listed", contact)));
+    awaitLast(List.of(node("listed")));
+  }
+
+  @Test
+  @InLongRuns
+  void announcesNobodyThenTheOtherAndComesBackWhenHazelcastFails() throws Exception {
+    await(vertx.deployVerticle(verticle(vertx, "one", contact)));
+    awaitLast(List.of());
+    String other = await(otherVertx.deployVerticle(verticle(otherVertx, "two", Ports.free())));
+    awaitLast(List.of(node("two")));
+    List<HazelcastInstance> running =
+        Hazelcast.getAllHazelcastInstances().stream()
+            .filter(each -> each.getConfig().getClusterName().equals(group))
+            .toList();
+    assertEquals(2, running.size());
+    running.forEach(each -> each.getLifecycleService().terminate());
+    announced.clear();
+    awaitLast(List.of(node("two")));
+    await(otherVertx.undeploy(other));
+    awaitLast(List.of());
+  }
+}

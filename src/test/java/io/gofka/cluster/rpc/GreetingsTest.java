@@ -1,0 +1,174 @@
+package io.gofka.cluster.rpc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.gofka.cluster.rpc.metadata.Leaders;
+import io.gofka.cluster.rpc.proto.HelloReply;
+import io.gofka.cluster.rpc.proto.HelloRequest;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.HostPort;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
+import io.vertx.core.Future;
+import java.util.HexFormat;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Whether nodes of different releases may talk to each other. */
+class GreetingsTest {
+  /**
+   * The greeting of node old1 in its last release that has to be upgraded together with all other
+   * nodes, as it was sent, and its answer to a greeting in version 2.
+   */
+  private static final String OLD_GREETING =
+      "080110011aa30112046f6c64311a10bfb09b6a7c1a4bffb600ef607561ebdf2210d5ff6cd013be46"
+          + "6a89bd6a581c419ff12a0a434f4e54524f4c4c45522a0642524f4b4552320f0a093132372e302e30"
+          + "2e3110a9c3013a034e45574a170a046e657733120f0a093132372e302e302e3110b5c3014a170a04"
+          + "6f6c6431120f0a093132372e302e302e3110a9c3014a170a046f6c6432120f0a093132372e302e30"
+          + "2e3110aac30152021801";
+
+  private static final String OLD_ANSWER =
+      "080110011aa30112046f6c64311a10bfb09b6a7c1a4bffb600ef607561ebdf2210d5ff6cd013be46"
+          + "6a89bd6a581c419ff12a0a434f4e54524f4c4c45522a0642524f4b4552320f0a093132372e302e30"
+          + "2e3110a9c3013a034e45574a170a046e657733120f0a093132372e302e302e3110b5c3014a170a04"
+          + "6f6c6431120f0a093132372e302e302e3110a9c3014a170a046f6c6432120f0a093132372e302e30"
+          + "2e3110aac301520218012254084612506e6f6465206e65773320737065616b732076657273696f6e"
+          + "73203220746f2032206f66207468652070726f746f636f6c206265747765656e206e6f6465732c20"
+          + "6e6f6465206f6c6431203120746f2031";
+
+  private static final String SENTENCE =
+      "Nodes old1 and new3 are of releases that can't work together (old1 speaks version 1 of the"
+          + " protocol between nodes, new3 versions 2 to "
+          + Limits.VERSION
+          + "): stop the whole cluster for this upgrade, then start every node with the same release";
+
+  private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+  private TalkingNode node;
+  private Greetings greetings;
+
+  @BeforeEach
+  void start() {
+    node = new TalkingNode("new3", "one");
+    greetings = new Greetings(node.bus, new Leaders(true));
+    log.start();
+    ((Logger) LoggerFactory.getLogger(Greetings.class)).addAppender(log);
+  }
+
+  @AfterEach
+  void stop() {
+    ((Logger) LoggerFactory.getLogger(Greetings.class)).detachAppender(log);
+    node.close();
+  }
+
+  private HelloReply reply(HelloRequest greeting) {
+    return node.call(() -> greetings.reply(greeting, "127.0.0.1:50000"));
+  }
+
+  private void onReply(HelloReply reply) {
+    node.call(() -> greetings.onReply(new HostPort("127.0.0.1", 42069), "old1", reply));
+  }
+
+  private List<String> logged() {
+    return List.copyOf(log.list).stream().map(ILoggingEvent::getFormattedMessage).toList();
+  }
+
+  private static HelloRequest oldGreeting() throws InvalidProtocolBufferException {
+    return HelloRequest.parseFrom(HexFormat.of().parseHex(OLD_GREETING));
+  }
+
+  private static HelloReply oldAnswer() throws InvalidProtocolBufferException {
+    return HelloReply.parseFrom(HexFormat.of().parseHex(OLD_ANSWER));
+  }
+
+  @Test
+  void nodeThatMustBeUpgradedWithAllOthersIsToldSo() throws Exception {
+    HelloReply reply = reply(oldGreeting());
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), reply.getRefusal().getErrorCode());
+    assertEquals(SENTENCE, reply.getRefusal().getMessage());
+    assertEquals(List.of(SENTENCE), logged());
+  }
+
+  @Test
+  void itsOwnRefusalIsToldInTheSameWords() throws Exception {
+    ApiException refused = assertThrows(ApiException.class, () -> onReply(oldAnswer()));
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
+    assertEquals(SENTENCE, refused.getMessage());
+    assertEquals(List.of(SENTENCE), logged());
+  }
+
+  /** Both nodes try again all the time, over several connections. */
+  @Test
+  void otherReleaseIsLoggedOnceUntilSomethingChanges() throws Exception {
+    for (int i = 0; i < 3; i++) {
+      reply(oldGreeting());
+      assertThrows(ApiException.class, () -> onReply(oldAnswer()));
+    }
+    assertEquals(List.of(SENTENCE), logged());
+
+    HelloRequest upgraded = oldGreeting().toBuilder().setLeastVersion(2).setVersion(2).build();
+    assertFalse(reply(upgraded).hasRefusal());
+    reply(oldGreeting());
+    assertEquals(List.of(SENTENCE, SENTENCE), logged());
+
+    int next = Limits.VERSION + 1;
+    reply(oldGreeting().toBuilder().setLeastVersion(next).setVersion(next).build());
+    assertEquals(3, logged().size());
+  }
+
+  @Test
+  void releaseBeforeIsWelcomeUntilTheFeatureLevelExcludesIt() throws Exception {
+    HelloRequest before = oldGreeting().toBuilder().setLeastVersion(2).setVersion(3).build();
+    HelloReply answer =
+        oldAnswer().toBuilder().setLeastVersion(2).setVersion(3).clearRefusal().build();
+    assertFalse(reply(before).hasRefusal());
+    onReply(answer);
+
+    var raised = new FeatureLevelSet(Features.GOFKA_VERSION, (short) 1);
+    ClusterImage image = ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(raised)).image();
+    node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
+    String sentence =
+        "Node old1 is of an earlier release, which the cluster doesn't take any more since its"
+            + " feature gofka.version is at level 1: start it with the release of node new3";
+    assertEquals(sentence, reply(before).getRefusal().getMessage());
+    ApiException refused = assertThrows(ApiException.class, () -> onReply(answer));
+    assertEquals(sentence, refused.getMessage());
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION, refused.errorCode());
+    assertEquals(List.of(sentence), logged());
+    assertFalse(reply(before.toBuilder().setVersion(4).build()).hasRefusal());
+  }
+
+  @Test
+  void nextReleaseSpeaksTheVersionThatBothKnow() throws Exception {
+    assertWelcome(Limits.VERSION, Limits.VERSION + 1, Limits.VERSION);
+  }
+
+  @Test
+  void previousReleaseSpeaksItsOwnVersion() throws Exception {
+    assertWelcome(2, 2, 2);
+  }
+
+  private void assertWelcome(int least, int latest, int common) throws Exception {
+    HelloRequest other =
+        oldGreeting().toBuilder().setLeastVersion(least).setVersion(latest).build();
+    HelloReply reply = reply(other);
+    assertFalse(reply.hasRefusal());
+    assertEquals(Commands.all().size(), reply.getCommandsCount());
+    assertEquals(common, Greetings.commonVersion(other.getVersion()));
+    onReply(
+        oldAnswer().toBuilder().setLeastVersion(least).setVersion(latest).clearRefusal().build());
+  }
+}

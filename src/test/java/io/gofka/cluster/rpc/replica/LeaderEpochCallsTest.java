@@ -1,0 +1,98 @@
+package io.gofka.cluster.rpc.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.log.replica.FindLeaderEpochs;
+import io.gofka.log.replica.FindLeaderEpochs.Partition;
+import io.gofka.log.replica.ReplicaAddresses;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.Collections;
+import java.util.List;
+import java.util.UUID;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Broker 1 asks broker 2 for the leader epochs that it knows. */
+@Timeout(60)
+class LeaderEpochCallsTest {
+  private static final FindLeaderEpochs QUESTION =
+      new FindLeaderEpochs(
+          List.of(new Partition(new UUID(1, 2), 0), new Partition(new UUID(3, 4), 70_000)));
+
+  private final ReplicatingNode one = new ReplicatingNode(1, 10);
+  private final ReplicatingNode two = new ReplicatingNode(2, 11);
+
+  @BeforeEach
+  void meet() {
+    one.sees(ReplicatingNode.image(20, 1, List.of(one.registration(), two.registration())));
+    long deadlineNs = System.nanoTime() + 30_000_000_000L;
+    while (refusal(2, QUESTION).errorCode() == ErrorCode.BROKER_NOT_AVAILABLE) {
+      assertTrue(System.nanoTime() < deadlineNs, "there is no connection");
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    one.close();
+    two.close();
+  }
+
+  private List<Integer> ask(int brokerId, FindLeaderEpochs question) {
+    return one.node.ask(
+        ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE,
+        new FindLeaderEpochs.Elsewhere(brokerId, question));
+  }
+
+  private ApiException refusal(int brokerId, FindLeaderEpochs question) {
+    return assertThrows(ApiException.class, () -> ask(brokerId, question));
+  }
+
+  @Test
+  void leaderEpochsComeInTheOrderOfTheQuestion() {
+    two.node.serve(
+        ReplicaAddresses.FIND_LEADER_EPOCHS,
+        asked -> {
+          assertEquals(QUESTION, asked);
+          return Future.succeededFuture(List.of(7, FindLeaderEpochs.UNKNOWN));
+        });
+    assertEquals(List.of(7, FindLeaderEpochs.UNKNOWN), ask(2, QUESTION));
+  }
+
+  @Test
+  void brokerThatIsStillStartingGivesNoAnswer() {
+    assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, refusal(2, QUESTION).errorCode());
+  }
+
+  @Test
+  void silentBrokerIsNotWaitedForLong() {
+    two.node.serve(
+        ReplicaAddresses.FIND_LEADER_EPOCHS, asked -> Promise.<List<Integer>>promise().future());
+    long beganNs = System.nanoTime();
+    refusal(2, QUESTION);
+    long tookMs = (System.nanoTime() - beganNs) / 1_000_000;
+    assertTrue(tookMs >= LeaderEpochCalls.TIMEOUT_MS - 1, tookMs + " ms");
+  }
+
+  @Test
+  void brokerWithoutAnAddressCannotBeAsked() {
+    assertEquals(ErrorCode.BROKER_NOT_AVAILABLE, refusal(9, QUESTION).errorCode());
+  }
+
+  @Test
+  void questionAboutTooManyPartitionsIsRefused() {
+    two.node.serve(ReplicaAddresses.FIND_LEADER_EPOCHS, asked -> Future.succeededFuture(List.of()));
+    Partition partition = new Partition(new UUID(1, 2), 0);
+    FindLeaderEpochs large =
+        new FindLeaderEpochs(Collections.nCopies(FindLeaderEpochs.MAX_PARTITIONS + 1, partition));
+    ApiException refused = refusal(2, large);
+    assertEquals(ErrorCode.INVALID_REQUEST, refused.errorCode());
+    assertTrue(refused.getMessage().contains("10001"), refused.getMessage());
+  }
+}

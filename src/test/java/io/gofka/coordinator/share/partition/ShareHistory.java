@@ -1,0 +1,85 @@
+package io.gofka.coordinator.share.partition;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** What the members of a simulation have seen and done, and the promises about that. */
+final class ShareHistory {
+  /** A lock, as far as the member can rely on it without a renewal. */
+  record Held(long offset, String member, int leaderEpoch, long untilMs) {}
+
+  final Set<Long> accepted = new HashSet<>();
+  final Set<Long> rejected = new HashSet<>();
+  final Set<Long> deadLetters = new HashSet<>();
+
+  private final MemoryShareState state;
+  private final int limit;
+  private final Map<Long, TreeSet<Integer>> counts = new HashMap<>();
+  private final Map<Long, List<Held>> holders = new HashMap<>();
+  private final Map<Long, Integer> countWhenConfirmed = new HashMap<>();
+
+  ShareHistory(MemoryShareState state, int limit) {
+    this.state = state;
+    this.limit = limit;
+  }
+
+  void onDelivered(Held held, int count, long nowMs) {
+    long offset = held.offset();
+    assertTrue(count <= limit, () -> offset + " is delivered beyond its limit");
+    assertTrue(count <= state.deliveryCount(offset), () -> offset + " has an unstored count");
+    assertTrue(
+        counts.computeIfAbsent(offset, first -> new TreeSet<>()).add(count),
+        () -> offset + " is delivered twice with count " + count);
+    // An answer of a replaced leader may be late, but it can't be a new delivery.
+    assertTrue(
+        count <= countWhenConfirmed.getOrDefault(offset, limit),
+        () -> offset + " is delivered after a confirmed accept or reject");
+    List<Held> earlier = holders.computeIfAbsent(offset, first -> new ArrayList<>());
+    for (Held other : earlier) {
+      assertFalse(
+          other.leaderEpoch() == held.leaderEpoch() && other.untilMs() > nowMs,
+          () -> offset + " has two holders");
+    }
+    earlier.add(held);
+  }
+
+  /** The member no longer relies on its locks. */
+  void onDisconnected(String member) {
+    holders.values().forEach(all -> all.removeIf(held -> held.member().equals(member)));
+  }
+
+  void onReleased(long offset, String member) {
+    holders.get(offset).removeIf(held -> held.member().equals(member));
+  }
+
+  void onConfirmed(long offset) {
+    countWhenConfirmed.putIfAbsent(offset, state.deliveryCount(offset));
+  }
+
+  /**
+   * @param oneLeader then every stored count has been a delivery
+   */
+  void checkAllDone(long endOffset, boolean oneLeader) {
+    assertEquals(endOffset, state.startOffset, "the group has reached the end");
+    for (long offset = 0; offset < endOffset; offset++) {
+      String story = offset + " with the deliveries " + counts.get(offset);
+      assertTrue(accepted.contains(offset) || deadLetters.contains(offset), story + " is lost");
+      if (deadLetters.contains(offset) && !rejected.contains(offset)) {
+        assertEquals(limit, state.deliveryCount(offset), story + " is given up early");
+      }
+      if (oneLeader) {
+        TreeSet<Integer> all = counts.get(offset);
+        assertEquals(all.last(), all.size(), story + " has lost a delivery");
+      }
+    }
+  }
+}

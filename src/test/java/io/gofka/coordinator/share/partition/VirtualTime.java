@@ -1,0 +1,61 @@
+package io.gofka.coordinator.share.partition;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.Clock;
+import java.util.Comparator;
+import java.util.PriorityQueue;
+
+/** One thread's timers and clock, for tests that decide when time passes. */
+final class VirtualTime implements Scheduler, Clock {
+  static final long FIRST_TIMESTAMP_MS = 1_000_000_000;
+
+  /** A loop without a timer would never let the time pass. */
+  private static final int MAX_ACTIONS_AT_ONCE = 100_000;
+
+  private record Timer(long atMs, long id, Runnable action) {}
+
+  private final PriorityQueue<Timer> timers =
+      new PriorityQueue<>(Comparator.comparingLong(Timer::atMs).thenComparingLong(Timer::id));
+  private long nowMs;
+  private long nextId;
+
+  @Override
+  public long after(long delayMs, Runnable action) {
+    timers.add(new Timer(nowMs + Math.max(1, delayMs), nextId, action));
+    return nextId++;
+  }
+
+  @Override
+  public void cancel(long timer) {
+    timers.removeIf(one -> one.id() == timer);
+  }
+
+  @Override
+  public void soon(Runnable action) {
+    timers.add(new Timer(nowMs, nextId++, action));
+  }
+
+  @Override
+  public long nowMs() {
+    return nowMs;
+  }
+
+  @Override
+  public long timestampMs() {
+    return FIRST_TIMESTAMP_MS + nowMs;
+  }
+
+  void pass(long durationMs) {
+    long untilMs = nowMs + durationMs;
+    int atOnce = 0;
+    while (!timers.isEmpty() && timers.peek().atMs() <= untilMs) {
+      Timer next = timers.poll();
+      atOnce = next.atMs() == nowMs ? atOnce + 1 : 0;
+      assertTrue(atOnce < MAX_ACTIONS_AT_ONCE, "a busy loop");
+      nowMs = next.atMs();
+      next.action().run();
+    }
+    nowMs = untilMs;
+  }
+}

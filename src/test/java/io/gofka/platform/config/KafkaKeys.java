@@ -1,0 +1,28 @@
+package io.gofka.platform.config;
+
+import java.util.List;
+import java.util.Set;
+
+/** The settings that Kafka has as well. */
+final class KafkaKeys {
+  /** Kafka takes them for a running broker only, and defines them apart from all others. */
+  static final Set<String> OF_RUNNING_BROKERS =
+      Set.of(
+          "leader.replication.throttled.rate",
+          "follower.replication.throttled.rate",
+          "replica.alter.log.dirs.io.max.bytes.per.second");
+
+  /** Kafka passes them to its authorizer without defining them. */
+  static final Set<String> OF_AUTHORIZER = Set.of("super.users", "allow.everyone.if.no.acl.found");
+
+  private KafkaKeys() {}
+
+  static List<ConfigKey> of(ConfigSet keys) {
+    return keys.keys().stream()
+        .filter(key -> !GofkaKeys.ALL.contains(key.name()))
+        .filter(key -> !DeadLetterKeys.ALL.contains(key.name()))
+        .filter(key -> !OF_AUTHORIZER.contains(key.name()))
+        .filter(key -> !OF_RUNNING_BROKERS.contains(key.name()))
+        .toList();
+  }
+}

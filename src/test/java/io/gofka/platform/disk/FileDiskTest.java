@@ -1,0 +1,114 @@
+package io.gofka.platform.disk;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.management.ThreadMXBean;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class FileDiskTest {
+  private static final String NAME = "0.log";
+
+  @TempDir Path root;
+  private FileDisk disk;
+
+  @BeforeEach
+  void create() {
+    disk = new FileDisk(root);
+  }
+
+  @Test
+  void readingAfterAWriteNotesNoTimeOfAccess() throws IOException {
+    DiskFile file = disk.open(NAME);
+    FileTime before = accessed();
+    file.write(Unpooled.wrappedBuffer(new byte[100]), 0, 100, 0);
+    file.read(ByteBuffer.allocate(100), 0);
+    file.release();
+    assertEquals(before, accessed());
+    FileTime future = FileTime.from(Instant.now().plus(Duration.ofDays(1)));
+    assertTrue(before.compareTo(future) > 0, before + ": reads after a write would be noted");
+  }
+
+  @Test
+  void openingAFileAgainLeavesItAlone() throws IOException {
+    disk.open(NAME).release();
+    Object changed = Files.getAttribute(root.resolve(NAME), "unix:ctime");
+    disk.open(NAME).release();
+    assertEquals(changed, Files.getAttribute(root.resolve(NAME), "unix:ctime"));
+  }
+
+  @Test
+  void largeContentOnTheHeapIsWrittenAndReadWhole() throws IOException {
+    byte[] written = new byte[3 * FileHandle.HEAP_SLICE_BYTES + 11];
+    new Random(1).nextBytes(written);
+    int before = 7;
+    try (DiskFile file = disk.openToWrite("large")) {
+      file.write(Unpooled.wrappedBuffer(written), 5, written.length - 5, before);
+      assertEquals(before + written.length - 5, file.size());
+
+      ByteBuffer into = ByteBuffer.allocate(written.length + 100).position(5);
+      file.read(into, before);
+      assertEquals(written.length, into.position());
+      assertArrayEquals(
+          Arrays.copyOfRange(written, 5, written.length),
+          Arrays.copyOfRange(into.array(), 5, written.length));
+      file.read(into, file.size());
+      assertEquals(written.length, into.position(), "there is nothing behind the end");
+
+      ByteBuffer limited = ByteBuffer.allocate(FileHandle.HEAP_SLICE_BYTES + 1);
+      file.read(limited, before);
+      assertEquals(0, limited.remaining());
+    }
+  }
+
+  @Test
+  void fileThatMayNotBeWrittenIsOpenedToReadButNotToWrite() throws IOException {
+    disk.createFolder("folder"); // A folder can't be written like a file, not even by root.
+    disk.open("folder").release();
+    assertThrows(IOException.class, () -> disk.openToWrite("folder"));
+  }
+
+  @Test
+  void folderThatIsMissingOrAFileHasNoNames() throws IOException {
+    disk.write(NAME, new byte[1]);
+    assertEquals(List.of(), disk.list("missing"));
+    assertEquals(List.of(), disk.list(NAME));
+    assertEquals(List.of(NAME), disk.list(Disk.ROOT));
+  }
+
+  /** A snapshot of the metadata may take a large part of the heap. */
+  @Test
+  void contentIsReadIntoMemoryOnce() throws IOException {
+    byte[] written = new byte[8 << 20];
+    new Random(1).nextBytes(written);
+    disk.write(NAME, written);
+    disk.readStart(NAME, 1); // Loads what it needs.
+    ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    long before = thread.getCurrentThreadAllocatedBytes();
+    byte[] read = disk.readStart(NAME, Integer.MAX_VALUE).orElseThrow();
+    long allocated = thread.getCurrentThreadAllocatedBytes() - before;
+    assertArrayEquals(written, read);
+    assertTrue(allocated < written.length * 3L / 2, allocated + " bytes");
+  }
+
+  private FileTime accessed() throws IOException {
+    return Files.readAttributes(root.resolve(NAME), BasicFileAttributes.class).lastAccessTime();
+  }
+}

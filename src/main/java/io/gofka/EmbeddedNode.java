@@ -1,5 +1,6 @@
 package io.gofka;
 
+import io.gofka.common.Loggers;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.RunningNode;
 import io.gofka.node.StartException;
@@ -13,7 +14,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A node inside another program. It never ends the process, has no shutdown hook, and logs with
@@ -55,7 +55,7 @@ public final class EmbeddedNode implements AutoCloseable {
   }
 
   private static EmbeddedNode start(NodeConfig config) throws InterruptedException {
-    Logger log = LoggerFactory.getLogger(EmbeddedNode.class);
+    Logger log = Loggers.of(EmbeddedNode.class);
     config.notes().forEach(log::warn);
     config.interpretations().forEach(log::info);
     CompletableFuture<GofkaNode> starting =

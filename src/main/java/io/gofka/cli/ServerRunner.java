@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import io.gofka.common.Loggers;
 import io.gofka.node.NodeStarter;
 import io.gofka.node.RunningNode;
 import io.gofka.node.StartException;
@@ -18,7 +19,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs a node in this process: reads the configuration, starts the node, and stops it when the
@@ -96,7 +96,7 @@ public final class ServerRunner {
   }
 
   private OptionalInt start(NodeConfig config) {
-    Logger log = LoggerFactory.getLogger(ServerRunner.class);
+    Logger log = Loggers.of(ServerRunner.class);
     config.notes().forEach(log::warn);
     config.interpretations().forEach(log::info);
     try {

@@ -2,6 +2,7 @@ package io.gofka.dashboard;
 
 import io.gofka.chaos.demo.Processes;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.NodeLinks;
@@ -19,11 +20,10 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Answers the requests of browsers. The first one loads the dashboard. */
 public final class Dashboard implements Handler<HttpServerRequest> {
-  private static final Logger LOG = LoggerFactory.getLogger(Dashboard.class);
+  private static final Logger LOG = Loggers.of(Dashboard.class);
 
   private final Vertx vertx;
   private final Bus bus;

@@ -1,12 +1,12 @@
 package io.gofka.node;
 
+import io.gofka.common.Loggers;
 import io.vertx.core.VertxException;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs which event blocks a thread. Vert.x reports a thread as blocked also when it only waits for
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  * machine are reported at most every ten minutes.
  */
 final class BlockedThreadLog {
-  private static final Logger LOG = LoggerFactory.getLogger(BlockedThreadLog.class);
+  private static final Logger LOG = Loggers.of(BlockedThreadLog.class);
   private static final long BUSY_MACHINE_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
 
   /** How long a thread has waited for a processor since a time of {@link System#nanoTime}. */

@@ -2,6 +2,7 @@ package io.gofka.node;
 
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
+import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.GroupCoordinatorVerticle;
 import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.coordinator.share.deadletter.DeadLetterVerticle;
@@ -42,11 +43,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The broker of a node: its registration, log shards, coordinators and listeners. */
 final class NodeBroker {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeBroker.class);
+  private static final Logger LOG = Loggers.of(NodeBroker.class);
 
   /** A broker that is the only node needs no epoch: no other process can register under its id. */
   private static final long NO_BROKER_EPOCH = 0;

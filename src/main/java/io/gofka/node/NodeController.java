@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.common.Loggers;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.controller.ControllerVerticle;
 import io.gofka.metadata.image.ImageAddresses;
@@ -17,11 +18,10 @@ import io.gofka.node.config.ServerSettings;
 import io.vertx.core.Future;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A node's part in the quorum of controllers. */
 final class NodeController {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeController.class);
+  private static final Logger LOG = Loggers.of(NodeController.class);
 
   /** Number of heartbeats that a Raft leader sends within one election timeout. */
   private static final int HEARTBEATS_PER_TIMEOUT = 5;

@@ -2,6 +2,7 @@ package io.gofka.node;
 
 import io.gofka.chaos.demo.Processes;
 import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.Dashboard;
 import io.gofka.dashboard.DashboardSettings;
@@ -30,14 +31,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts the HTTP server of a node, which has the dashboard, metrics and health checks. Without
  * that server, the node still reports to the dashboards of other nodes.
  */
 final class NodeHttp {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeHttp.class);
+  private static final Logger LOG = Loggers.of(NodeHttp.class);
 
   private final Vertx vertx;
   private final Bus bus;

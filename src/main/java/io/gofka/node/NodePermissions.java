@@ -2,6 +2,7 @@ package io.gofka.node;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.AclImage;
@@ -23,14 +24,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The one authorizer of a node. It follows the ACLs in the metadata on the control loop, and may be
  * asked on any thread.
  */
 final class NodePermissions {
-  private static final Logger LOG = LoggerFactory.getLogger(NodePermissions.class);
+  private static final Logger LOG = Loggers.of(NodePermissions.class);
 
   private final Vertx vertx;
   private final Bus bus;

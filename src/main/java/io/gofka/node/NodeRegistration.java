@@ -1,6 +1,7 @@
 package io.gofka.node;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
@@ -26,14 +27,13 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Registers this node with the active controller. Waits as long as there is none: a node must also
  * start while its cluster has temporarily lost the majority of its controllers.
  */
 final class NodeRegistration {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeRegistration.class);
+  private static final Logger LOG = Loggers.of(NodeRegistration.class);
 
   /** After refusals for this time, registration fails: another broker has the same name or id. */
   private static final long REGISTRATION_TIMEOUT_MS = 60_000;

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.common.Loggers;
 import io.gofka.platform.disk.FileReserve;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -8,14 +9,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Restores the reserved space on each disk, at the start and at an interval: a disk that was full
  * accepts records again as soon as there is free space, without a restart.
  */
 final class ReserveVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(ReserveVerticle.class);
+  private static final Logger LOG = Loggers.of(ReserveVerticle.class);
 
   private final Set<FileReserve> reserves;
   private final long intervalMs;

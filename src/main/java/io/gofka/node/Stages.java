@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.common.Loggers;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -9,14 +10,13 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.IntFunction;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The verticles of a node, in stages: a verticle may need those of earlier stages, but none of its
  * own. The stages stop in reverse order.
  */
 public final class Stages {
-  private static final Logger LOG = LoggerFactory.getLogger(Stages.class);
+  private static final Logger LOG = Loggers.of(Stages.class);
 
   private final EventLoops loops;
   private final Deque<List<EventLoops.Deployed>> stages = new ConcurrentLinkedDeque<>();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.EmbeddedNode;
 import io.gofka.Main;
+import io.gofka.common.Loggers;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** A real node whose heap is filled by its own process, which has no option to end then. */
 class MemoryWatchTest {
@@ -45,8 +45,7 @@ class MemoryWatchTest {
       try {
         kept = new Object[1 << 30];
       } catch (OutOfMemoryError caught) {
-        LoggerFactory.getLogger(Program.class)
-            .error("A task failed", new IllegalStateException(caught));
+        Loggers.of(Program.class).error("A task failed", new IllegalStateException(caught));
       }
     }
 

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.client.send.ForgottenSends;
+import io.gofka.common.Loggers;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
 import io.smallrye.mutiny.Uni;
@@ -17,7 +18,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Not in the package of the producer, whose own lines are never named as the caller. */
 @SuppressWarnings({"CheckReturnValue", "try"}) // To forget a send is the mistake.
@@ -34,7 +34,7 @@ class ForgottenSendsTest {
                 throw new IllegalArgumentException(text);
               });
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger(ForgottenSends.class);
+  private final Logger logger = (Logger) Loggers.of(ForgottenSends.class);
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
   // Nobody answers there, which doesn't matter for what isn't sent.
   private final Gofka kafka = Gofka.connect("127.0.0.1:1");
@@ -102,7 +102,7 @@ class ForgottenSendsTest {
     public static void main(String[] args) {
       ListAppender<ILoggingEvent> log = new ListAppender<>();
       log.start();
-      ((Logger) LoggerFactory.getLogger(ForgottenSends.class)).addAppender(log);
+      ((Logger) Loggers.of(ForgottenSends.class)).addAppender(log);
       Gofka kafka = Gofka.connect("127.0.0.1:1");
       kafka.send(ORDERS.record("x"));
       while (log.list.isEmpty()) { // The test has a time limit.

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.gofka.common.Loggers;
 import io.gofka.node.WaitHistory.Sample;
 import io.gofka.node.WaitHistory.Waits;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
@@ -21,12 +22,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class BlockedThreadLogTest {
   private static final long LIMIT_MS = 2_000;
 
-  private final Logger logger = (Logger) LoggerFactory.getLogger(BlockedThreadLog.class);
+  private final Logger logger = (Logger) Loggers.of(BlockedThreadLog.class);
   private final ListAppender<ILoggingEvent> told = new ListAppender<>();
   private final Thread thread = Thread.currentThread();
   private Waits waits = Waits.NONE;

@@ -7,13 +7,13 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.gofka.common.Loggers;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 class EventLoopsTest {
   private static final int LIMIT_SECONDS = 60;
@@ -31,7 +31,7 @@ class EventLoopsTest {
           }
         };
     appender.start();
-    Logger logger = (Logger) LoggerFactory.getLogger(BlockedThreadLog.class);
+    Logger logger = (Logger) Loggers.of(BlockedThreadLog.class);
     logger.setAdditive(false);
     logger.addAppender(appender);
     System.setProperty(EventLoops.BLOCKED_MS, "50");

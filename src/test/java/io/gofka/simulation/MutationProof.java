@@ -14,20 +14,10 @@ final class MutationProof {
   /** Within so many seeds each mutant must be found. */
   static final int SEEDS = 500;
 
-  private static final Set<String> CONTROLLERS =
-      Set.of("io.gofka.metadata.raft", "io.gofka.metadata", "io.gofka.simulation");
+  private static final Set<String> CONTROLLERS = Set.of("io.gofka.metadata", "io.gofka.simulation");
 
   private static final Set<String> CLUSTERS =
-      Set.of(
-          "io.gofka.metadata.raft",
-          "io.gofka.metadata",
-          "io.gofka.log.replica",
-          "io.gofka.log",
-          "io.gofka.coordinator.runtime",
-          "io.gofka.coordinator.group",
-          "io.gofka.coordinator.share",
-          "io.gofka.coordinator.transaction",
-          "io.gofka.simulation");
+      Set.of("io.gofka.metadata", "io.gofka.log", "io.gofka.coordinator", "io.gofka.simulation");
 
   private MutationProof() {}
 

@@ -10,6 +10,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.gofka.broker.api.group.FindCoordinatorHandler;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
+import io.gofka.common.Loggers;
 import io.gofka.support.InLongRuns;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Uni;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.LoggerFactory;
 
 /** A cluster without transactions, as after an upgrade, says how to get them. */
 @InLongRuns
@@ -69,7 +69,7 @@ class TransactionsSwitchedOffTest {
           }
         };
     appender.start();
-    Logger log = (Logger) LoggerFactory.getLogger(FindCoordinatorHandler.class);
+    Logger log = (Logger) Loggers.of(FindCoordinatorHandler.class);
     log.setLevel(Level.INFO);
     log.addAppender(appender);
     Map<String, Object> settings =

@@ -9,6 +9,7 @@ import io.gofka.broker.network.MeasureTraffic.Connected;
 import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.ReadableRegion;
 import io.gofka.platform.quota.RequestQuota;
@@ -34,7 +35,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One client's connection: requests come in as frames, responses go out in the order of their
@@ -46,7 +46,7 @@ import org.slf4j.LoggerFactory;
  */
 @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel: see onClosed.
 final class ClientConnection implements RequestMemory.Reader, FrameDecoder.Owner {
-  private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
+  private static final Logger LOG = Loggers.of(ClientConnection.class);
 
   /**
    * Responses that were handed to the socket and that the client has not taken yet, bytes of files

@@ -9,6 +9,7 @@ import io.gofka.broker.network.ConnectionQuota.Queued;
 import io.gofka.broker.network.ConnectionQuota.Refused;
 import io.gofka.broker.network.ConnectionQuota.RoomWanted;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.platform.quota.ClientQuotas;
 import io.netty.channel.Channel;
 import io.vertx.core.Context;
@@ -26,14 +27,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Admits connections to those listeners of a node that share their limits. Shell of {@link
  * ConnectionQuota}: it runs on one event loop, and is called by listeners on any loop.
  */
 public final class ConnectionGate {
-  private static final Logger LOG = LoggerFactory.getLogger(ConnectionGate.class);
+  private static final Logger LOG = Loggers.of(ConnectionGate.class);
 
   /**
    * When there is no connection to close for a new one, the next look for one is after this time.

@@ -4,6 +4,7 @@ import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.api.LogLimiter;
 import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.platform.quota.RequestQuota;
 import io.gofka.platform.security.tls.ServerTls;
@@ -33,7 +34,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A Kafka listener on one data loop. Every data loop has one for each listener; they share the
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * (within {@link #DRAIN_TIMEOUT_MS}), and closes the connections.
  */
 public final class KafkaServerVerticle extends VerticleBase implements ConnectionGate.Server {
-  private static final Logger LOG = LoggerFactory.getLogger(KafkaServerVerticle.class);
+  private static final Logger LOG = Loggers.of(KafkaServerVerticle.class);
 
   /** How long requests that were read may take when the verticle stops. */
   static final long DRAIN_TIMEOUT_MS = 2_000;

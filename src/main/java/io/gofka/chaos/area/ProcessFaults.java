@@ -2,6 +2,7 @@ package io.gofka.chaos.area;
 
 import io.gofka.chaos.demo.Processes;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -11,14 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Nodes of a demo cluster that are killed or paused on purpose: one such fault for each node. When
  * its time is over, the node is started again or resumed.
  */
 final class ProcessFaults {
-  private static final Logger LOG = LoggerFactory.getLogger(ProcessFaults.class);
+  private static final Logger LOG = Loggers.of(ProcessFaults.class);
   private static final int MAX_TRIES = 5;
   private static final long RETRY_MS = 1_000;
 

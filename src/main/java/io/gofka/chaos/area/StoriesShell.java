@@ -3,6 +3,7 @@ package io.gofka.chaos.area;
 import io.gofka.chaos.story.Moment;
 import io.gofka.chaos.story.Story;
 import io.gofka.client.connection.Relay;
+import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
@@ -22,7 +23,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Begins faults in the name of somebody and writes the story of each. The node that was asked for
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * looks.
  */
 final class StoriesShell {
-  private static final Logger LOG = LoggerFactory.getLogger(StoriesShell.class);
+  private static final Logger LOG = Loggers.of(StoriesShell.class);
 
   static final int MAX_STORIES = 8;
   private static final long TICK_MS = 250;

@@ -3,6 +3,7 @@ package io.gofka.chaos.fault;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
@@ -11,11 +12,10 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Begins and ends the faults of this node. Shell of {@link FaultList}, on the control loop. */
 public final class FaultVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(FaultVerticle.class);
+  private static final Logger LOG = Loggers.of(FaultVerticle.class);
 
   private final Bus bus;
   private final DiskFaults disks;

@@ -7,6 +7,7 @@ import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicPartition;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import io.vertx.core.Future;
@@ -20,14 +21,13 @@ import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the topics that the producers of this node write to, without a group, and tells the checker
  * of each record.
  */
 final class CheckShell {
-  private static final Logger LOG = LoggerFactory.getLogger(CheckShell.class);
+  private static final Logger LOG = Loggers.of(CheckShell.class);
 
   /** Records that were acknowledged before this time should have been read. */
   private static final long LATE_MS = 2_000;

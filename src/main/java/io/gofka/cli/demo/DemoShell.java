@@ -5,6 +5,7 @@ import io.gofka.chaos.demo.FileDemoFolder;
 import io.gofka.chaos.demo.FreePorts;
 import io.gofka.chaos.demo.ProcessesShell;
 import io.gofka.cli.ServerRunner;
+import io.gofka.common.Loggers;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.StartException;
 import io.gofka.node.config.NodeConfigReader;
@@ -21,14 +22,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Everything that a demo needs: its folder, the processes of its nodes, and in this process the
  * visualizer. {@link #close} leaves nothing.
  */
 final class DemoShell implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(DemoShell.class);
+  private static final Logger LOG = Loggers.of(DemoShell.class);
 
   private static final long PAGE_SECONDS = 180;
   private static final long CLEAN_END_SECONDS = 8;

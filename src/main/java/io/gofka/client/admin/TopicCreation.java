@@ -7,6 +7,7 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.CreatePartitionsRequest;
 import io.gofka.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
@@ -23,14 +24,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates topics and partitions that aren't there. Each method may run several times at once, here
  * and in other programs: who is late finds what the first one has created.
  */
 final class TopicCreation {
-  private static final Logger LOG = LoggerFactory.getLogger(TopicCreation.class);
+  private static final Logger LOG = Loggers.of(TopicCreation.class);
 
   /** Since this version, brokers know what their default is. */
   private static final int WITH_DEFAULT_REPLICAS = 4;

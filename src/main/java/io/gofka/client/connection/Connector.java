@@ -6,6 +6,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ConnectionFailure;
 import io.gofka.common.HostNames;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.TlsFailure;
 import io.vertx.core.Future;
 import io.vertx.core.internal.CloseFuture;
@@ -21,14 +22,13 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens connections to the nodes of a cluster, with pauses after failures. Confined to the client's
  * event loop.
  */
 final class Connector {
-  private static final Logger LOG = LoggerFactory.getLogger(Connector.class);
+  private static final Logger LOG = Loggers.of(Connector.class);
 
   private final Outage outage = new Outage();
   private final ClientLoop loop;

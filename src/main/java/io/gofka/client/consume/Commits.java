@@ -5,20 +5,20 @@ import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.HandlerTask;
 import io.gofka.client.consume.order.PartitionStay;
 import io.gofka.client.group.StartingPoint;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Commits how far the partitions of a consumer are done, one request after the other, so that an
  * older offset never replaces a newer one. Confined to the client's event loop.
  */
 final class Commits implements Committing {
-  private static final Logger LOG = LoggerFactory.getLogger(Commits.class);
+  private static final Logger LOG = Loggers.of(Commits.class);
   private static final long WARN_EVERY_MS = 60_000;
 
   private final String group;

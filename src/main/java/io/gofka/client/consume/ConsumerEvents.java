@@ -9,17 +9,17 @@ import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.ApiException;
+import io.gofka.common.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Logs what happens to a consumer, and tells its listener on the context of the handlers. */
 final class ConsumerEvents {
-  private static final Logger LOG = LoggerFactory.getLogger(ConsumerEvents.class);
+  private static final Logger LOG = Loggers.of(ConsumerEvents.class);
 
   private final ClientLoop loop;
   private final String name;

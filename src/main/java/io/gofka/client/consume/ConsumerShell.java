@@ -16,6 +16,7 @@ import io.gofka.client.group.MemberListener;
 import io.gofka.client.group.StartingPoint;
 import io.gofka.client.value.Place;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,14 +31,13 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One consumer: its member of the group, its fetcher and its handlers, around the decisions of
  * {@link Consumption}. Confined to the client's event loop.
  */
 final class ConsumerShell implements Shell, MemberListener, FetchListener {
-  private static final Logger LOG = LoggerFactory.getLogger(ConsumerShell.class);
+  private static final Logger LOG = Loggers.of(ConsumerShell.class);
 
   private static final long TICK_MS = 1_000;
   private static final long NO_TIMER = -1;

@@ -5,19 +5,19 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.consume.order.Task;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.Loggers;
 import io.smallrye.mutiny.Uni;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends records that are given up to their topic, each as a {@link DeadLetter}. Such a record is
  * done only once its copy is stored.
  */
 final class DeadLetters implements Handlers {
-  private static final Logger LOG = LoggerFactory.getLogger(DeadLetters.class);
+  private static final Logger LOG = Loggers.of(DeadLetters.class);
 
   /** Stores a letter, and turns the failure of that by a function. */
   @FunctionalInterface

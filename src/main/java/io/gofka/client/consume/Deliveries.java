@@ -3,6 +3,7 @@ package io.gofka.client.consume;
 import io.gofka.client.Delivery;
 import io.gofka.client.consume.order.Task;
 import io.gofka.client.queue.AckType;
+import io.gofka.common.Loggers;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.Optional;
@@ -10,14 +11,13 @@ import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Hands records to a subscriber, on its context: as many as it asks for, each until it is
  * acknowledged.
  */
 final class Deliveries<T> implements Handlers {
-  private static final Logger LOG = LoggerFactory.getLogger(Deliveries.class);
+  private static final Logger LOG = Loggers.of(Deliveries.class);
 
   private final Subscriber<? super Delivery<T>> subscriber;
   private final Items<T> items;

@@ -7,6 +7,7 @@ import io.gofka.client.consume.order.Consumption;
 import io.gofka.client.consume.order.PartitionStay;
 import io.gofka.client.group.StartingPoint;
 import io.gofka.client.value.Place;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.List;
@@ -15,14 +16,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Where a consumer goes on in its partitions: where the group says, where the user wants, or, when
  * a log no longer has that offset, where it can. Confined to the client's event loop.
  */
 final class Positions {
-  private static final Logger LOG = LoggerFactory.getLogger(Positions.class);
+  private static final Logger LOG = Loggers.of(Positions.class);
   private static final long RETRY_MS = 1_000;
 
   private final ClientLoop loop;

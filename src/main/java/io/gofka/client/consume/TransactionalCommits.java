@@ -23,6 +23,7 @@ import io.gofka.client.transaction.Transaction;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
@@ -37,14 +38,13 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs {@link TransactionCycle}: commits the offsets of a consumer in the transactions in which its
  * handlers send. Confined to the client's event loop.
  */
 final class TransactionalCommits implements Committing {
-  private static final Logger LOG = LoggerFactory.getLogger(TransactionalCommits.class);
+  private static final Logger LOG = Loggers.of(TransactionalCommits.class);
   private static final long NO_TIMER = -1;
 
   /** Time to abort what is open when the consumer has stopped. */

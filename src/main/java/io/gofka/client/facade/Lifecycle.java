@@ -3,6 +3,7 @@ package io.gofka.client.facade;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Verticles;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.AsyncResult;
@@ -19,14 +20,13 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongFunction;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Closes a client, once: its consumers, whose handlers may still send; then its producer; then its
  * connections, and the Vert.x that it has made. What isn't done in time is given up.
  */
 final class Lifecycle {
-  private static final Logger LOG = LoggerFactory.getLogger(Lifecycle.class);
+  private static final Logger LOG = Loggers.of(Lifecycle.class);
 
   /** Time for everything. */
   static final int CLOSE_MS = 30_000;

@@ -7,6 +7,7 @@ import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.connection.Verticles;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
 import io.vertx.core.Context;
@@ -20,7 +21,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads a range for one subscriber. Confined to the client's event loop, apart from {@link #begin}.
@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReadSubscription<T>
     implements SubscriberQueue.Source, RecordMixer.Source, FetchListener {
-  private static final Logger LOG = LoggerFactory.getLogger(ReadSubscription.class);
+  private static final Logger LOG = Loggers.of(ReadSubscription.class);
 
   /** How often the topic is asked for its partitions. */
   private static final long PARTITIONS_CHECK_MS = 10_000;

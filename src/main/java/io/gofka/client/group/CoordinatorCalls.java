@@ -9,6 +9,7 @@ import io.gofka.client.group.assign.Assignor;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.protocol.message.JoinGroupResponse;
 import io.gofka.protocol.message.SyncGroupResponse;
 import io.vertx.core.Future;
@@ -17,14 +18,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends the requests that a {@link MemberCore} wants, and tells it the answers. Each method returns
  * what the core decides then; its future always succeeds.
  */
 final class CoordinatorCalls {
-  private static final Logger LOG = LoggerFactory.getLogger(CoordinatorCalls.class);
+  private static final Logger LOG = Loggers.of(CoordinatorCalls.class);
 
   private final CoordinatorLink coordinator;
   private final MemberRequests requests;

@@ -7,6 +7,7 @@ import io.gofka.client.group.MemberEffect.ReleaseInstanceId;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ConsumerGroupDescribeRequest;
@@ -24,14 +25,13 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends the requests that an {@link EpochMemberCore} wants, and tells it the answers. The core
  * knows topics by name and the coordinator by id; this class translates.
  */
 final class EpochCalls {
-  private static final Logger LOG = LoggerFactory.getLogger(EpochCalls.class);
+  private static final Logger LOG = Loggers.of(EpochCalls.class);
 
   private static final int LEAVE_EPOCH = -1;
 

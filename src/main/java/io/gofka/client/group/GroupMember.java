@@ -19,6 +19,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -34,7 +35,6 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One member of a consumer group: joins, sends heartbeats, gives partitions away and commits
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * this class carries it out.
  */
 public final class GroupMember {
-  private static final Logger LOG = LoggerFactory.getLogger(GroupMember.class);
+  private static final Logger LOG = Loggers.of(GroupMember.class);
 
   private static final int RETRY_MS = 100;
 

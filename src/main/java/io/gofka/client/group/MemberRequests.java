@@ -12,6 +12,7 @@ import io.gofka.client.group.assign.Assignor;
 import io.gofka.client.group.assign.Subscriber;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.WireException;
 import io.gofka.protocol.message.HeartbeatRequest;
@@ -33,11 +34,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The requests of one member to its coordinator, in all versions, and what the answers say. */
 final class MemberRequests {
-  private static final Logger LOG = LoggerFactory.getLogger(MemberRequests.class);
+  private static final Logger LOG = Loggers.of(MemberRequests.class);
 
   /** Kafka's brokers don't take longer ones. */
   private static final int MAX_REASON_CHARS = 255;

@@ -2,6 +2,7 @@ package io.gofka.client.group;
 
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.group.assign.Subscriber;
+import io.gofka.common.Loggers;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -9,14 +10,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Looks again and again whether there are topics or partitions that a member, or the group that it
  * leads, doesn't consume yet.
  */
 final class TopicWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(TopicWatch.class);
+  private static final Logger LOG = Loggers.of(TopicWatch.class);
 
   private static final int INTERVAL_MS = 5_000;
 

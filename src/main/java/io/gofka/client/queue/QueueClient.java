@@ -11,6 +11,7 @@ import io.gofka.client.group.SubscribedTopics;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
@@ -29,14 +30,13 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What the consumer of a queue needs of the cluster: membership, the leaders of its partitions, and
  * a connection to each of them. Confined to the client's event loop.
  */
 public final class QueueClient {
-  private static final Logger LOG = LoggerFactory.getLogger(QueueClient.class);
+  private static final Logger LOG = Loggers.of(QueueClient.class);
 
   /** How often topics and leaders are asked for. */
   private static final int LOOK_MS = 5_000;

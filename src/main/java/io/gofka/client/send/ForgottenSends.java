@@ -2,6 +2,7 @@ package io.gofka.client.send;
 
 import io.gofka.client.value.RecordToSend;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import java.lang.StackWalker.StackFrame;
 import java.lang.ref.Cleaner;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds sends without a subscriber, which send nothing.
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * logged when the garbage collector finds that it never had one.
  */
 public final class ForgottenSends implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(ForgottenSends.class);
+  private static final Logger LOG = Loggers.of(ForgottenSends.class);
   private static final boolean DEBUG = Boolean.getBoolean("gofka.client.debug");
 
   /** Of one handler call; those that it creates beyond are not watched. */

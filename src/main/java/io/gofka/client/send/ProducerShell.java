@@ -16,6 +16,7 @@ import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.ProduceResponse;
 import io.gofka.protocol.message.ProduceResponse.NodeEndpoint;
@@ -31,14 +32,13 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs {@link ProducerCore} on the client's event loop: brings it records and answers, sends its
  * requests, sets its timer.
  */
 final class ProducerShell {
-  private static final Logger LOG = LoggerFactory.getLogger(ProducerShell.class);
+  private static final Logger LOG = Loggers.of(ProducerShell.class);
   private static final long NO_TIMER = -1;
 
   /** Sends that wait for room in the buffer may fill this part of the heap, an eighth. */

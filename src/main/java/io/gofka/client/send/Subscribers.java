@@ -1,6 +1,7 @@
 package io.gofka.client.send;
 
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.common.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
 import java.util.ArrayList;
@@ -8,11 +9,10 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.function.ObjIntConsumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Brings answers to the Vert.x contexts of the subscribers: one task for each batch and thread. */
 final class Subscribers {
-  private static final Logger LOG = LoggerFactory.getLogger(Subscribers.class);
+  private static final Logger LOG = Loggers.of(Subscribers.class);
 
   private final ClientLoop loop;
 

@@ -5,13 +5,13 @@ import io.gofka.client.SentRecord;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.vertx.core.Context;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Sends records for whose answers nobody waits: failures are logged. */
 final class UnwatchedSends {
-  private static final Logger LOG = LoggerFactory.getLogger(UnwatchedSends.class);
+  private static final Logger LOG = Loggers.of(UnwatchedSends.class);
 
   private final ProducerShell shell;
   private final LogPace pace = new LogPace();

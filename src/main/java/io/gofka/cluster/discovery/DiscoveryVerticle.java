@@ -4,6 +4,7 @@ import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.FoundNode;
 import io.gofka.common.FoundNodes;
+import io.gofka.common.Loggers;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
@@ -17,7 +18,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds other nodes by Hazelcast, and announces them as {@link PlatformAddresses#NODES_FOUND}. Its
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * has no address yet, it tries again.
  */
 public final class DiscoveryVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(DiscoveryVerticle.class);
+  private static final Logger LOG = Loggers.of(DiscoveryVerticle.class);
 
   private static final long FIRST_PAUSE_MS = 500;
   private static final long LONGEST_PAUSE_MS = 15_000;

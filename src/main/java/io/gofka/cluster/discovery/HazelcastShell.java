@@ -13,6 +13,7 @@ import com.hazelcast.logging.LogEvent;
 import com.hazelcast.logging.Logger;
 import io.gofka.cluster.discovery.SeenNodes.Member;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
@@ -24,14 +25,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.logging.Level;
 import java.util.stream.Collectors;
-import org.slf4j.LoggerFactory;
 
 /**
  * The member of a Hazelcast cluster that stands for this node. Used once; {@link #start} and {@link
  * #stop} block, and may be called by different threads.
  */
 final class HazelcastShell {
-  private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(HazelcastShell.class);
+  private static final org.slf4j.Logger LOG = Loggers.of(HazelcastShell.class);
 
   /** One error of Hazelcast is logged in this time: it may repeat one thousands of times. */
   private static final long ERROR_INTERVAL_MS = 60_000;

@@ -5,6 +5,7 @@ import com.hazelcast.spi.discovery.DiscoveryNode;
 import com.hazelcast.spi.discovery.SimpleDiscoveryNode;
 import com.hazelcast.spi.discovery.integration.DiscoveryService;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells Hazelcast where to look: at all addresses of the configured names, which are resolved each
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * clouds.
  */
 final class NamesService implements DiscoveryService {
-  private static final Logger LOG = LoggerFactory.getLogger(NamesService.class);
+  private static final Logger LOG = Loggers.of(NamesService.class);
 
   private final Places places;
 

@@ -9,6 +9,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ImageAddresses;
@@ -26,7 +27,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The greeting that begins every connection between two nodes, and the checks that decide whether
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * of both nodes.
  */
 public final class Greetings {
-  private static final Logger LOG = LoggerFactory.getLogger(Greetings.class);
+  private static final Logger LOG = Loggers.of(Greetings.class);
 
   /** Header of a greeting; see {@code Hello} in {@code node.proto}. */
   private static final String PURPOSE = "gofka-purpose";

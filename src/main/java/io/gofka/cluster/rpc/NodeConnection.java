@@ -10,6 +10,7 @@ import io.gofka.common.ConnectionFailure;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostNames;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.raft.NodeStatus;
 import io.netty.channel.ConnectTimeoutException;
@@ -43,14 +44,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * An open connection to another node, after the greeting. It is pinged regularly and closed when a
  * ping has no answer.
  */
 public final class NodeConnection {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeConnection.class);
+  private static final Logger LOG = Loggers.of(NodeConnection.class);
 
   private static final String NO_ANSWER = "no answer in ";
   private static final Buffer PING = Buffer.buffer("are you?");

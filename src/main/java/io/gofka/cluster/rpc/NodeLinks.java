@@ -3,6 +3,7 @@ package io.gofka.cluster.rpc;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.PeerAddresses;
@@ -15,11 +16,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One {@link PeerLink} for each other node. */
 public final class NodeLinks {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeLinks.class);
+  private static final Logger LOG = Loggers.of(NodeLinks.class);
 
   private final Bus bus;
   private final NodeDialer dialer;

@@ -8,6 +8,7 @@ import io.gofka.cluster.rpc.proto.HelloRequest;
 import io.gofka.cluster.rpc.proto.ProofReply;
 import io.gofka.cluster.rpc.proto.ProofRequest;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.common.Role;
 import io.gofka.metadata.raft.NodeStatus;
@@ -35,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Accepts connections from other nodes. With a secret, the greeting is answered only after its
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * time.
  */
 public final class NodeServer {
-  private static final Logger LOG = LoggerFactory.getLogger(NodeServer.class);
+  private static final Logger LOG = Loggers.of(NodeServer.class);
 
   private static final Set<String> CONTENT_TYPES =
       Set.of("application/grpc", "application/grpc+proto");

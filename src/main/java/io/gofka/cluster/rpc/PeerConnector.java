@@ -5,10 +5,10 @@ import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a connection to one node open, from the first request for it on.
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * same pauses. CLOSED is final.
  */
 final class PeerConnector {
-  private static final Logger LOG = LoggerFactory.getLogger(PeerConnector.class);
+  private static final Logger LOG = Loggers.of(PeerConnector.class);
 
   /**
    * Pauses before the first attempts after a connection broke, in ms. There are several because a

@@ -22,6 +22,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.share.ShareAddresses;
@@ -46,14 +47,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The gRPC server and clients of this node. Runs on the control loop; only deployed when there are
  * other nodes, so that a single node loads none of these classes.
  */
 public final class RpcVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(RpcVerticle.class);
+  private static final Logger LOG = Loggers.of(RpcVerticle.class);
 
   private final Bus bus;
   private final RpcSettings settings;

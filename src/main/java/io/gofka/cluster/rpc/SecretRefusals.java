@@ -6,18 +6,18 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.Uuids;
 import java.util.HashMap;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The sentences about nodes without the right secret or certificate. Each is logged once a minute
  * for one address, however often a node or a stranger tries.
  */
 final class SecretRefusals {
-  private static final Logger LOG = LoggerFactory.getLogger(SecretRefusals.class);
+  private static final Logger LOG = Loggers.of(SecretRefusals.class);
 
   private static final long REPEAT_MS = 60_000;
   private static final int MAX_LINES_PER_REPEAT = 100;

@@ -2,6 +2,7 @@ package io.gofka.coordinator.runtime;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
@@ -37,14 +38,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One partition of a coordinator's topic as the coordinator reads and writes it: over the bus, from
  * the log shard that owns it. Part of {@link PartitionCoordinatorShell}.
  */
 final class CoordinatorLogShell<R> {
-  private static final Logger LOG = LoggerFactory.getLogger(CoordinatorLogShell.class);
+  private static final Logger LOG = Loggers.of(CoordinatorLogShell.class);
 
   /**
    * Maximum size of one read while loading. The event loop serves other coordinators and the votes

@@ -5,6 +5,7 @@ import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HeapShare;
+import io.gofka.common.Loggers;
 import io.gofka.common.MovableClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.LogShards;
@@ -32,7 +33,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One kind of coordinator on this broker: serves the keys (groups, transactional ids) whose
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * @param <M> what is loaded for each partition
  */
 public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(CoordinatorVerticle.class);
+  private static final Logger LOG = Loggers.of(CoordinatorVerticle.class);
 
   /** How long a stop waits for an append, whose replicas may not answer. */
   private static final long MAX_APPEND_WAIT_MS = 1_000;

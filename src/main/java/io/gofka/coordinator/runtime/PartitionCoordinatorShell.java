@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.runtime.CoordinatorCore.Request;
 import io.gofka.coordinator.runtime.Effect.Answer;
@@ -35,7 +36,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The coordinator of one partition that this broker leads: loads the log into a state machine, then
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
  * belongs to at most one producer, so each write of a transaction and each marker is sent alone.
  */
 final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
-  private static final Logger LOG = LoggerFactory.getLogger(PartitionCoordinatorShell.class);
+  private static final Logger LOG = Loggers.of(PartitionCoordinatorShell.class);
 
   /** No write is added to a batch of this size, because encoding must not block the event loop. */
   private static final int MAX_GATHERED_BYTES = 64 * 1024;

@@ -2,6 +2,7 @@ package io.gofka.coordinator.transaction;
 
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.log.message.ClaimTransactions;
 import io.gofka.log.message.ClaimTransactions.Claim;
@@ -33,7 +34,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Ends the orphaned transactions in the partitions that this broker leads: those for which no
@@ -53,7 +53,7 @@ import org.slf4j.LoggerFactory;
  * The second step takes it past them.
  */
 public final class OrphanVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(OrphanVerticle.class);
+  private static final Logger LOG = Loggers.of(OrphanVerticle.class);
   private static final int ROUND_MS = 2_000;
 
   private final Bus bus;

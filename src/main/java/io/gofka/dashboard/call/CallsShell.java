@@ -1,5 +1,6 @@
 package io.gofka.dashboard.call;
 
+import io.gofka.common.Loggers;
 import io.gofka.platform.security.audit.AuditEntry;
 import io.gofka.platform.security.audit.AuditLog;
 import io.vertx.core.Future;
@@ -15,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers calls: those that come over the event bus at {@link Call#PREFIX} and the call's name, and
@@ -44,7 +44,7 @@ public final class CallsShell {
           "allows",
           "host");
 
-  private static final Logger LOG = LoggerFactory.getLogger(CallsShell.class);
+  private static final Logger LOG = Loggers.of(CallsShell.class);
 
   private final Map<String, Call> calls = new LinkedHashMap<>();
 

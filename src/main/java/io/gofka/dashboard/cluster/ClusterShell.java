@@ -8,6 +8,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -34,14 +35,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** What this node knows of the cluster; collects the reports of all nodes while somebody looks. */
 public final class ClusterShell implements Cluster {
   /** Name of the passed call whose request is a {@link io.gofka.broker.network.RelayedRequest}. */
   public static final String KAFKA_REQUEST = "kafka.request";
 
-  private static final Logger LOG = LoggerFactory.getLogger(ClusterShell.class);
+  private static final Logger LOG = Loggers.of(ClusterShell.class);
 
   /** Time for which the reports go on after the last viewer has left, in case one comes back. */
   private static final long LINGER_MS = 2_000;

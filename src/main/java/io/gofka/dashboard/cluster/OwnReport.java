@@ -1,5 +1,6 @@
 package io.gofka.dashboard.cluster;
 
+import io.gofka.common.Loggers;
 import io.gofka.dashboard.feed.SharedParts;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -8,14 +9,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * This node's own report. Its sections are read side by side: one that takes long or fails is
  * missing after a while, and delays no other.
  */
 final class OwnReport {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnReport.class);
+  private static final Logger LOG = Loggers.of(OwnReport.class);
 
   /** A section that could not be read for so long is left out, beyond its usual interval. */
   static final long STALE_MS = 2_000;

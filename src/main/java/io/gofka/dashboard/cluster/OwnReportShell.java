@@ -3,6 +3,7 @@ package io.gofka.dashboard.cluster;
 import io.gofka.cluster.rpc.report.ReportAsked;
 import io.gofka.cluster.rpc.report.ReportFrame;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -14,14 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads this node's report while somebody looks, here or on another node, and sends it to the other
  * nodes that have asked. Each of them gets its next report only after it has asked for it.
  */
 final class OwnReportShell {
-  private static final Logger LOG = LoggerFactory.getLogger(OwnReportShell.class);
+  private static final Logger LOG = Loggers.of(OwnReportShell.class);
 
   /** Sections that take longer come with the next report. */
   private static final long PATIENCE_MS = 100;

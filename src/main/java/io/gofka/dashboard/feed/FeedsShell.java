@@ -1,6 +1,7 @@
 package io.gofka.dashboard.feed;
 
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
@@ -12,7 +13,6 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The clock of the open views: looks at their state, and tells what has changed. The messages are
@@ -22,7 +22,7 @@ public final class FeedsShell {
   /** Begin of the addresses that browsers may listen to. */
   public static final String PREFIX = Feeds.PREFIX;
 
-  private static final Logger LOG = LoggerFactory.getLogger(FeedsShell.class);
+  private static final Logger LOG = Loggers.of(FeedsShell.class);
 
   /** Time without a viewer after which the nodes stop reporting; reloading a page takes less. */
   private static final long LINGER_MS = 10_000;

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.web;
 
+import io.gofka.common.Loggers;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.CallsShell;
@@ -25,7 +26,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Connects browsers to the event bus: they may listen to views and send calls, and nothing else.
@@ -55,7 +55,7 @@ final class Bridge {
 
   private static final long CHECK_MS = 1_000;
 
-  private static final Logger LOG = LoggerFactory.getLogger(Bridge.class);
+  private static final Logger LOG = Loggers.of(Bridge.class);
 
   private final Vertx vertx;
   private final FeedsShell feeds;

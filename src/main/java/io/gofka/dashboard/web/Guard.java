@@ -1,6 +1,7 @@
 package io.gofka.dashboard.web;
 
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -9,11 +10,10 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Refuses requests that the dashboard's own page has not sent, and logs what is refused. */
 final class Guard {
-  private static final Logger LOG = LoggerFactory.getLogger(Guard.class);
+  private static final Logger LOG = Loggers.of(Guard.class);
 
   private final OwnPage page;
   private final RefusalLog lines = new RefusalLog();

@@ -1,10 +1,10 @@
 package io.gofka.log.disk;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import java.util.ArrayDeque;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether the disk is fast enough for writes on the event loop. Normally a write to the
@@ -33,7 +33,7 @@ public final class DiskPace {
    */
   static final int BUDGET_SHARE = 4;
 
-  private static final Logger LOG = LoggerFactory.getLogger(DiskPace.class);
+  private static final Logger LOG = Loggers.of(DiskPace.class);
 
   private final boolean hasDisk;
   private final ArrayDeque<Write> underWay = new ArrayDeque<>();

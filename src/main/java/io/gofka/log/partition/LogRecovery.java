@@ -1,6 +1,7 @@
 package io.gofka.log.partition;
 
 import io.gofka.common.HeapShare;
+import io.gofka.common.Loggers;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogCorruptException;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens a log from its folder, after a clean stop or a crash; for a worker.
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * little earlier: on a full disk, recovery may need that space for its own files.
  */
 public final class LogRecovery {
-  private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
+  private static final Logger LOG = Loggers.of(LogRecovery.class);
 
   private final Disk disk;
   private final String folder;

@@ -1,5 +1,6 @@
 package io.gofka.log.partition;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogCorruptException;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the segments of a log after a crash; for a worker.
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * LogCorruptException}, and nothing is changed.
  */
 final class SegmentRecovery {
-  private static final Logger LOG = LoggerFactory.getLogger(SegmentRecovery.class);
+  private static final Logger LOG = Loggers.of(SegmentRecovery.class);
 
   private final Disk disk;
   private final String folder;

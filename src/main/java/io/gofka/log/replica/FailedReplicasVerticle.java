@@ -1,5 +1,6 @@
 package io.gofka.log.replica;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.Commands;
@@ -18,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports replicas whose disk has failed to the active controller, so that other brokers lead their
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  * ISR and another broker is in that ISR too, or in the ELR.
  */
 public final class FailedReplicasVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(FailedReplicasVerticle.class);
+  private static final Logger LOG = Loggers.of(FailedReplicasVerticle.class);
 
   /** Pause before a report is repeated. */
   private static final long RETRY_MS = 2_000;

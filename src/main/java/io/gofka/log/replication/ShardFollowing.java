@@ -1,6 +1,7 @@
 package io.gofka.log.replication;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.Loggers;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FollowerReplica;
@@ -28,7 +29,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The follower side of a {@link LogShard}: carries out the decisions of {@link FollowerReplica} for
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * at a time; messages to a leader are sent together at the end of each event.
  */
 final class ShardFollowing {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardFollowing.class);
+  private static final Logger LOG = Loggers.of(ShardFollowing.class);
 
   /**
    * Received bytes that may wait to be appended; above this limit, the streams are paused. The

@@ -1,6 +1,7 @@
 package io.gofka.log.replication;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.partition.LogAppend;
 import io.gofka.log.replica.FollowerMessage;
@@ -20,7 +21,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The leader side of a {@link LogShard}: carries out the decisions of {@link LeaderReplica} for the
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * this delays them.
  */
 public final class ShardLeading {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardLeading.class);
+  private static final Logger LOG = Loggers.of(ShardLeading.class);
 
   /** Precision of the timeouts of waiting requests. */
   static final long DEADLINE_STEP_MS = 50;

@@ -1,5 +1,6 @@
 package io.gofka.log.replication;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.shard.LogShard;
@@ -11,7 +12,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the high watermarks of a shard's partitions for the next start, see {@link
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  * committed.
  */
 public final class ShardWatermarks {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardWatermarks.class);
+  private static final Logger LOG = Loggers.of(ShardWatermarks.class);
 
   /** By then, all shards have read the files of the previous run and written their own. */
   private static final int STORES_BEFORE_REMOVAL = 12;

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.log.partition.LogState;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.record.BatchValidator;
@@ -16,7 +17,6 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks appends: whether this broker may accept them now, and whether the records are valid for
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * turn of the event loop has taken long: no client can block the event loop by what it sends.
  */
 public final class AppendChecks {
-  private static final Logger LOG = LoggerFactory.getLogger(AppendChecks.class);
+  private static final Logger LOG = Loggers.of(AppendChecks.class);
 
   private static final short ACKS_ALL = -1;
 

@@ -2,20 +2,20 @@ package io.gofka.log.shard;
 
 import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.log.message.CountAppends.Appended;
 import io.gofka.log.message.SampleRecords;
 import io.gofka.log.message.SampleRecords.Samples;
 import io.gofka.log.message.WatchProducers;
 import io.gofka.log.message.WatchProducers.Counted;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sees what producers append to a {@link LogShard}: counts the records, and looks closer while
  * somebody wants to know more.
  */
 final class AppendWatch {
-  private static final Logger LOG = LoggerFactory.getLogger(AppendWatch.class);
+  private static final Logger LOG = Loggers.of(AppendWatch.class);
 
   /** It looks no closer when nobody has asked for this time. */
   static final long PATIENCE_MS = 10_000;

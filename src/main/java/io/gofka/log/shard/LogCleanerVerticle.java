@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.compact.Throttle;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.CleanerLimits;
@@ -21,7 +22,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Log compaction of this node, the dirtiest log first: regularly asks the shards for their dirtiest
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * {@code log.cleaner.enable} can be changed at runtime.
  */
 public final class LogCleanerVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(LogCleanerVerticle.class);
+  private static final Logger LOG = Loggers.of(LogCleanerVerticle.class);
 
   /** The maps of keys use at most a quarter of the heap, whatever the settings say. */
   private static final int MAX_SHARE_OF_HEAP = 4;

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import static java.util.stream.Collectors.toSet;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Moves one log to another log directory while it is written and read.
@@ -51,7 +51,7 @@ import org.slf4j.LoggerFactory;
  * <p>On the shard's thread; blocking work is left to the workers.
  */
 final class LogMove {
-  private static final Logger LOG = LoggerFactory.getLogger(LogMove.class);
+  private static final Logger LOG = Loggers.of(LogMove.class);
 
   /** Copied at a time, so that other work on the same worker can run in between. */
   static final int CHUNK_BYTES = 4 << 20;

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.FileRemovalShell;
 import io.gofka.log.disk.FileWriteBack;
@@ -54,7 +55,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs one {@link LogShard} on a data loop: provides bus, timers and the shard's worker threads. It
@@ -63,7 +63,7 @@ import org.slf4j.LoggerFactory;
  * <p>Its start completes when all logs are recovered; its stop, when everything is durable.
  */
 public final class LogShardVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(LogShardVerticle.class);
+  private static final Logger LOG = Loggers.of(LogShardVerticle.class);
 
   /** Size of the pools for ordered tasks, and for tasks that must not wait for those. */
   private static final int THREADS = 1;

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
@@ -20,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves the append requests of a {@link LogShard}.
@@ -37,7 +37,7 @@ import org.slf4j.LoggerFactory;
  * arrival is kept in all cases.
  */
 public final class ShardAppends {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardAppends.class);
+  private static final Logger LOG = Loggers.of(ShardAppends.class);
 
   private final LogShard shard;
   private final ShardHost host;

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.compact.CleaningScope;
 import io.gofka.log.compact.Expiry;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Compacts the logs of a {@link LogShard}: chooses the dirtiest one and controls the steps of a
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * all, and everything else continues.
  */
 public final class ShardCleaning {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardCleaning.class);
+  private static final Logger LOG = Loggers.of(ShardCleaning.class);
 
   /** How long a log is not compacted after a disk failure, or when memory was insufficient. */
   static final long RETRY_MS = 600_000;

@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.Backoff;
+import io.gofka.common.Loggers;
 import io.gofka.log.disk.DirectoryProbe;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogCorruptException;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Handles disk failures of partitions (see {@link LogState}) and brings the partitions back: tests
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * blocking work is left to the worker.
  */
 public final class ShardFailures {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardFailures.class);
+  private static final Logger LOG = Loggers.of(ShardFailures.class);
 
   /** Time until the first test of the directory; doubles with each failed test. */
   static final long FIRST_TRIAL_MS = 200;

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.shard.ShardDirectories.Place;
 import io.gofka.platform.disk.Disk;
@@ -14,7 +15,6 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The partition folders in a shard's log directories: which names are in use, and how folders are
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * for the rename. On the shard's thread, unless stated otherwise.
  */
 final class ShardFolders {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardFolders.class);
+  private static final Logger LOG = Loggers.of(ShardFolders.class);
 
   /** Pause before deleting a folder is tried again. */
   static final long REMOVAL_RETRY_MS = 60_000;

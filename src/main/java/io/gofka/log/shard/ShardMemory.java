@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.HeapShare;
+import io.gofka.common.Loggers;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
@@ -9,7 +10,6 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the indexes of a shard's segments within its part of the heap, and warns when the heap is
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * checks.
  */
 final class ShardMemory {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardMemory.class);
+  private static final Logger LOG = Loggers.of(ShardMemory.class);
 
   /** How often {@link #check} is due. An index that was used within this time stays. */
   static final long CHECK_INTERVAL_MS = 5_000;

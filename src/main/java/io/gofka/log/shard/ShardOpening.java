@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.partition.LogDirectory;
@@ -19,7 +20,6 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens the logs of a shard's partitions: finds their folders at the start, creates new logs,
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * served.
  */
 final class ShardOpening {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardOpening.class);
+  private static final Logger LOG = Loggers.of(ShardOpening.class);
 
   private final LogShard shard;
   private final ShardHost host;

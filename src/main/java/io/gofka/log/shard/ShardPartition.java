@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.LogConfig;
@@ -19,7 +20,6 @@ import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A partition in its shard: its log, its state ({@link LogState}), this broker's role, and the
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * a worker never changes a log that the shard is changing.
  */
 public final class ShardPartition {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardPartition.class);
+  private static final Logger LOG = Loggers.of(ShardPartition.class);
 
   /** Minimum time between two log lines about failed reads of one partition. */
   static final long READ_FAILURE_LOG_INTERVAL_MS = 60_000;

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.Payload;
 import io.gofka.common.TopicIdPartition;
@@ -26,7 +27,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Serves the read requests of a {@link LogShard}: answers at once, or parks a read until enough
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * never reads from disk.
  */
 public final class ShardReads {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardReads.class);
+  private static final Logger LOG = Loggers.of(ShardReads.class);
 
   /** Reads that may wait for appends; further ones are answered at once with what is available. */
   static final int MAX_PARKED_READS = 100_000;

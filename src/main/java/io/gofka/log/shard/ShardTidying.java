@@ -1,16 +1,16 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Regular maintenance of the logs of a {@link LogShard}. */
 final class ShardTidying {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardTidying.class);
+  private static final Logger LOG = Loggers.of(ShardTidying.class);
 
   /** Files that were not used for this long are closed. */
   static final long IDLE_FILE_MS = 300_000;

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.PartitionLog;
 import java.io.IOException;
@@ -9,14 +10,13 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the blocking work of a {@link LogShard} on its workers: the disk tasks of its logs, syncs,
  * and other work. All work belongs to a partition; a failure affects only that partition.
  */
 public final class ShardWork {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardWork.class);
+  private static final Logger LOG = Loggers.of(ShardWork.class);
 
   /** Minimum time before deleting files is tried again. */
   static final long RETRY_MS = 60_000;

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.partition.LogAppend;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes to the logs of a {@link LogShard}. Usually this is a short copy to the page cache on the
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  * ({@link DiskPace}) or syncing, and when too many files would have to be opened.
  */
 public final class ShardWrites {
-  private static final Logger LOG = LoggerFactory.getLogger(ShardWrites.class);
+  private static final Logger LOG = Loggers.of(ShardWrites.class);
 
   /** Files opened for writing in one turn of the event loop; a worker opens further ones. */
   static final int MAX_OPENED_ON_LOOP = 20;

@@ -2,6 +2,7 @@ package io.gofka.metadata.controller;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
@@ -24,14 +25,13 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Shell of {@link BrokerLiveness}: registers brokers, answers heartbeats, probes silent brokers,
  * and proposes changes of their states. Runs on the controller's event loop.
  */
 final class BrokerLivenessShell {
-  private static final Logger LOG = LoggerFactory.getLogger(BrokerLivenessShell.class);
+  private static final Logger LOG = Loggers.of(BrokerLivenessShell.class);
 
   /** The controller's functions that it uses. */
   interface ControllerAccess {

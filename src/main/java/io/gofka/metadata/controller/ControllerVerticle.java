@@ -3,6 +3,7 @@ package io.gofka.metadata.controller;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.CommandAddresses;
@@ -43,7 +44,6 @@ import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Executes the commands that change metadata, on its control loop: it decides a command, proposes
@@ -55,7 +55,7 @@ import org.slf4j.LoggerFactory;
  * on them; if there are none, until a majority has confirmed that this node is still the leader.
  */
 public final class ControllerVerticle extends VerticleBase implements ReplicatedLog.Listener {
-  private static final Logger LOG = LoggerFactory.getLogger(ControllerVerticle.class);
+  private static final Logger LOG = Loggers.of(ControllerVerticle.class);
 
   /** How often silent brokers are looked for. */
   static final long TICK_MS = 100;

@@ -1,5 +1,6 @@
 package io.gofka.metadata.controller;
 
+import io.gofka.common.Loggers;
 import io.gofka.metadata.controller.QuorumWatch.Answer;
 import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.NodeStatus;
@@ -13,13 +14,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Shell of {@link QuorumWatch}: requests the status of the voters, on the controller's event loop.
  */
 final class QuorumWatchShell {
-  private static final Logger LOG = LoggerFactory.getLogger(QuorumWatchShell.class);
+  private static final Logger LOG = Loggers.of(QuorumWatchShell.class);
 
   private final Bus bus;
   private final ReplicatedLog log;

@@ -3,6 +3,7 @@ package io.gofka.metadata.node;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.AskToStop;
 import io.gofka.metadata.command.AskToStop.Answer;
@@ -19,7 +20,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -27,7 +27,7 @@ import org.slf4j.event.Level;
  * controller again and again. Shell of {@link StopWait}, on the control loop.
  */
 public final class BeforeStopVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(BeforeStopVerticle.class);
+  private static final Logger LOG = Loggers.of(BeforeStopVerticle.class);
 
   /** Time between two questions. */
   static final long INTERVAL_MS = 1_000;

@@ -3,6 +3,7 @@ package io.gofka.metadata.node;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.Commands;
@@ -39,7 +40,6 @@ import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Registers this broker, sends its heartbeats and performs its controlled shutdown. Shell of {@link
@@ -48,7 +48,7 @@ import org.slf4j.LoggerFactory;
  * <p>Heartbeats go to the active controller, on this node or another.
  */
 public final class BrokerLifecycleVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(BrokerLifecycleVerticle.class);
+  private static final Logger LOG = Loggers.of(BrokerLifecycleVerticle.class);
 
   private final Bus bus;
   private final BrokerLifecycle.Settings settings;
@@ -104,7 +104,8 @@ public final class BrokerLifecycleVerticle extends VerticleBase {
     return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
         .compose(
             next ->
-                bus.listen(PlatformAddresses.FAULTS_CHANGED, faults -> silent = faults.brokerSilent()))
+                bus.listen(
+                    PlatformAddresses.FAULTS_CHANGED, faults -> silent = faults.brokerSilent()))
         .compose(
             listening ->
                 bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))

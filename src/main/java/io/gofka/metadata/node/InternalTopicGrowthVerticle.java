@@ -1,6 +1,7 @@
 package io.gofka.metadata.node;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
@@ -20,14 +21,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Requests the reassignments of {@link InternalTopicGrowth} from the active controller, on a
  * control loop.
  */
 public final class InternalTopicGrowthVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(InternalTopicGrowthVerticle.class);
+  private static final Logger LOG = Loggers.of(InternalTopicGrowthVerticle.class);
   private static final int TIMEOUT_MS = 30_000;
   private static final long RETRY_MS = 10_000;
 

@@ -1,5 +1,6 @@
 package io.gofka.metadata.node;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Applies committed metadata from a remote controller and announces it, on nodes without a replica
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * <p>Gets one message at a time: the sender waits for each answer.
  */
 public final class MetadataFollowerVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(MetadataFollowerVerticle.class);
+  private static final Logger LOG = Loggers.of(MetadataFollowerVerticle.class);
 
   private final Bus bus;
   private final MetadataStateMachine machine = new MetadataStateMachine();

@@ -2,6 +2,7 @@ package io.gofka.metadata.node;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.Commands;
@@ -17,11 +18,10 @@ import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Assigns ids to this broker's producers, on a control loop. */
 public final class ProducerIdVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(ProducerIdVerticle.class);
+  private static final Logger LOG = Loggers.of(ProducerIdVerticle.class);
 
   private final Bus bus;
   private final int brokerId;

@@ -1,5 +1,6 @@
 package io.gofka.node.directory;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.message.LogDirs;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the broker epoch of a controlled shutdown until the next start. With that epoch the
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class FileCleanStop {
   static final String NAME = "clean-stop";
-  private static final Logger LOG = LoggerFactory.getLogger(FileCleanStop.class);
+  private static final Logger LOG = Loggers.of(FileCleanStop.class);
   private static final int MAX_BYTES = 100;
 
   private final List<Disk> directories;

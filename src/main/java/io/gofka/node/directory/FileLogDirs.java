@@ -1,5 +1,6 @@
 package io.gofka.node.directory;
 
+import io.gofka.common.Loggers;
 import io.gofka.log.message.LogDirs;
 import io.gofka.node.StartException;
 import io.gofka.platform.disk.Disk;
@@ -18,7 +19,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The log directories of a node, each locked for one process.
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * To remove a log directory for good, delete its line.
  */
 public final class FileLogDirs implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(FileLogDirs.class);
+  private static final Logger LOG = Loggers.of(FileLogDirs.class);
   static final String ID_FILE = ".directory-id";
   static final String LIST_FILE = "log-directories";
   private static final int MAX_LIST_BYTES = 1 << 20;

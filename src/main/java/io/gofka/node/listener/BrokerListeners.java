@@ -3,6 +3,7 @@ package io.gofka.node.listener;
 import io.gofka.broker.network.ConnectionLimits;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Alteration.Change;
@@ -30,7 +31,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Opens the broker's listeners and sets its connection limits, from the configuration file and the
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * <p>Confined to one event loop.
  */
 public final class BrokerListeners {
-  private static final Logger LOG = LoggerFactory.getLogger(BrokerListeners.class);
+  private static final Logger LOG = Loggers.of(BrokerListeners.class);
 
   private final Vertx vertx;
   private final Bus bus;

@@ -1,5 +1,6 @@
 package io.gofka.node.listener;
 
+import io.gofka.common.Loggers;
 import io.gofka.node.StartException;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -14,11 +15,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns the {@code ssl.*} settings of a listener into its TLS. Reads files, and so blocks. */
 public final class ListenerTls {
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerTls.class);
+  private static final Logger LOG = Loggers.of(ListenerTls.class);
 
   private static final String CLIENT_AUTH = "ssl.client.auth";
   private static final String RULES = "ssl.principal.mapping.rules";

@@ -1,5 +1,6 @@
 package io.gofka.node.listener;
 
+import io.gofka.common.Loggers;
 import io.gofka.node.StartException;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.platform.config.Listener;
@@ -12,7 +13,6 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tests the ports that a node opens only after it has connected to its cluster, by opening them for
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * itself reports that.
  */
 public final class PortCheck {
-  private static final Logger LOG = LoggerFactory.getLogger(PortCheck.class);
+  private static final Logger LOG = Loggers.of(PortCheck.class);
 
   private PortCheck() {}
 

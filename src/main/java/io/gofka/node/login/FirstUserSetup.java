@@ -2,6 +2,7 @@ package io.gofka.node.login;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.metadata.command.Commands;
@@ -23,14 +24,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Has the active controller create the users of {@code login.users}, before the node opens its
  * listeners. Each name is taken from a file only once in the life of a cluster.
  */
 public final class FirstUserSetup {
-  private static final Logger LOG = LoggerFactory.getLogger(FirstUserSetup.class);
+  private static final Logger LOG = Loggers.of(FirstUserSetup.class);
 
   private FirstUserSetup() {}
 

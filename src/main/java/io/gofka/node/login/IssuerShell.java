@@ -3,6 +3,7 @@ package io.gofka.node.login;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.oauth.SigningKeys;
 import io.gofka.platform.security.oauth.TokenRules;
@@ -12,7 +13,6 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the keys of one issuer of bearer tokens up to date. They are fetched at the start, at
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>Confined to the event loop of {@link LoginVerticle}.
  */
 final class IssuerShell {
-  private static final Logger LOG = LoggerFactory.getLogger(IssuerShell.class);
+  private static final Logger LOG = Loggers.of(IssuerShell.class);
 
   private final Vertx vertx;
   private final SaslConfig.Bearer settings;

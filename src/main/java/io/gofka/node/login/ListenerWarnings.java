@@ -1,5 +1,6 @@
 package io.gofka.node.login;
 
+import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.platform.config.BrokerConfig;
@@ -11,11 +12,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Warns once about listeners that let everybody in, and once about those that let nobody in. */
 public final class ListenerWarnings {
-  private static final Logger LOG = LoggerFactory.getLogger(ListenerWarnings.class);
+  private static final Logger LOG = Loggers.of(ListenerWarnings.class);
 
   private static final Pattern LOOPBACK =
       Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|::1|(0{1,4}:){7}0{0,3}1");

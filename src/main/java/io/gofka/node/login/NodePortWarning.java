@@ -1,5 +1,6 @@
 package io.gofka.node.login;
 
+import io.gofka.common.Loggers;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.platform.config.BrokerConfig;
@@ -8,14 +9,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns when {@code server.port} is less protected than the Kafka listeners. In Kafka, nodes talk
  * over listeners, so its users expect that securing those secures everything.
  */
 public final class NodePortWarning {
-  private static final Logger LOG = LoggerFactory.getLogger(NodePortWarning.class);
+  private static final Logger LOG = Loggers.of(NodePortWarning.class);
 
   private final NodeConfig config;
   private final AtomicReference<String> logged = new AtomicReference<>("");

@@ -7,6 +7,7 @@ import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.broker.telemetry.ListPushed;
 import io.gofka.broker.telemetry.TelemetryAddresses;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.story.MeasureGroups;
 import io.gofka.coordinator.share.ShareAddresses;
@@ -35,7 +36,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers {@code GET /metrics}, {@code /health/live}, {@code /health/ready} and {@code
@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
  * controllers, or to recover its logs, and is alive all the while. {@link #serve} adds the rest.
  */
 public final class MetricsVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(MetricsVerticle.class);
+  private static final Logger LOG = Loggers.of(MetricsVerticle.class);
 
   /** Time without data after which a connection is closed. Hidden pages send some once a minute. */
   private static final int IDLE_SECONDS = 100;

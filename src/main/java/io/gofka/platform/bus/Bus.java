@@ -2,6 +2,7 @@ package io.gofka.platform.bus;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.netty.channel.EventLoop;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -21,7 +22,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The event bus of this process with typed addresses. Messages are immutable and passed by
@@ -36,7 +36,7 @@ import org.slf4j.LoggerFactory;
  * has no handler, so that nothing has happened.
  */
 public class Bus {
-  private static final Logger LOG = LoggerFactory.getLogger(Bus.class);
+  private static final Logger LOG = Loggers.of(Bus.class);
 
   /** At least twice the time that a request may ask to wait, so that its handler answers first. */
   private static final long REPLY_TIMEOUT_MS = 600_000;

@@ -1,5 +1,6 @@
 package io.gofka.platform.disk;
 
+import io.gofka.common.Loggers;
 import java.io.IOException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -10,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileChannel.MapMode;
 import java.util.List;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks whether a part of a file is in memory, by mapping it briefly. The mapping has to be
@@ -28,11 +28,11 @@ interface FileMappings {
       try {
         return candidate.make();
       } catch (Throwable missing) {
-        LoggerFactory.getLogger(FileMappings.class)
+        Loggers.of(FileMappings.class)
             .debug("This way of releasing mappings is not available", missing);
       }
     }
-    Logger log = LoggerFactory.getLogger(FileMappings.class);
+    Logger log = Loggers.of(FileMappings.class);
     log.warn(
         "This Java can't release file mappings: workers read all records that were not written recently");
     return (file, position, length) -> false;

@@ -11,6 +11,7 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.common.ApiException;
+import io.gofka.common.Loggers;
 import io.gofka.common.ManualClock;
 import io.gofka.common.Principal;
 import io.gofka.platform.quota.RequestCost;
@@ -37,7 +38,6 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** When connections are read, and what they take of the request memory of their loop. */
 class ClientConnectionTest {
@@ -71,7 +71,7 @@ class ClientConnectionTest {
           memory,
           (cost, now) -> quota.muteMs(cost, now),
           registry.handlers(),
-          new LogLimiter(LoggerFactory.getLogger(ClientConnectionTest.class)),
+          new LogLimiter(Loggers.of(ClientConnectionTest.class)),
           traffic,
           Runnable::run,
           clock);

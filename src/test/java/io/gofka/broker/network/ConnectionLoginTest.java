@@ -13,6 +13,7 @@ import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.ManualClock;
 import io.gofka.common.Principal;
 import io.gofka.platform.quota.RequestQuota;
@@ -53,7 +54,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** What a connection to a SASL listener may send, before and after its login. */
 class ConnectionLoginTest extends ChannelInboundHandlerAdapter {
@@ -111,7 +111,7 @@ class ConnectionLoginTest extends ChannelInboundHandlerAdapter {
                 memory,
                 RequestQuota.UNLIMITED,
                 registry.handlers(),
-                new LogLimiter(LoggerFactory.getLogger(ConnectionLoginTest.class)),
+                new LogLimiter(Loggers.of(ConnectionLoginTest.class)),
                 new LoopTraffic(),
                 Runnable::run,
                 clock),

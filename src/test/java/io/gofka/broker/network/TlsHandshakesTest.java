@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import io.gofka.broker.api.LogLimiter;
+import io.gofka.common.Loggers;
 import io.gofka.platform.security.tls.FileTls;
 import io.gofka.platform.security.tls.LogLines;
 import io.gofka.platform.security.tls.ServerTls;
@@ -21,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Time and memory of handshakes that never end. */
 class TlsHandshakesTest {
@@ -38,8 +38,7 @@ class TlsHandshakesTest {
   private final List<EmbeddedChannel> channels = new ArrayList<>();
   private long nowMs;
   private final TlsHandshakes handshakes =
-      new TlsHandshakes(
-          TLS, 1, new LogLimiter(LoggerFactory.getLogger(TlsHandshakesTest.class)), () -> nowMs);
+      new TlsHandshakes(TLS, 1, new LogLimiter(Loggers.of(TlsHandshakesTest.class)), () -> nowMs);
 
   @AfterEach
   void close() {

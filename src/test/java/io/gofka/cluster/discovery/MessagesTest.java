@@ -8,12 +8,12 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** What a node says that finds no others. */
 class MessagesTest {
@@ -34,7 +34,7 @@ class MessagesTest {
   void namesANameWithoutAddressOnce() {
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
-    Logger logger = (Logger) LoggerFactory.getLogger(NamesService.class);
+    Logger logger = (Logger) Loggers.of(NamesService.class);
     logger.addAppender(log);
     try {
       NamesService service =

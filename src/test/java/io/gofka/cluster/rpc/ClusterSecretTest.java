@@ -16,6 +16,7 @@ import io.gofka.cluster.rpc.proto.ProofRequest;
 import io.gofka.common.ApiException;
 import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.vertx.core.http.HttpServer;
 import io.vertx.grpc.server.GrpcServer;
@@ -26,7 +27,6 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Who gets a connection to a node with {@code server.cluster.secret}. */
 class ClusterSecretTest {
@@ -43,12 +43,12 @@ class ClusterSecretTest {
   @BeforeEach
   void watchLog() {
     log.start();
-    ((Logger) LoggerFactory.getLogger(SecretRefusals.class)).addAppender(log);
+    ((Logger) Loggers.of(SecretRefusals.class)).addAppender(log);
   }
 
   @AfterEach
   void stop() {
-    ((Logger) LoggerFactory.getLogger(SecretRefusals.class)).detachAppender(log);
+    ((Logger) Loggers.of(SecretRefusals.class)).detachAppender(log);
     nodes.forEach(TalkingNode::close);
     assertFalse(logged().toString().contains("secret-of-the-cluster"));
   }

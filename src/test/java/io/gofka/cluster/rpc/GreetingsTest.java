@@ -14,6 +14,7 @@ import io.gofka.cluster.rpc.proto.HelloRequest;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
@@ -26,7 +27,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Whether nodes of different releases may talk to each other. */
 class GreetingsTest {
@@ -65,12 +65,12 @@ class GreetingsTest {
     node = new TalkingNode("new3", "one");
     greetings = new Greetings(node.bus, new Leaders(true));
     log.start();
-    ((Logger) LoggerFactory.getLogger(Greetings.class)).addAppender(log);
+    ((Logger) Loggers.of(Greetings.class)).addAppender(log);
   }
 
   @AfterEach
   void stop() {
-    ((Logger) LoggerFactory.getLogger(Greetings.class)).detachAppender(log);
+    ((Logger) Loggers.of(Greetings.class)).detachAppender(log);
     node.close();
   }
 

@@ -120,7 +120,8 @@ class LinkFaultsTest {
   @Test
   void aSlowLinkIsLateInBothDirections() {
     broker.announce(
-        PlatformAddresses.FAULTS_CHANGED, link("controller", new LinkFault(false, false, 100, 150)));
+        PlatformAddresses.FAULTS_CHANGED,
+        link("controller", new LinkFault(false, false, 100, 150)));
     long slowMs = tookMs(this::beat);
     assertTrue(slowMs >= 250, "only " + slowMs + " ms");
     broker.announce(PlatformAddresses.FAULTS_CHANGED, NodeFaults.NONE);
@@ -130,7 +131,8 @@ class LinkFaultsTest {
 
   @Test
   void otherLinksAreNotConcerned() {
-    broker.announce(PlatformAddresses.FAULTS_CHANGED, link("another", new LinkFault(true, true, 0, 0)));
+    broker.announce(
+        PlatformAddresses.FAULTS_CHANGED, link("another", new LinkFault(true, true, 0, 0)));
     beat();
   }
 }

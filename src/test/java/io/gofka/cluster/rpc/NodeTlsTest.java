@@ -10,6 +10,7 @@ import ch.qos.logback.core.read.ListAppender;
 import io.gofka.cluster.rpc.metadata.Leaders;
 import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.platform.security.tls.CertificateAuthority;
 import io.gofka.platform.security.tls.Identity;
 import io.gofka.platform.security.tls.TlsMaterial;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 /** Who gets a connection to a node with {@code server.cluster.tls}. */
 class NodeTlsTest {
@@ -52,14 +52,14 @@ class NodeTlsTest {
   @BeforeEach
   void start() throws IOException {
     log.start();
-    ((Logger) LoggerFactory.getLogger(SecretRefusals.class)).addAppender(log);
+    ((Logger) Loggers.of(SecretRefusals.class)).addAppender(log);
     server = new TalkingNode("a", "one", settings(tls("a", node(CA), CA)));
     client = new TalkingNode("b", "one");
   }
 
   @AfterEach
   void stop() {
-    ((Logger) LoggerFactory.getLogger(SecretRefusals.class)).detachAppender(log);
+    ((Logger) Loggers.of(SecretRefusals.class)).detachAppender(log);
     client.close();
     server.close();
   }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
@@ -26,7 +26,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** Real shards that lead and follow each other. */
 class ReplicatedShardsTest {
@@ -335,8 +334,7 @@ class ReplicatedShardsTest {
 
   @Test
   void manyIsrsThatChangeTogetherAreToldInOneLine() {
-    Logger leading =
-        ((LoggerContext) LoggerFactory.getILoggerFactory()).getLogger(ShardLeading.class.getName());
+    Logger leading = (Logger) Loggers.of(ShardLeading.class);
     List<TopicIdPartition> all = new ArrayList<>();
     for (int i = 0; i < 8; i++) {
       all.add(cluster.lead("t" + i, 1, 1, 1, 2, 3));

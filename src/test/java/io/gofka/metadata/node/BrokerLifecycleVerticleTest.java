@@ -11,6 +11,7 @@ import ch.qos.logback.core.AppenderBase;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.CommandAddresses;
@@ -48,7 +49,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.LoggerFactory;
 
 @Timeout(60)
 class BrokerLifecycleVerticleTest {
@@ -171,7 +171,7 @@ class BrokerLifecycleVerticleTest {
                 ? Future.failedFuture(new ApiException(ErrorCode.NOT_CONTROLLER, "nobody leads"))
                 : Future.succeededFuture(answer(beat)));
     BlockingQueue<String> warnings = new LinkedBlockingQueue<>();
-    Logger log = (Logger) LoggerFactory.getLogger(BrokerLifecycleVerticle.class);
+    Logger log = (Logger) Loggers.of(BrokerLifecycleVerticle.class);
     AppenderBase<ILoggingEvent> listener =
         new AppenderBase<>() {
           @Override

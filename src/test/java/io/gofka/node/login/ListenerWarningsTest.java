@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
 import java.util.List;
@@ -13,13 +14,12 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 class ListenerWarningsTest {
   /** What two checks of these listeners log; none of them is opened. */
   private static List<String> warnings(String listeners) {
     BrokerConfig config = BrokerConfig.of(Map.of("listeners", listeners));
-    Logger logger = (Logger) LoggerFactory.getLogger(ListenerWarnings.class);
+    Logger logger = (Logger) Loggers.of(ListenerWarnings.class);
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
     logger.addAppender(log);

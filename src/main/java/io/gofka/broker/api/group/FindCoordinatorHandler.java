@@ -12,6 +12,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.coordinator.runtime.CoordinatorPartitions;
 import io.gofka.coordinator.share.state.ShareKey;
 import io.gofka.metadata.decision.Features;
@@ -29,7 +30,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * FindCoordinator, key 10, versions 0 to 6: which broker coordinates a group, a transaction or a
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * first answer waits for it: that saves the first client its back-off.
  */
 public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorRequest> {
-  private static final Logger LOG = LoggerFactory.getLogger(FindCoordinatorHandler.class);
+  private static final Logger LOG = Loggers.of(FindCoordinatorHandler.class);
   private static final short FIRST_WITH_SEVERAL_KEYS = 4;
   private static final short FIRST_WITH_SHARE_PARTITIONS = 6;
 

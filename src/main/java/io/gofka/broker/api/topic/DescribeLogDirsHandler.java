@@ -6,6 +6,7 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.log.message.DescribeLogs;
 import io.gofka.log.message.DescribeLogs.LogDescription;
@@ -32,7 +33,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * DescribeLogDirs, key 35, versions 1 to 5: what lies in each log directory. v3 top-level error; v4
@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * whose records can be read.
  */
 public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsRequest> {
-  private static final Logger LOG = LoggerFactory.getLogger(DescribeLogDirsHandler.class);
+  private static final Logger LOG = Loggers.of(DescribeLogDirsHandler.class);
   private static final long UNKNOWN_VOLUME_BYTES = -1;
 
   private final BrokerContext broker;

@@ -9,6 +9,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.transaction.InitProducer;
 import io.gofka.coordinator.transaction.TransactionAddresses;
@@ -23,7 +24,6 @@ import io.vertx.core.Future;
 import java.util.Locale;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * InitProducerId, key 22, versions 0 to 5: the id and epoch of an idempotent or transactional
@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * take for final, rather than trying again for ever.
  */
 public final class InitProducerIdHandler implements ApiHandler<InitProducerIdRequest> {
-  private static final Logger LOG = LoggerFactory.getLogger(InitProducerIdHandler.class);
+  private static final Logger LOG = Loggers.of(InitProducerIdHandler.class);
 
   private static final long NO_PRODUCER_ID = -1;
   private static final short NO_PRODUCER_EPOCH = -1;

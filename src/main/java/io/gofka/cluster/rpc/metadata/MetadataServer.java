@@ -9,6 +9,7 @@ import io.gofka.cluster.rpc.proto.CommittedEntry;
 import io.gofka.cluster.rpc.proto.MetadataFrame;
 import io.gofka.cluster.rpc.proto.MetadataRequest;
 import io.gofka.cluster.rpc.proto.SnapshotPiece;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.CommittedEntries;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends committed entries of the metadata log to nodes without a replica of it. A node that is far
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * is queued per node.
  */
 public final class MetadataServer {
-  private static final Logger LOG = LoggerFactory.getLogger(MetadataServer.class);
+  private static final Logger LOG = Loggers.of(MetadataServer.class);
 
   private final Vertx vertx;
   private final Bus bus;

@@ -14,6 +14,7 @@ import io.gofka.cluster.rpc.proto.SnapshotPiece;
 import io.gofka.common.Backoff;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
@@ -32,14 +33,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Receives committed metadata from a remote controller: from the active one once it is known, until
  * then from any that answers. After a broken stream, it continues from the last received entry.
  */
 public final class MetadataSubscription {
-  private static final Logger LOG = LoggerFactory.getLogger(MetadataSubscription.class);
+  private static final Logger LOG = Loggers.of(MetadataSubscription.class);
 
   /** A controller that isn't the active one is replaced after this time: it may be partitioned. */
   private static final long PATIENCE_MS = 3_000;

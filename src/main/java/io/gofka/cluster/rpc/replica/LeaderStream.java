@@ -10,6 +10,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FromLeader;
 import io.gofka.log.replica.LeaderMessage;
@@ -34,7 +35,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The follower's side of replication: the stream to one broker that leads partitions which this
@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  * restarted, at once.
  */
 final class LeaderStream {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderStream.class);
+  private static final Logger LOG = Loggers.of(LeaderStream.class);
 
   /** Direct buffers, since received records are written to files. */
   private static final ByteBufAllocator INCOMING = PooledByteBufAllocator.DEFAULT;

@@ -8,6 +8,7 @@ import io.gofka.cluster.rpc.Refusals;
 import io.gofka.cluster.rpc.proto.ReplicaHello;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FollowerMessage.Follow;
 import io.gofka.log.replica.FromFollower;
@@ -38,7 +39,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The leader's side of replication: one stream from each broker that follows partitions led here.
@@ -50,7 +50,7 @@ import org.slf4j.LoggerFactory;
  * <p>All log shards are informed about a stream before any message is received or sent on it.
  */
 public final class ReplicaServer {
-  private static final Logger LOG = LoggerFactory.getLogger(ReplicaServer.class);
+  private static final Logger LOG = Loggers.of(ReplicaServer.class);
 
   private static final ByteBufAllocator ALLOCATOR = PooledByteBufAllocator.DEFAULT;
 

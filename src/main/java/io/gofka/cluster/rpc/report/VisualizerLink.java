@@ -4,18 +4,18 @@ import io.gofka.cluster.rpc.NodeConnection;
 import io.gofka.cluster.rpc.NodeDialer;
 import io.gofka.common.Backoff;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.raft.NodeStatus;
 import io.vertx.core.Vertx;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Makes this node known to a visualizer outside the cluster: by a connection that stays open and
  * carries nothing but the greeting and pings. The visualizer then connects to this node by itself.
  */
 public final class VisualizerLink {
-  private static final Logger LOG = LoggerFactory.getLogger(VisualizerLink.class);
+  private static final Logger LOG = Loggers.of(VisualizerLink.class);
 
   private final Vertx vertx;
   private final NodeDialer dialer;

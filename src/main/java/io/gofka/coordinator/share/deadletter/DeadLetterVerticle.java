@@ -2,6 +2,7 @@ package io.gofka.coordinator.share.deadletter;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
@@ -19,14 +20,13 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the dead letters of this broker's share partitions, a few requests at a time, and appends
  * those that other brokers send. Runs on a control loop, and sends no batch twice.
  */
 public final class DeadLetterVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(DeadLetterVerticle.class);
+  private static final Logger LOG = Loggers.of(DeadLetterVerticle.class);
 
   /** Bounds the memory for records. Each share partition has at most one request waiting. */
   private static final int MAX_RUNNING = 32;

@@ -3,6 +3,7 @@ package io.gofka.coordinator.share.deadletter;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.coordinator.share.deadletter.DeadLetterBatch.Built;
 import io.gofka.log.message.AppendRecords;
@@ -24,11 +25,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The steps of writing dead letters: reading the records, and appending wherever the leader is. */
 final class DeadLetterWriteShell {
-  private static final Logger LOG = LoggerFactory.getLogger(DeadLetterWriteShell.class);
+  private static final Logger LOG = Loggers.of(DeadLetterWriteShell.class);
   private static final int READ_BYTES = 1 << 20;
 
   /** Fits into a message between nodes. */

@@ -2,6 +2,7 @@ package io.gofka.coordinator.share.partition;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
@@ -13,14 +14,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A share partition whose state has been read: passes events to the core, and afterwards has its
  * changes written, its next lock ended in time, and its available records offered.
  */
 final class LoadedPartitionShell {
-  private static final Logger LOG = LoggerFactory.getLogger(LoadedPartitionShell.class);
+  private static final Logger LOG = Loggers.of(LoadedPartitionShell.class);
 
   private final BrokerShell broker;
   private final SharePartitionShell owner;

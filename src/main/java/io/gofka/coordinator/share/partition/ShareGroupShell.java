@@ -2,6 +2,7 @@ package io.gofka.coordinator.share.partition;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.vertx.core.Future;
@@ -16,11 +17,10 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The share partitions of one group on this broker, with its settings and its open requests. */
 final class ShareGroupShell {
-  private static final Logger LOG = LoggerFactory.getLogger(ShareGroupShell.class);
+  private static final Logger LOG = Loggers.of(ShareGroupShell.class);
 
   /** More than a group can have; forgetting them only costs a check of the state. */
   private static final int MAX_KNOWN_MEMBERS = 2_000;

@@ -3,6 +3,7 @@ package io.gofka.coordinator.share.partition;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.share.state.ShareKey;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs one {@link SharePartition} for one leader epoch: loads it when a member first wants records,
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Once dropped it is never used again; the next request makes a new one.
  */
 final class SharePartitionShell {
-  private static final Logger LOG = LoggerFactory.getLogger(SharePartitionShell.class);
+  private static final Logger LOG = Loggers.of(SharePartitionShell.class);
   private static final int FIRST_LOAD_PAUSE_MS = 20;
   private static final int MAX_LOAD_PAUSE_MS = 1_000;
   private static final int LOADS_BEFORE_WARNING = 20;

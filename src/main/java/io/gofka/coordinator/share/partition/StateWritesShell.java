@@ -3,6 +3,7 @@ package io.gofka.coordinator.share.partition;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.coordinator.share.state.ShareState;
 import io.gofka.coordinator.share.state.StateOperation;
 import io.gofka.coordinator.share.state.StateResult;
@@ -12,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes the changes of one share partition to the share coordinator, one write at a time; what
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * the next one. Reading the state again instead would count deliveries that have not happened.
  */
 final class StateWritesShell {
-  private static final Logger LOG = LoggerFactory.getLogger(StateWritesShell.class);
+  private static final Logger LOG = Loggers.of(StateWritesShell.class);
   private static final int FIRST_PAUSE_MS = 100;
   private static final int MAX_PAUSE_MS = 2_000;
 

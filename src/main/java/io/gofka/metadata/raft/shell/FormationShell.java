@@ -2,6 +2,7 @@ package io.gofka.metadata.raft.shell;
 
 import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.metadata.raft.Hello;
 import io.gofka.metadata.raft.formation.Formation;
 import io.gofka.metadata.raft.formation.FormationEffect;
@@ -13,14 +14,13 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Shell of {@link Formation}: timer, and questions to other nodes. Belongs to {@link
  * FormationVerticle}, which stores the decision.
  */
 final class FormationShell {
-  private static final Logger LOG = LoggerFactory.getLogger(FormationShell.class);
+  private static final Logger LOG = Loggers.of(FormationShell.class);
 
   private final Vertx vertx;
   private final Bus bus;

@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.Role;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.raft.NodeStatus;
@@ -36,14 +37,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Answers requests for this node's status, and decides whether a new controller forms a quorum or
  * joins a cluster. The only writer of the identity file. Shell of {@link Formation}.
  */
 public final class FormationVerticle extends VerticleBase {
-  private static final Logger LOG = LoggerFactory.getLogger(FormationVerticle.class);
+  private static final Logger LOG = Loggers.of(FormationVerticle.class);
 
   /** How to make a controller a voter again after its directory was emptied. */
   static final String LOST_VOTE_CURE =

@@ -5,6 +5,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
+import io.gofka.common.Loggers;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.raft.CommittedEntries;
 import io.gofka.metadata.raft.HardState;
@@ -60,7 +61,6 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Shell of {@link RaftCore}: event loop, timer, disk, and messages to other nodes.
@@ -70,7 +70,7 @@ import org.slf4j.LoggerFactory;
  * the listener wait for them.
  */
 public final class RaftShell implements ReplicatedLog {
-  private static final Logger LOG = LoggerFactory.getLogger(RaftShell.class);
+  private static final Logger LOG = Loggers.of(RaftShell.class);
 
   /** Size of the entries that are delivered in one turn of the event loop. */
   static final int DELIVERY_SLICE_BYTES = 256 * 1024;

@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.storage;
 
+import io.gofka.common.Loggers;
 import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.platform.disk.Disk;
@@ -17,7 +18,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Stores the entries of a replica's log in files (segments), each named after the index of its
@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * missing, the log is not opened.
  */
 final class EntrySegments implements Closeable {
-  private static final Logger LOG = LoggerFactory.getLogger(EntrySegments.class);
+  private static final Logger LOG = Loggers.of(EntrySegments.class);
   static final String SUFFIX = ".entries";
   private static final Pattern NAME = Pattern.compile("([0-9]{20})\\.entries");
 

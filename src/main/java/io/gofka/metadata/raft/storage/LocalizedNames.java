@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.storage;
 
+import io.gofka.common.Loggers;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
@@ -11,7 +12,6 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Renames the files of a metadata log whose names have digits other than 0 to 9. Version 0.1.0
@@ -24,7 +24,7 @@ final class LocalizedNames {
   /** For a file that version 0.1.0 didn't find, and whose entries it then replaced by others. */
   static final String SUPERSEDED_SUFFIX = ".superseded";
 
-  private static final Logger LOG = LoggerFactory.getLogger(LocalizedNames.class);
+  private static final Logger LOG = Loggers.of(LocalizedNames.class);
   private static final Pattern NAME = Pattern.compile("(\\p{Nd}{20})(\\.entries|\\.snapshot)");
 
   private record LocalizedFile(String name, long index) {}

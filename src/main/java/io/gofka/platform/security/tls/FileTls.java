@@ -1,6 +1,7 @@
 package io.gofka.platform.security.tls;
 
 import io.gofka.common.Clock;
+import io.gofka.common.Loggers;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.KeyCertOptions;
 import io.vertx.core.net.SSLOptions;
@@ -14,7 +15,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The TLS material of a server or client, which follows its files: new connections get what the
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * <p>Can be used from any thread. {@link #load} blocks.
  */
 public final class FileTls implements AutoCloseable {
-  private static final Logger LOG = LoggerFactory.getLogger(FileTls.class);
+  private static final Logger LOG = Loggers.of(FileTls.class);
 
   private static final long LOOK_INTERVAL_MS = 1_000;
   private static final Duration EXPIRY_NOTICE = Duration.ofDays(7);

@@ -11,6 +11,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
 import io.vertx.core.Future;
 import java.util.List;
@@ -19,11 +20,10 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** What an operator sees of a group. In each test, member "a" holds the offsets 0 to 4. */
 class MeasuringTest extends SharePartitionScenario {
-  private final Logger logger = (Logger) LoggerFactory.getLogger(ShareGroupShell.class);
+  private final Logger logger = (Logger) Loggers.of(ShareGroupShell.class);
   private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
 
   @BeforeEach

@@ -81,7 +81,8 @@ class SharePartitionsVerticleTest {
     get(bus.request(ShareAddresses.SHARE_RELEASE.at(0), new ReleaseRecords(member())));
     assertEquals(List.of(new AcquireRecords.Range(1, 1, 2)), acquired(acquire(2, LONG_WAIT_MS)));
 
-    bus.announce(PlatformAddresses.CLOCK_MOVED, new MovableClock.Moved(SharePartitionScenario.LOCK_MS));
+    bus.announce(
+        PlatformAddresses.CLOCK_MOVED, new MovableClock.Moved(SharePartitionScenario.LOCK_MS));
     get(bus.delivered(PlatformAddresses.CLOCK_MOVED));
     assertEquals(List.of(new AcquireRecords.Range(1, 1, 3)), acquired(acquire(3, 0)));
 

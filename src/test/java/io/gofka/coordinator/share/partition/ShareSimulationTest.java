@@ -4,16 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import io.gofka.common.Loggers;
 import io.gofka.support.Amount;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** The promises of {@link ShareHistory}, for many seeds; {@code -Dgofka.seed} repeats one. */
 class ShareSimulationTest {
-  private final Logger logger = (Logger) LoggerFactory.getLogger(StateWritesShell.class);
+  private final Logger logger = (Logger) Loggers.of(StateWritesShell.class);
 
   @BeforeEach
   void silenceTheFailedWrites() {

@@ -3,11 +3,11 @@ package io.gofka.platform.security.tls;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.gofka.common.Loggers;
 import io.gofka.system.process.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import org.slf4j.LoggerFactory;
 
 /** Collects what a class logs, from any thread, until it is closed. */
 public final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
@@ -15,7 +15,7 @@ public final class LogLines extends AppenderBase<ILoggingEvent> implements AutoC
   private final Logger logger;
 
   public LogLines(Class<?> writer) {
-    logger = (Logger) LoggerFactory.getLogger(writer);
+    logger = (Logger) Loggers.of(writer);
     start();
     logger.addAppender(this);
   }

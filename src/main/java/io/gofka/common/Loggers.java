@@ -1,0 +1,51 @@
+package io.gofka.common;
+
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The logger of a class. Users set levels and appenders by logger name, so a name says the subject
+ * and not where its folder lies: {@code io.gofka.broker.network.KafkaServer} logs as {@code
+ * io.gofka.network.KafkaServer}. That holds with every back end of SLF4J.
+ */
+public final class Loggers {
+  private static final String OURS = "io.gofka.";
+
+  /** The first that fits counts. Classes in all other packages log under their own names. */
+  private static final List<Prefix> PREFIXES =
+      List.of(
+          new Prefix("protocol.record.", "record."),
+          new Prefix("platform.", ""),
+          new Prefix("metadata.raft.", "raft."),
+          new Prefix("log.replica.", "replica."),
+          new Prefix("coordinator.runtime.", "coordinator."),
+          new Prefix("coordinator.", ""),
+          new Prefix("broker.", ""),
+          new Prefix("cluster.", ""),
+          new Prefix("chaos.area.", "dashboard.area.chaos."),
+          new Prefix("chaos.story.", "dashboard.area.chaos.story."),
+          new Prefix("chaos.traffic.", "dashboard.area.traffic."),
+          new Prefix("chaos.", ""),
+          new Prefix("node.metrics.", "metrics."),
+          new Prefix("cli.balance.", "balance."));
+
+  private record Prefix(String ofPackage, String ofLogger) {}
+
+  private Loggers() {}
+
+  public static Logger of(Class<?> writer) {
+    return LoggerFactory.getLogger(nameOf(writer.getName()));
+  }
+
+  static String nameOf(String className) {
+    for (Prefix prefix : PREFIXES) {
+      if (className.startsWith(OURS) && className.startsWith(prefix.ofPackage(), OURS.length())) {
+        return OURS
+            + prefix.ofLogger()
+            + className.substring(OURS.length() + prefix.ofPackage().length());
+      }
+    }
+    return className;
+  }
+}

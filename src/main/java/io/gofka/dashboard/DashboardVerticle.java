@@ -9,6 +9,7 @@ import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import java.util.Optional;
  */
 public final class DashboardVerticle extends VerticleBase {
   private final Bus bus;
+  private final BusHandlers handlers;
   private final Dashboard dashboard;
   private final Optional<RpcSettings> otherNodes;
 
@@ -28,6 +30,7 @@ public final class DashboardVerticle extends VerticleBase {
    */
   public DashboardVerticle(Bus bus, Dashboard dashboard, Optional<RpcSettings> otherNodes) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.dashboard = dashboard;
     this.otherNodes = otherNodes;
   }
@@ -51,10 +54,10 @@ public final class DashboardVerticle extends VerticleBase {
   private Future<Void> answerOthers() {
     dashboard.connect(() -> NodeLinks.of(vertx, bus, otherNodes.orElseThrow()));
     return Future.all(
-            bus.serve(
+            handlers.serve(
                 ReportAddresses.DASHBOARD_REPORT,
                 asked -> dashboard.load().compose(loaded -> loaded.cluster().report(asked))),
-            bus.serve(
+            handlers.serve(
                 ReportAddresses.DASHBOARD_CALL,
                 call ->
                     call.name().equals(ClusterShell.KAFKA_REQUEST)
@@ -65,9 +68,6 @@ public final class DashboardVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return Future.join(
-        bus.withdraw(ReportAddresses.DASHBOARD_REPORT),
-        bus.withdraw(ReportAddresses.DASHBOARD_CALL),
-        dashboard.close());
+    return Future.join(handlers.withdraw(), dashboard.close());
   }
 }

@@ -7,6 +7,7 @@ import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.disk.DiskFaults;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -18,6 +19,7 @@ public final class FaultVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(FaultVerticle.class);
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final DiskFaults disks;
   private final FaultList faults = new FaultList();
   private NodeFaults announced = NodeFaults.NONE;
@@ -28,12 +30,13 @@ public final class FaultVerticle extends VerticleBase {
    */
   public FaultVerticle(Bus bus, DiskFaults disks) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.disks = disks;
   }
 
   @Override
   public Future<?> start() {
-    return bus.serve(FaultAddresses.FAULTS, this::onCommand);
+    return handlers.serve(FaultAddresses.FAULTS, this::onCommand);
   }
 
   /** Ends all faults: the verticles that stop after this one need working disks and links. */
@@ -41,7 +44,7 @@ public final class FaultVerticle extends VerticleBase {
   public Future<?> stop() {
     faults.end(java.util.Optional.empty());
     apply();
-    return bus.withdraw(FaultAddresses.FAULTS);
+    return handlers.withdraw();
   }
 
   private Future<List<RunningFault>> onCommand(FaultCommand command) {

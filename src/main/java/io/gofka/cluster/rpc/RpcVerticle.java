@@ -39,6 +39,7 @@ import io.gofka.metadata.raft.ReplicatedLog.Leadership;
 import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.grpc.server.GrpcServerRequest;
@@ -56,6 +57,7 @@ public final class RpcVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(RpcVerticle.class);
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final RpcSettings settings;
   private final Leaders leaders;
   private final Optional<ReplicaShards> shards;
@@ -77,6 +79,7 @@ public final class RpcVerticle extends VerticleBase {
    */
   public RpcVerticle(Bus bus, RpcSettings settings, Optional<ReplicaShards> shards) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.settings = settings;
     this.shards = shards;
     this.leaders = new Leaders(!settings.followsMetadata());
@@ -155,21 +158,22 @@ public final class RpcVerticle extends VerticleBase {
                 bus.listen(PlatformAddresses.NODES_FOUND, this::onFound),
                 bus.listen(RaftAddresses.LEADERSHIP_CHANGED, this::onLeadership),
                 bus.listen(RaftAddresses.COMMITTED_ENTRIES, metadata::onCommitted),
-                bus.serve(RaftAddresses.RAFT_SEND, links::send),
-                bus.serve(RaftAddresses.HELLO, this::hello),
-                bus.serve(RaftAddresses.ASK_PROMISE, promises::ask),
-                bus.serve(ReportAddresses.VISUALIZERS, asked -> visualizers()),
-                bus.serve(CommandAddresses.PROBE_NODE, this::probe),
-                bus.serve(CommandAddresses.FORWARD_COMMAND, commands::send),
-                bus.serve(CommandAddresses.FORWARD_HEARTBEAT, heartbeats::send),
-                bus.serve(TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE, transactions::ask),
-                bus.serve(
+                handlers.serve(RaftAddresses.RAFT_SEND, links::send),
+                handlers.serve(RaftAddresses.HELLO, this::hello),
+                handlers.serve(RaftAddresses.ASK_PROMISE, promises::ask),
+                handlers.serve(ReportAddresses.VISUALIZERS, asked -> visualizers()),
+                handlers.serve(CommandAddresses.PROBE_NODE, this::probe),
+                handlers.serve(CommandAddresses.FORWARD_COMMAND, commands::send),
+                handlers.serve(CommandAddresses.FORWARD_HEARTBEAT, heartbeats::send),
+                handlers.serve(
+                    TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE, transactions::ask),
+                handlers.serve(
                     TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE, transactions::write),
-                bus.serve(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE, claims::ask),
-                bus.serve(ShareStateAddresses.SHARE_STATE_ELSEWHERE, shareState::ask),
-                bus.serve(GroupAddresses.END_OFFSETS_ELSEWHERE, endOffsets::ask),
-                bus.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, deadLetters::send),
-                bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, leaderEpochs::ask)))
+                handlers.serve(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE, claims::ask),
+                handlers.serve(ShareStateAddresses.SHARE_STATE_ELSEWHERE, shareState::ask),
+                handlers.serve(GroupAddresses.END_OFFSETS_ELSEWHERE, endOffsets::ask),
+                handlers.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, deadLetters::send),
+                handlers.serve(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, leaderEpochs::ask)))
         .compose(served -> replicas.map(ReplicaServer::start).orElseGet(Future::succeededFuture))
         .compose(served -> server.listen());
   }
@@ -203,20 +207,7 @@ public final class RpcVerticle extends VerticleBase {
     links.close();
     return Future.join(
             List.of(
-                bus.withdraw(CommandAddresses.FORWARD_COMMAND),
-                bus.withdraw(CommandAddresses.FORWARD_HEARTBEAT),
-                bus.withdraw(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE),
-                bus.withdraw(TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE),
-                bus.withdraw(TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE),
-                bus.withdraw(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE),
-                bus.withdraw(ShareStateAddresses.SHARE_STATE_ELSEWHERE),
-                bus.withdraw(GroupAddresses.END_OFFSETS_ELSEWHERE),
-                bus.withdraw(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE),
-                bus.withdraw(RaftAddresses.RAFT_SEND),
-                bus.withdraw(RaftAddresses.HELLO),
-                bus.withdraw(RaftAddresses.ASK_PROMISE),
-                bus.withdraw(ReportAddresses.VISUALIZERS),
-                bus.withdraw(CommandAddresses.PROBE_NODE),
+                handlers.withdraw(),
                 replicas.map(ReplicaServer::stop).orElseGet(Future::succeededFuture),
                 server.close()))
         .transform(done -> dialer.close());

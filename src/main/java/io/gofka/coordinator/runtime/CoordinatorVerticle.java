@@ -19,6 +19,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
@@ -65,6 +66,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   private static final int FAULTLESS_MS = 10_000;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int brokerId;
   private final LogShards shards;
   private final CoordinatorSettings settings;
@@ -76,7 +78,6 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
       new CoordinatorMemory(
           HeapShare.COORDINATOR.of(HeapShare.HEAP_BYTES),
           () -> led.values().stream().mapToLong(one -> one.coordinator.heapBytes()).sum());
-  private final List<Address<?, ?>> served = new ArrayList<>();
   private final List<Future<Void>> registrations = new ArrayList<>();
   private int numPartitions;
   private boolean stopping;
@@ -110,6 +111,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
       RecordCodec<R> codec,
       Clock clock) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.brokerId = brokerId;
     this.shards = shards;
     this.settings = settings;
@@ -300,8 +302,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
 
   /** Serves requests that need no state machine, until the verticle stops. */
   protected final <Q, A> void register(Address<Q, A> address, Function<Q, Future<A>> handler) {
-    served.add(address);
-    registrations.add(bus.serve(address, handler));
+    registrations.add(handlers.serve(address, handler));
   }
 
   // ---- start and stop
@@ -328,7 +329,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
             .timeout(MAX_APPEND_WAIT_MS, TimeUnit.MILLISECONDS)
             .otherwiseEmpty();
     led.clear();
-    return Future.all(served.stream().map(bus::withdraw).toList()).eventually(() -> appended);
+    return handlers.withdraw().eventually(() -> appended);
   }
 
   private void onClockMoved(MovableClock.Moved moved) {

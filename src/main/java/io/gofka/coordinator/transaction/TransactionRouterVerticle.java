@@ -14,6 +14,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
@@ -29,11 +30,13 @@ import java.util.TreeMap;
  */
 public final class TransactionRouterVerticle extends VerticleBase {
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int brokerId;
   private final LogShards shards;
 
   public TransactionRouterVerticle(Bus bus, int brokerId, LogShards shards) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.brokerId = brokerId;
     this.shards = shards;
   }
@@ -41,15 +44,13 @@ public final class TransactionRouterVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, this::askCoordinator),
-        bus.serve(TransactionAddresses.TRANSACTION_WRITE_MARKERS, this::write));
+        handlers.serve(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, this::askCoordinator),
+        handlers.serve(TransactionAddresses.TRANSACTION_WRITE_MARKERS, this::write));
   }
 
   @Override
   public Future<?> stop() {
-    return Future.all(
-        bus.withdraw(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE),
-        bus.withdraw(TransactionAddresses.TRANSACTION_WRITE_MARKERS));
+    return handlers.withdraw();
   }
 
   private Future<List<ErrorCode>> askCoordinator(PartitionsInTransaction asked) {

@@ -11,6 +11,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
@@ -27,6 +28,7 @@ public final class IsrVerticle extends VerticleBase {
   static final int TIMEOUT_MS = 5_000;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int brokerId;
   private final UUID incarnationId;
 
@@ -35,18 +37,19 @@ public final class IsrVerticle extends VerticleBase {
    */
   public IsrVerticle(Bus bus, int brokerId, UUID incarnationId) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.brokerId = brokerId;
     this.incarnationId = incarnationId;
   }
 
   @Override
   public Future<?> start() {
-    return bus.serve(ReplicaAddresses.REPLICA_CHANGE_ISRS, this::change);
+    return handlers.serve(ReplicaAddresses.REPLICA_CHANGE_ISRS, this::change);
   }
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(ReplicaAddresses.REPLICA_CHANGE_ISRS);
+    return handlers.withdraw();
   }
 
   private Future<List<ErrorCode>> change(ChangeIsrs wanted) {

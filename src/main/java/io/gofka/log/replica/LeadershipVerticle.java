@@ -11,8 +11,8 @@ import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -29,6 +29,7 @@ import java.util.SortedSet;
  */
 public final class LeadershipVerticle extends VerticleBase {
   private final Bus bus;
+  private final BusHandlers handlers;
   private final LogShards shards;
   private final long brokerEpoch;
   private final ClaimQuestions questions = new ClaimQuestions();
@@ -40,6 +41,7 @@ public final class LeadershipVerticle extends VerticleBase {
    */
   public LeadershipVerticle(Bus bus, LogShards shards, long brokerEpoch) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.shards = shards;
     this.brokerEpoch = brokerEpoch;
   }
@@ -47,19 +49,14 @@ public final class LeadershipVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(ReplicaAddresses.CONFIRM_LEADERSHIP, this::confirm),
-        bus.serve(ReplicaAddresses.CONFIRM_ALL_LEADERSHIPS, all -> confirmAll()),
-        bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS, this::findLeaderEpochs));
+        handlers.serve(ReplicaAddresses.CONFIRM_LEADERSHIP, this::confirm),
+        handlers.serve(ReplicaAddresses.CONFIRM_ALL_LEADERSHIPS, all -> confirmAll()),
+        handlers.serve(ReplicaAddresses.FIND_LEADER_EPOCHS, this::findLeaderEpochs));
   }
 
   @Override
   public Future<?> stop() {
-    List<Address<?, ?>> served =
-        List.of(
-            ReplicaAddresses.CONFIRM_LEADERSHIP,
-            ReplicaAddresses.CONFIRM_ALL_LEADERSHIPS,
-            ReplicaAddresses.FIND_LEADER_EPOCHS);
-    return Future.all(served.stream().map(bus::withdraw).toList());
+    return handlers.withdraw();
   }
 
   // ---- partitions that this broker leads

@@ -34,6 +34,7 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FileBreakableDisk;
@@ -81,6 +82,7 @@ public final class LogShardVerticle extends VerticleBase {
   private static final long MAX_WORK_MINUTES = 60;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int shard;
   private final LogShards shards;
   private final int brokerId;
@@ -143,6 +145,7 @@ public final class LogShardVerticle extends VerticleBase {
       CopyThrottles throttles,
       Clock clock) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.shard = shard;
     this.shards = shards;
     this.brokerId = brokerId;
@@ -365,36 +368,8 @@ public final class LogShardVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     Promise<Void> stopped = Promise.promise();
-    Future<?> withdrawn =
-        Future.all(
-            List.of(
-                bus.withdraw(LogAddresses.LOG_APPEND.at(shard)),
-                bus.withdraw(LogAddresses.LOG_WRITE_MARKERS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_DOUBTFUL_TRANSACTIONS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_LIST_EPOCHS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_READ.at(shard)),
-                bus.withdraw(LogAddresses.LOG_COMPLETE_READ.at(shard)),
-                bus.withdraw(LogAddresses.LOG_FIND_OFFSETS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_FIND_EPOCH_ENDS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_FIND_SUCCESSORS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_SAMPLE_LEADERSHIPS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_DELETE_RECORDS.at(shard)),
-                bus.withdraw(ReplicaAddresses.REPLICA_FROM_FOLLOWER.at(shard)),
-                bus.withdraw(ReplicaAddresses.REPLICA_FROM_LEADER.at(shard)),
-                bus.withdraw(ReplicaAddresses.REPLICA_STREAM.at(shard)),
-                bus.withdraw(LogAddresses.LOG_FIND_DIRTIEST.at(shard)),
-                bus.withdraw(LogAddresses.LOG_CLEAN.at(shard)),
-                bus.withdraw(LogAddresses.LOG_DESCRIBE_PRODUCERS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_MOVE.at(shard)),
-                bus.withdraw(LogAddresses.LOG_DESCRIBE.at(shard)),
-                bus.withdraw(LogAddresses.LOG_MEASURE_PARTITIONS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_OPEN_TRANSACTIONS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_MEASURE_DIRECTORIES.at(shard)),
-                bus.withdraw(LogAddresses.LOG_COUNT_APPENDS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_WATCH_PRODUCERS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_SAMPLE_RECORDS.at(shard)),
-                bus.withdraw(LogAddresses.LOG_MEASURE.at(shard))));
-    return withdrawn
+    return handlers
+        .withdraw()
         .compose(
             v -> {
               core.stop(() -> onStopped(stopped));
@@ -437,7 +412,7 @@ public final class LogShardVerticle extends VerticleBase {
           }
           return promise.future();
         };
-    return bus.serve(address.at(shard), served);
+    return handlers.serve(address.at(shard), served);
   }
 
   private final class Host implements ShardHost {

@@ -26,6 +26,7 @@ import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AddRaftVoterRequest;
 import io.gofka.protocol.message.DescribeQuorumRequest;
@@ -103,6 +104,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   }
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final ReplicatedLog log;
   private final BrokerConfig config;
   private final ControllerSettings settings;
@@ -159,6 +161,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
       RandomGenerator random,
       Supplier<UUID> newIds) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.log = log;
     this.config = config;
     this.settings = settings;
@@ -174,9 +177,10 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   public Future<?> start() {
     return Future.all(
             List.of(
-                bus.serve(CommandAddresses.CONTROLLER_COMMAND, request -> decide(request.asked())),
-                bus.serve(CommandAddresses.BROKER_HEARTBEAT, brokers::onHeartbeat),
-                bus.serve(CommandAddresses.BROKER_STREAM_BROKEN, brokers::onStreamBroken)))
+                handlers.serve(
+                    CommandAddresses.CONTROLLER_COMMAND, request -> decide(request.asked())),
+                handlers.serve(CommandAddresses.BROKER_HEARTBEAT, brokers::onHeartbeat),
+                handlers.serve(CommandAddresses.BROKER_STREAM_BROKEN, brokers::onStreamBroken)))
         .compose(served -> Future.fromCompletionStage(log.open(this), context))
         .compose(opened -> onceLoaded())
         .compose(loaded -> leading ? clusterNamed.future() : Future.succeededFuture())
@@ -191,11 +195,8 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
 
   @Override
   public Future<?> stop() {
-    return Future.all(
-            List.of(
-                bus.withdraw(CommandAddresses.CONTROLLER_COMMAND),
-                bus.withdraw(CommandAddresses.BROKER_HEARTBEAT),
-                bus.withdraw(CommandAddresses.BROKER_STREAM_BROKEN)))
+    return handlers
+        .withdraw()
         .compose(withdrawn -> Future.fromCompletionStage(log.close(), context));
   }
 

@@ -13,6 +13,7 @@ import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -39,6 +40,7 @@ public final class BeforeStopVerticle extends VerticleBase {
   static final int MAX_WAITING = 100;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final String nodeId;
   private final Clock clock;
   private final Requests forPermit = new Requests(Kind.PERMIT);
@@ -47,22 +49,23 @@ public final class BeforeStopVerticle extends VerticleBase {
 
   public BeforeStopVerticle(Bus bus, String nodeId, Clock clock) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.nodeId = nodeId;
     this.clock = clock;
   }
 
   @Override
   public Future<?> start() {
-    return bus.serve(CommandAddresses.BEFORE_STOP, this::await)
-        .compose(next -> bus.serve(CommandAddresses.STOPPING, stopping -> onStopping()));
+    return handlers
+        .serve(CommandAddresses.BEFORE_STOP, this::await)
+        .compose(next -> handlers.serve(CommandAddresses.STOPPING, stopping -> onStopping()));
   }
 
   @Override
   public Future<?> stop() {
     forPermit.letGo(); // It stops already.
     forAdvice.letGo();
-    return Future.all(
-        bus.withdraw(CommandAddresses.BEFORE_STOP), bus.withdraw(CommandAddresses.STOPPING));
+    return handlers.withdraw();
   }
 
   private Future<Answer> await(AskToStop.Await request) {

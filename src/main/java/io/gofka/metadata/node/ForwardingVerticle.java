@@ -11,6 +11,7 @@ import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -38,6 +39,7 @@ public final class ForwardingVerticle extends VerticleBase {
   static final int MAX_FORWARDED = 512;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final Clock clock;
 
   /** Commands that wait for their next attempt. */
@@ -68,6 +70,7 @@ public final class ForwardingVerticle extends VerticleBase {
 
   public ForwardingVerticle(Bus bus, Clock clock) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.clock = clock;
   }
 
@@ -93,13 +96,14 @@ public final class ForwardingVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(CommandAddresses.ASK_CONTROLLER, request -> bring(request).map(result -> result)),
+        handlers.serve(
+            CommandAddresses.ASK_CONTROLLER, request -> bring(request).map(result -> result)),
         bus.listen(CommandAddresses.ACTIVE_CONTROLLER_FOUND, found -> tryAllNow()));
   }
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(CommandAddresses.ASK_CONTROLLER);
+    return handlers.withdraw();
   }
 
   private <Q, R> Future<CommandResult<R>> bring(CommandRequest<Q, R> request) {

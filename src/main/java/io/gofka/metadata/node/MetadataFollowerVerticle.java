@@ -18,6 +18,7 @@ import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -36,6 +37,7 @@ public final class MetadataFollowerVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(MetadataFollowerVerticle.class);
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final MetadataStateMachine machine = new MetadataStateMachine();
 
   /** Completes when a fault made on purpose no longer keeps the metadata from this node. */
@@ -43,6 +45,7 @@ public final class MetadataFollowerVerticle extends VerticleBase {
 
   public MetadataFollowerVerticle(Bus bus) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
   }
 
   private static Promise<Void> completed() {
@@ -53,13 +56,14 @@ public final class MetadataFollowerVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.serve(CommandAddresses.METADATA_FEED, this::onFeedUnlessSilent)
+    return handlers
+        .serve(CommandAddresses.METADATA_FEED, this::onFeedUnlessSilent)
         .compose(next -> bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults));
   }
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(CommandAddresses.METADATA_FEED);
+    return handlers.withdraw();
   }
 
   private void onFaults(NodeFaults faults) {

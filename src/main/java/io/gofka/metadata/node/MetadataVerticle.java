@@ -8,6 +8,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -32,28 +33,27 @@ public final class MetadataVerticle extends VerticleBase {
   }
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final NavigableMap<Waiting, Promise<ClusterImage>> waiting = new TreeMap<>();
   private long nextSequence;
   private ClusterImage image = ClusterImage.EMPTY;
 
   public MetadataVerticle(Bus bus) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
   }
 
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
-        bus.serve(CommandAddresses.METADATA_AWAIT, this::await),
-        bus.serve(ImageAddresses.METADATA_COMMITTED, this::onCommitted));
+        handlers.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
+        handlers.serve(CommandAddresses.METADATA_AWAIT, this::await),
+        handlers.serve(ImageAddresses.METADATA_COMMITTED, this::onCommitted));
   }
 
   @Override
   public Future<?> stop() {
-    return Future.all(
-        bus.withdraw(ImageAddresses.METADATA_IMAGE),
-        bus.withdraw(CommandAddresses.METADATA_AWAIT),
-        bus.withdraw(ImageAddresses.METADATA_COMMITTED));
+    return handlers.withdraw();
   }
 
   private Future<ClusterImage> await(AwaitMetadata asked) {

@@ -12,6 +12,7 @@ import io.gofka.metadata.node.ProducerIdSupply.Effect;
 import io.gofka.metadata.node.ProducerIdSupply.Given;
 import io.gofka.metadata.node.ProducerIdSupply.Refused;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -24,18 +25,20 @@ public final class ProducerIdVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(ProducerIdVerticle.class);
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int brokerId;
   private final ProducerIdSupply<Promise<Long>> supply = new ProducerIdSupply<>();
 
   public ProducerIdVerticle(Bus bus, int brokerId) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.brokerId = brokerId;
   }
 
   @Override
   public Future<?> start() {
     perform(supply.onStart());
-    return bus.serve(
+    return handlers.serve(
         CommandAddresses.NEXT_PRODUCER_ID,
         asked -> {
           Promise<Long> asker = Promise.promise();
@@ -46,7 +49,7 @@ public final class ProducerIdVerticle extends VerticleBase {
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(CommandAddresses.NEXT_PRODUCER_ID);
+    return handlers.withdraw();
   }
 
   private void perform(List<Effect<Promise<Long>>> effects) {

@@ -7,6 +7,7 @@ import io.gofka.common.Scram;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.SaslConfig;
@@ -49,6 +50,7 @@ public final class LoginVerticle extends VerticleBase {
   private static final int THREADS = 2;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final BrokerConfig config;
   private final Clock clock;
   private final Map<String, Passwords> passwordsByListener = new HashMap<>();
@@ -68,6 +70,7 @@ public final class LoginVerticle extends VerticleBase {
    */
   public LoginVerticle(Bus bus, BrokerConfig config, Clock clock) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.config = config;
     this.clock = clock;
   }
@@ -85,10 +88,11 @@ public final class LoginVerticle extends VerticleBase {
             listening ->
                 bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(now -> image = now.metadataOffset() >= image.metadataOffset() ? now : image)
-        .compose(next -> bus.serve(LoginAddresses.SASL_STEP, inOwnContext(this::evaluate)))
+        .compose(next -> handlers.serve(LoginAddresses.SASL_STEP, inOwnContext(this::evaluate)))
         .compose(
             next ->
-                bus.serve(LoginAddresses.CHECK_PASSWORD, inOwnContext(this::checkForAllListeners)));
+                handlers.serve(
+                    LoginAddresses.CHECK_PASSWORD, inOwnContext(this::checkForAllListeners)));
   }
 
   /**
@@ -108,8 +112,7 @@ public final class LoginVerticle extends VerticleBase {
   @Override
   public Future<?> stop() {
     issuers.values().forEach(IssuerShell::close);
-    return Future.all(
-        bus.withdraw(LoginAddresses.SASL_STEP), bus.withdraw(LoginAddresses.CHECK_PASSWORD));
+    return handlers.withdraw();
   }
 
   private List<String> saslListeners() {

@@ -104,7 +104,8 @@ public class Bus {
 
   /**
    * Registers the handler of {@code address}. It is called on the current context, with one message
-   * after the other in the order of arrival.
+   * after the other in the order of arrival. A handler that must end with its owner is registered
+   * through {@link BusHandlers}.
    *
    * @throws IllegalStateException when the address has a handler already
    */

@@ -16,6 +16,7 @@ import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +51,22 @@ class BusTest {
           }
         });
     return await(done.future());
+  }
+
+  @Test
+  void ownerWithdrawsAllItsAddressesAndNoOthers() throws Exception {
+    BusHandlers handlers = new BusHandlers(bus);
+    Function<String, Future<Thread>> who = asked -> Future.succeededFuture(Thread.currentThread());
+    on(owner, () -> Future.all(handlers.serve(WHO.at(0), who), handlers.serve(WHO.at(1), who)));
+    on(owner, handlers::withdraw);
+
+    Thread successor = on(owner, () -> bus.serve(WHO.at(0), who).map(v -> Thread.currentThread()));
+    on(owner, handlers::withdraw);
+
+    assertEquals(successor, await(bus.request(WHO.at(0), "")));
+    Throwable refused =
+        await(bus.request(WHO.at(1), "").transform(done -> Future.succeededFuture(done.cause())));
+    assertEquals(ErrorCode.COORDINATOR_NOT_AVAILABLE, ((ApiException) refused).errorCode());
   }
 
   @Test

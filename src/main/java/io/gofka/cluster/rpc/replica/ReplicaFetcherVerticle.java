@@ -14,6 +14,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import java.util.function.Supplier;
  */
 public final class ReplicaFetcherVerticle extends VerticleBase {
   private final Bus bus;
+  private final BusHandlers handlers;
   private final RpcSettings settings;
   private final int brokerId;
   private final int number;
@@ -49,6 +51,7 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
   public ReplicaFetcherVerticle(
       Bus bus, RpcSettings settings, int brokerId, int number, ReplicaShards shards) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.settings = settings;
     this.brokerId = brokerId;
     this.number = number;
@@ -64,7 +67,7 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
     backoffs = () -> new Backoff(Limits.REPLICA_BACKOFF_MS, Limits.MAX_REPLICA_BACKOFF_MS, random);
     return bus.listen(ImageAddresses.METADATA_CHANGED, this::onChange)
         .compose(v -> bus.listen(PlatformAddresses.FAULTS_CHANGED, this::onFaults))
-        .compose(v -> bus.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(number), this::send))
+        .compose(v -> handlers.serve(ReplicaAddresses.REPLICA_TO_LEADER.at(number), this::send))
         .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(
             current -> {
@@ -81,7 +84,7 @@ public final class ReplicaFetcherVerticle extends VerticleBase {
     streams.clear();
     // Not removed: shards may still send messages for a stream until they know that it has ended.
     return Future.join(told)
-        .transform(all -> bus.withdraw(ReplicaAddresses.REPLICA_TO_LEADER.at(number)))
+        .transform(all -> handlers.withdraw())
         .transform(done -> dialer == null ? Future.succeededFuture() : dialer.close());
   }
 

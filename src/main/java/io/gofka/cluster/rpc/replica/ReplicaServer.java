@@ -23,6 +23,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.raft.NodeStatus;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -56,6 +57,7 @@ public final class ReplicaServer {
 
   private final Vertx vertx;
   private final Bus bus;
+  private final BusHandlers handlers;
   private final NodeServer server;
   private final String selfNodeId;
   private final ReplicaShards shards;
@@ -66,6 +68,7 @@ public final class ReplicaServer {
       Vertx vertx, Bus bus, NodeServer server, String selfNodeId, ReplicaShards shards) {
     this.vertx = vertx;
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.server = server;
     this.selfNodeId = selfNodeId;
     this.shards = shards;
@@ -78,13 +81,13 @@ public final class ReplicaServer {
         .compose(
             current -> {
               onImage(current);
-              return bus.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER, this::send);
+              return handlers.serve(ReplicaAddresses.REPLICA_TO_FOLLOWER, this::send);
             });
   }
 
   public Future<Void> stop() {
     List.copyOf(sessions.values()).forEach(session -> session.close("this node stops"));
-    return bus.withdraw(ReplicaAddresses.REPLICA_TO_FOLLOWER);
+    return handlers.withdraw();
   }
 
   private void onImage(ClusterImage current) {

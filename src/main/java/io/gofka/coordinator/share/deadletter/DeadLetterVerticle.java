@@ -9,6 +9,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -34,6 +35,7 @@ public final class DeadLetterVerticle extends VerticleBase {
   private static final int WARNING_INTERVAL_MS = 60_000;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int brokerId;
   private final LogShards shards;
   private final EffectiveConfigs configs;
@@ -57,6 +59,7 @@ public final class DeadLetterVerticle extends VerticleBase {
       Clock clock,
       TopicCreator creator) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.brokerId = brokerId;
     this.shards = shards;
     this.configs = new EffectiveConfigs(config, brokerId);
@@ -67,15 +70,13 @@ public final class DeadLetterVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-        bus.serve(ShareAddresses.DEAD_LETTERS_WRITE, this::enqueue),
-        bus.serve(ShareAddresses.DEAD_LETTERS_APPEND, this::append));
+        handlers.serve(ShareAddresses.DEAD_LETTERS_WRITE, this::enqueue),
+        handlers.serve(ShareAddresses.DEAD_LETTERS_APPEND, this::append));
   }
 
   @Override
   public Future<?> stop() {
-    return Future.all(
-        bus.withdraw(ShareAddresses.DEAD_LETTERS_WRITE),
-        bus.withdraw(ShareAddresses.DEAD_LETTERS_APPEND));
+    return handlers.withdraw();
   }
 
   private Future<Long> enqueue(WriteDeadLetters request) {

@@ -10,6 +10,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -23,6 +24,7 @@ import java.util.Optional;
  */
 public final class SharePartitionsVerticle extends VerticleBase {
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int shard;
   private final LogShards shards;
   private final int brokerId;
@@ -47,6 +49,7 @@ public final class SharePartitionsVerticle extends VerticleBase {
       SharePartitionCount count) {
     this.count = count;
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.shard = shard;
     this.shards = shards;
     this.brokerId = brokerId;
@@ -64,12 +67,15 @@ public final class SharePartitionsVerticle extends VerticleBase {
             first -> {
               image = image.or(() -> Optional.of(first));
               return Future.all(
-                  bus.serve(ShareAddresses.SHARE_ACQUIRE.at(shard), one -> groups().acquire(one)),
-                  bus.serve(ShareAddresses.SHARE_END_WAIT.at(shard), one -> groups().endWait(one)),
-                  bus.serve(
+                  handlers.serve(
+                      ShareAddresses.SHARE_ACQUIRE.at(shard), one -> groups().acquire(one)),
+                  handlers.serve(
+                      ShareAddresses.SHARE_END_WAIT.at(shard), one -> groups().endWait(one)),
+                  handlers.serve(
                       ShareAddresses.SHARE_ACKNOWLEDGE.at(shard), one -> groups().acknowledge(one)),
-                  bus.serve(ShareAddresses.SHARE_RELEASE.at(shard), one -> groups().release(one)),
-                  bus.serve(ShareAddresses.SHARE_MEASURE.at(shard), any -> measure()));
+                  handlers.serve(
+                      ShareAddresses.SHARE_RELEASE.at(shard), one -> groups().release(one)),
+                  handlers.serve(ShareAddresses.SHARE_MEASURE.at(shard), any -> measure()));
             });
   }
 
@@ -77,12 +83,7 @@ public final class SharePartitionsVerticle extends VerticleBase {
   public Future<?> stop() {
     stopped = true;
     groups.ifPresent(shell -> shell.close());
-    return Future.all(
-        bus.withdraw(ShareAddresses.SHARE_ACQUIRE.at(shard)),
-        bus.withdraw(ShareAddresses.SHARE_END_WAIT.at(shard)),
-        bus.withdraw(ShareAddresses.SHARE_ACKNOWLEDGE.at(shard)),
-        bus.withdraw(ShareAddresses.SHARE_RELEASE.at(shard)),
-        bus.withdraw(ShareAddresses.SHARE_MEASURE.at(shard)));
+    return handlers.withdraw();
   }
 
   private Future<MeasureShares.Measures> measure() {

@@ -10,6 +10,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -36,6 +37,7 @@ public final class ShareStateRouterVerticle extends VerticleBase {
   private static final int MAX_PAUSE_MS = 250;
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final int brokerId;
   private final Clock clock;
   private final Function<ClusterImage, Future<?>> createTopic;
@@ -48,6 +50,7 @@ public final class ShareStateRouterVerticle extends VerticleBase {
   public ShareStateRouterVerticle(
       Bus bus, int brokerId, Clock clock, Function<ClusterImage, Future<?>> createTopic) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.brokerId = brokerId;
     this.clock = clock;
     this.createTopic = createTopic;
@@ -55,12 +58,12 @@ public final class ShareStateRouterVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return bus.serve(ShareStateAddresses.SHARE_STATE, this::route);
+    return handlers.serve(ShareStateAddresses.SHARE_STATE, this::route);
   }
 
   @Override
   public Future<?> stop() {
-    return bus.withdraw(ShareStateAddresses.SHARE_STATE);
+    return handlers.withdraw();
   }
 
   private Future<List<StateResult>> route(StateRequest request) {

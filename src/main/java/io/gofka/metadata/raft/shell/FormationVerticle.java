@@ -23,6 +23,7 @@ import io.gofka.metadata.raft.storage.PromiseFile;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.disk.Disk;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -84,6 +85,7 @@ public final class FormationVerticle extends VerticleBase {
   }
 
   private final Bus bus;
+  private final BusHandlers handlers;
   private final Disk disk;
   private final Start self;
   private final Promise<ReplicaIdentity> settled = Promise.promise();
@@ -112,6 +114,7 @@ public final class FormationVerticle extends VerticleBase {
    */
   public FormationVerticle(Bus bus, Disk disk, Start self, ReplicaIdentity identity) {
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.disk = disk;
     this.self = self;
     this.contacts = new TreeMap<>(self.peers());
@@ -121,7 +124,7 @@ public final class FormationVerticle extends VerticleBase {
   @Override
   public Future<?> start() {
     return Future.all(
-            bus.serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status())),
+            handlers.serve(RaftAddresses.NODE_STATUS, asked -> Future.succeededFuture(status())),
             bus.listen(RaftAddresses.LEADERSHIP_CHANGED, now -> leaderNodeId = now.leaderNodeId()),
             bus.listen(PlatformAddresses.NODES_FOUND, found -> lookForNamesake(found.nodes())))
         .compose(
@@ -176,7 +179,8 @@ public final class FormationVerticle extends VerticleBase {
   public Future<?> stop() {
     stopped = true;
     formation.ifPresent(FormationShell::stop);
-    return bus.withdraw(RaftAddresses.NODE_STATUS)
+    return handlers
+        .withdraw()
         .eventually(() -> promises.map(PromiseShell::stop).orElseGet(Future::succeededFuture))
         .eventually(() -> written);
   }
@@ -281,7 +285,7 @@ public final class FormationVerticle extends VerticleBase {
     strayed = why.getMessage();
     bus.announce(RaftAddresses.METADATA_LOG_BROKEN, new ReplicatedLog.LogBroken(strayed));
     settled.tryFail(why);
-    return bus.withdraw(RaftAddresses.NODE_STATUS).compose(withdrawn -> refusal());
+    return handlers.withdraw().compose(withdrawn -> refusal());
   }
 
   private Future<Void> giveWay(String why) {

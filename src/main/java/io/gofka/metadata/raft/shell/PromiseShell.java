@@ -11,6 +11,7 @@ import io.gofka.metadata.raft.formation.PromiseReply;
 import io.gofka.metadata.raft.formation.PromiseRequest;
 import io.gofka.metadata.raft.storage.PromiseFile;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.disk.Disk;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 final class PromiseShell {
   private final Vertx vertx;
   private final Bus bus;
+  private final BusHandlers handlers;
   private final Disk disk;
   private final String selfNodeId;
   private final DiscoveredFormation formation;
@@ -43,6 +45,7 @@ final class PromiseShell {
       AcceptorState stored) {
     this.vertx = vertx;
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.disk = disk;
     this.selfNodeId = selfNodeId;
     this.formation = formation;
@@ -50,12 +53,12 @@ final class PromiseShell {
   }
 
   Future<Void> start() {
-    return bus.serve(RaftAddresses.PROMISE, this::onRequest);
+    return handlers.serve(RaftAddresses.PROMISE, this::onRequest);
   }
 
   /** Completes when nothing is being written any more. */
   Future<Void> stop() {
-    return bus.withdraw(RaftAddresses.PROMISE).eventually(() -> written).mapEmpty();
+    return handlers.withdraw().eventually(() -> written).mapEmpty();
   }
 
   /** Replies only once the promise is on the disk: a crash must not undo it. */

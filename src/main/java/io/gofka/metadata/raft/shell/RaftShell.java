@@ -40,6 +40,7 @@ import io.gofka.metadata.raft.storage.RaftStorage;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -82,6 +83,7 @@ public final class RaftShell implements ReplicatedLog {
 
   private final Vertx vertx;
   private final Bus bus;
+  private final BusHandlers handlers;
   private final RaftSettings settings;
   private final ReplicaIdentity identity;
   private final KnownPeers peers;
@@ -123,6 +125,7 @@ public final class RaftShell implements ReplicatedLog {
       Opener opener) {
     this.vertx = vertx;
     this.bus = bus;
+    this.handlers = new BusHandlers(bus);
     this.settings = settings;
     this.identity = identity;
     this.peers = new KnownPeers(settings.self().nodeId(), contacts);
@@ -139,9 +142,9 @@ public final class RaftShell implements ReplicatedLog {
         .compose(
             recovered ->
                 Future.all(
-                        bus.serve(RaftAddresses.RAFT_RECEIVED, this::onReceived),
-                        bus.serve(RaftAddresses.RAFT_REPORT, this::report),
-                        bus.serve(RaftAddresses.STEP_DOWN, this::stepDown),
+                        handlers.serve(RaftAddresses.RAFT_RECEIVED, this::onReceived),
+                        handlers.serve(RaftAddresses.RAFT_REPORT, this::report),
+                        handlers.serve(RaftAddresses.STEP_DOWN, this::stepDown),
                         bus.listen(
                             PlatformAddresses.FAULTS_CHANGED,
                             faults -> silent = faults.controllerSilent()),
@@ -309,11 +312,7 @@ public final class RaftShell implements ReplicatedLog {
     vertx.cancelTimer(timerId);
     search.stop();
     failWaiting();
-    Future.join(
-            bus.withdraw(RaftAddresses.RAFT_RECEIVED),
-            bus.withdraw(RaftAddresses.RAFT_REPORT),
-            bus.withdraw(RaftAddresses.STEP_DOWN))
-        .onComplete(withdrawn -> maybeFlush());
+    handlers.withdraw().onComplete(withdrawn -> maybeFlush());
   }
 
   // ---- Events.

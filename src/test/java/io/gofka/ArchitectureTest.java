@@ -1,11 +1,13 @@
 package io.gofka;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
+import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -20,6 +22,7 @@ import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.gofka.common.Clock;
 import io.gofka.protocol.ApiKey;
+import io.gofka.support.PackageOrder;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.Arrays;
@@ -27,6 +30,7 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.slf4j.LoggerFactory;
 
 /**
  * Which way imports point, and what a core may not touch. A rule that is wrong changes together
@@ -35,16 +39,11 @@ import java.util.stream.Stream;
 @AnalyzeClasses(packages = "io.gofka", importOptions = DoNotIncludeTests.class)
 class ArchitectureTest {
   private static final String[] FEATURES = {
-    "io.gofka.platform.disk..",
     "io.gofka.protocol.record..",
-    "io.gofka.metadata.raft..",
+    "io.gofka.platform.disk..",
     "io.gofka.metadata..",
-    "io.gofka.log.replica..",
     "io.gofka.log..",
-    "io.gofka.coordinator.runtime..",
-    "io.gofka.coordinator.group..",
-    "io.gofka.coordinator.share..",
-    "io.gofka.coordinator.transaction..",
+    "io.gofka.coordinator..",
     "io.gofka.chaos.fault.."
   };
 
@@ -66,6 +65,11 @@ class ArchitectureTest {
                 || simpleNameStartingWith("Grpc").test(outer);
           });
 
+  /** A list of bus addresses, or a request that is declared in it. */
+  private static final DescribedPredicate<JavaClass> ADDRESSES =
+      DescribedPredicate.describe(
+          "bus addresses", javaClass -> javaClass.getName().matches(".*Addresses(\\$.*)?"));
+
   private static ArchRule only(String aPackage, String... allowed) {
     return noClasses()
         .that()
@@ -77,49 +81,7 @@ class ArchitectureTest {
         .as(aPackage + " imports nothing of ours but " + String.join(", ", allowed));
   }
 
-  @ArchTest
-  static final ArchRule COMMON_STANDS_ALONE = only("io.gofka.common..", "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule DISK =
-      only("io.gofka.platform.disk..", "io.gofka.platform.disk..", "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule CONFIG =
-      only("io.gofka.platform.config..", "io.gofka.platform.config..", "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule PROTOCOL =
-      only("io.gofka.protocol..", "io.gofka.protocol..", "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule RECORD =
-      only("io.gofka.protocol.record..", "io.gofka.protocol.record..", "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule IMAGE =
-      only(
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.security..",
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.config..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule LOG =
-      only(
-          "io.gofka.log..",
-          "io.gofka.log..",
-          "io.gofka.platform.disk..",
-          "io.gofka.log.replica..",
-          "io.gofka.protocol.record..",
-          "io.gofka.protocol..",
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.config..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  /** Of the same feature: each folder may import those named before it, not those behind. */
+  /** Each package may import those named before it, not those behind. */
   private static ArchRule inOrder(String... packages) {
     CompositeArchRule rule = null;
     for (int i = 0; i < packages.length - 1; i++) {
@@ -134,6 +96,93 @@ class ArchitectureTest {
     }
     return rule.as("imports point from " + String.join(" ← ", packages));
   }
+
+  /** The top-level packages, and last the classes beside them. */
+  private static final String[] TOP_LEVEL =
+      Stream.concat(
+              PackageOrder.TOP_LEVEL.stream().map(name -> "io.gofka." + name + ".."),
+              Stream.of("io.gofka"))
+          .toArray(String[]::new);
+
+  @ArchTest static final ArchRule IMPORTS_POINT_ONE_WAY = inOrder(TOP_LEVEL);
+
+  @ArchTest
+  static final ArchRule EVERY_PACKAGE_HAS_ITS_PLACE_IN_THE_ORDER =
+      classes().should().resideInAnyPackage(TOP_LEVEL);
+
+  @ArchTest
+  static final ArchRule CLIENT_KNOWS_NO_NODE =
+      only("io.gofka.client..", "io.gofka.client..", "io.gofka.protocol..", "io.gofka.common..");
+
+  @ArchTest
+  static final ArchRule BUS_KNOWS_NO_FEATURE =
+      only("io.gofka.platform.bus..", "io.gofka.platform.bus..", "io.gofka.common..");
+
+  @ArchTest
+  static final ArchRule PARTS_OF_THE_PLATFORM_SHARE_ONLY_THE_BUS =
+      slices()
+          .matching("io.gofka.platform.(*)..")
+          .should()
+          .notDependOnEachOther()
+          .ignoreDependency(alwaysTrue(), resideInAnyPackage("io.gofka.platform.bus"));
+
+  @ArchTest
+  static final ArchRule METADATA_FOLDERS =
+      inOrder(
+          "io.gofka.metadata.image",
+          "io.gofka.metadata.raft..",
+          "io.gofka.metadata.record",
+          "io.gofka.metadata.command",
+          "io.gofka.metadata.decision",
+          "io.gofka.metadata.controller",
+          "io.gofka.metadata.node");
+
+  @ArchTest
+  static final ArchRule RAFT_KNOWS_NOTHING_OF_WHAT_IT_REPLICATES =
+      only(
+          "io.gofka.metadata.raft..",
+          "io.gofka.metadata.raft..",
+          "io.gofka.platform..",
+          "io.gofka.common..");
+
+  @ArchTest
+  static final ArchRule LOGS_AND_COORDINATORS_DECIDE_BY_THE_IMAGE =
+      noClasses()
+          .that(resideInAnyPackage("io.gofka.log..", "io.gofka.coordinator.."))
+          .and(DescribedPredicate.not(SHELL))
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("io.gofka.metadata..")
+                  .and(DescribedPredicate.not(resideInAnyPackage("io.gofka.metadata.image")))
+                  .and(DescribedPredicate.not(ADDRESSES)));
+
+  @ArchTest
+  static final ArchRule RUNTIME_KNOWS_NO_COORDINATOR =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gofka.coordinator.runtime..")
+          .should()
+          .dependOnClassesThat(
+              resideInAnyPackage("io.gofka.coordinator..")
+                  .and(
+                      DescribedPredicate.not(
+                          resideInAnyPackage("io.gofka.coordinator.runtime.."))));
+
+  @ArchTest
+  static final ArchRule COORDINATORS_ASK_EACH_OTHER_OVER_THE_BUS =
+      slices()
+          .matching("io.gofka.coordinator.(*)..")
+          .should()
+          .notDependOnEachOther()
+          .ignoreDependency(
+              alwaysTrue(), resideInAnyPackage("io.gofka.coordinator.runtime..").or(ADDRESSES))
+          .ignoreDependency(
+              resideInAnyPackage("io.gofka.coordinator.group.."),
+              resideInAnyPackage("io.gofka.coordinator.share.state"));
+
+  @ArchTest
+  static final ArchRule BROKER_FOLDERS =
+      inOrder("io.gofka.broker.telemetry..", "io.gofka.broker.api..", "io.gofka.broker.network..");
 
   @ArchTest
   static final ArchRule LOG_FOLDERS =
@@ -150,7 +199,7 @@ class ArchitectureTest {
   static final ArchRule LOG_MESSAGES =
       noClasses()
           .that()
-          .resideOutsideOfPackages("io.gofka.log..", "io.gofka.node..", "io.gofka.platform.bus..")
+          .resideOutsideOfPackages("io.gofka.log..", "io.gofka.node..")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage(
@@ -159,16 +208,6 @@ class ArchitectureTest {
               "io.gofka.log.partition",
               "io.gofka.log.shard",
               "io.gofka.log.replication");
-
-  @ArchTest
-  static final ArchRule METADATA_FOLDERS =
-      inOrder(
-          "io.gofka.metadata.image",
-          "io.gofka.metadata.record",
-          "io.gofka.metadata.command",
-          "io.gofka.metadata.decision",
-          "io.gofka.metadata.controller",
-          "io.gofka.metadata.node");
 
   @ArchTest
   static final ArchRule RAFT_FOLDERS =
@@ -184,7 +223,7 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideInAPackage("io.gofka.log.replica..")
-          .and(DescribedPredicate.not(SHELL))
+          .and(DescribedPredicate.not(SHELL.or(ADDRESSES)))
           .should()
           .dependOnClassesThat(
               resideInAnyPackage("io.gofka..")
@@ -194,101 +233,6 @@ class ArchitectureTest {
                               "io.gofka.log.replica..",
                               "io.gofka.metadata.image..",
                               "io.gofka.common.."))));
-
-  @ArchTest
-  static final ArchRule RAFT =
-      only(
-          "io.gofka.metadata.raft..",
-          "io.gofka.metadata.raft..",
-          "io.gofka.platform.disk..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule METADATA =
-      only(
-          "io.gofka.metadata..",
-          "io.gofka.metadata..",
-          "io.gofka.platform.quota..",
-          "io.gofka.platform.security..",
-          "io.gofka.metadata.raft..",
-          "io.gofka.protocol..",
-          "io.gofka.platform.config..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule COORDINATOR_KNOWS_NO_COORDINATOR =
-      only(
-          "io.gofka.coordinator.runtime..",
-          "io.gofka.coordinator.runtime..",
-          "io.gofka.log..",
-          "io.gofka.log.replica..",
-          "io.gofka.protocol.record..",
-          "io.gofka.protocol..",
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule GROUP =
-      only(
-          "io.gofka.coordinator.group..",
-          "io.gofka.coordinator.group..",
-          "io.gofka.coordinator.share.state..",
-          "io.gofka.coordinator.runtime..",
-          "io.gofka.log..",
-          "io.gofka.protocol.record..",
-          "io.gofka.protocol..",
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.config..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule SHARE =
-      only(
-          "io.gofka.coordinator.share..",
-          "io.gofka.coordinator.share..",
-          "io.gofka.coordinator.runtime..",
-          "io.gofka.log..",
-          "io.gofka.protocol.record..",
-          "io.gofka.protocol..",
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.config..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule TRANSACTION =
-      only(
-          "io.gofka.coordinator.transaction..",
-          "io.gofka.coordinator.transaction..",
-          "io.gofka.coordinator.runtime..",
-          "io.gofka.log..",
-          "io.gofka.protocol.record..",
-          "io.gofka.protocol..",
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.config..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule FAULT =
-      only(
-          "io.gofka.chaos.fault..",
-          "io.gofka.chaos.fault..",
-          "io.gofka.platform.disk..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule DISCOVERY =
-      only(
-          "io.gofka.cluster.discovery..",
-          "io.gofka.cluster.discovery..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
 
   /** Its classes are loaded only when it is configured. */
   @ArchTest
@@ -301,63 +245,6 @@ class ArchitectureTest {
           .resideInAPackage("com.hazelcast..");
 
   @ArchTest
-  static final ArchRule SECURITY =
-      only("io.gofka.platform.security..", "io.gofka.platform.security..", "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule QUOTA =
-      only(
-          "io.gofka.platform.quota..",
-          "io.gofka.platform.quota..",
-          "io.gofka.protocol..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule TELEMETRY =
-      only(
-          "io.gofka.broker.telemetry..",
-          "io.gofka.broker.telemetry..",
-          "io.gofka.protocol.record..",
-          "io.gofka.metadata.image..",
-          "io.gofka.platform.config..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule METRICS =
-      only(
-          "io.gofka.node.metrics..",
-          "io.gofka.node.metrics..",
-          "io.gofka.coordinator.group.story..",
-          "io.gofka.coordinator.share.partition.message..",
-          "io.gofka.broker.telemetry..",
-          "io.gofka.platform.quota..",
-          "io.gofka.log..",
-          "io.gofka.broker.network..",
-          "io.gofka.log.replica..",
-          "io.gofka.coordinator.transaction..",
-          "io.gofka.metadata.image..",
-          "io.gofka.metadata.command..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule RPC =
-      only(
-          "io.gofka.cluster.rpc..",
-          "io.gofka.cluster.rpc..",
-          "io.gofka.platform.security.tls..",
-          "io.gofka.coordinator.share.state..",
-          "io.gofka.coordinator.share.deadletter..",
-          "io.gofka.log.message..",
-          "io.gofka.protocol.record..",
-          "io.gofka.log.replica..",
-          "io.gofka.metadata..",
-          "io.gofka.metadata.raft..",
-          "io.gofka.platform.bus..",
-          "io.gofka.common..");
-
-  @ArchTest
   static final ArchRule ONLY_RPC_KNOWS_HOW_NODES_TALK =
       noClasses()
           .that()
@@ -367,61 +254,12 @@ class ArchitectureTest {
           .resideInAnyPackage(
               "io.gofka.cluster.rpc.proto..", "io.vertx.grpc..", "com.google.protobuf..");
 
-  @ArchTest
-  static final ArchRule API =
-      noClasses()
-          .that()
-          .resideInAPackage("io.gofka.broker.api..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("io.gofka.broker.network..", "io.gofka.node..", "io.gofka.cli..");
-
-  @ArchTest
-  static final ArchRule NETWORK =
-      only(
-          "io.gofka.broker.network..",
-          "io.gofka.broker.network..",
-          "io.gofka.platform.security.tls..",
-          "io.gofka.broker.api..",
-          "io.gofka.platform.security..",
-          "io.gofka.platform.quota..",
-          "io.gofka.protocol..",
-          "io.gofka.common..");
-
-  /** The dashboard looks at everything; nothing but the node knows it. */
-  @ArchTest
-  static final ArchRule NOBODY_NEEDS_THE_DASHBOARD =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages(
-              "io.gofka", "io.gofka.dashboard..", "io.gofka.node..", "io.gofka.cli..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAPackage("io.gofka.dashboard..");
-
-  @ArchTest
-  static final ArchRule BALANCE =
-      only("io.gofka.cli.balance..", "io.gofka.cli.balance..", "io.gofka.common..");
-
-  @ArchTest
-  static final ArchRule CLIENT =
-      only(
-          "io.gofka.client..",
-          "io.gofka.client..",
-          "io.gofka.protocol.record..",
-          "io.gofka.protocol..",
-          "io.gofka.common..");
-
   /** Who depends on the client gets these libraries; all others are optional in the POM. */
   @ArchTest
   static final ArchRule CLIENT_NEEDS_FEW_LIBRARIES =
       noClasses()
           .that()
-          .resideInAnyPackage(
-              "io.gofka.client..",
-              "io.gofka.protocol.record..",
-              "io.gofka.protocol..",
-              "io.gofka.common..")
+          .resideInAnyPackage("io.gofka.client..", "io.gofka.protocol..", "io.gofka.common..")
           .and()
           .resideOutsideOfPackage("io.gofka.protocol.codegen..")
           .and()
@@ -444,29 +282,6 @@ class ArchitectureTest {
                       "com.google.errorprone.annotations..",
                       "")))
           .as("the client needs no library that is optional in the POM");
-
-  @ArchTest
-  static final ArchRule NODE_COMES_LAST =
-      noClasses()
-          .that()
-          .resideOutsideOfPackages(
-              "io.gofka", "io.gofka.node..", "io.gofka.cli..", "io.gofka.testing..")
-          .should()
-          .dependOnClassesThat()
-          .resideInAnyPackage("io.gofka.node..", "io.gofka.cli..");
-
-  @ArchTest
-  static final ArchRule ONLY_THE_MAP_OF_ADDRESSES_KNOWS_THE_FEATURES =
-      noClasses()
-          .that()
-          .resideInAPackage("io.gofka.platform.bus..")
-          .and(DescribedPredicate.not(simpleNameEndingWith("Addresses")))
-          .should()
-          .dependOnClassesThat(
-              resideInAnyPackage("io.gofka..")
-                  .and(
-                      DescribedPredicate.not(
-                          resideInAnyPackage("io.gofka.platform.bus..", "io.gofka.common.."))));
 
   /** The controller takes and answers them as they are: they travel to it from other nodes. */
   @ArchTest
@@ -592,6 +407,11 @@ class ArchitectureTest {
                                       method, method.getFullName() + " shows " + type.getName())));
                 }
               });
+
+  /** A logger with the name of its class would get another name when the class moves. */
+  @ArchTest
+  static final ArchRule LOGGERS_ARE_NAMED_IN_ONE_PLACE =
+      noClasses().should().callMethod(LoggerFactory.class, "getLogger", Class.class);
 
   @ArchTest
   static final ArchRule VERTICLES_END_IN_VERTICLE =

@@ -6,8 +6,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The logger of a class. Users set levels and appenders by logger name, so a name says the subject
- * and not where its folder lies: {@code io.gofka.broker.network.KafkaServer} logs as {@code
- * io.gofka.network.KafkaServer}. That holds with every back end of SLF4J.
+ * and not where its folder lies: {@code io.gofka.broker.network.ClientConnection} logs as {@code
+ * io.gofka.network.ClientConnection}. That holds with every back end of SLF4J.
  */
 public final class Loggers {
   private static final String OURS = "io.gofka.";

@@ -17,6 +17,17 @@
  * removes records that the leader doesn't have. Records of a partition with a single replica are
  * committed when they are written, without any of this.
  *
+ * <ul>
+ *   <li>{@code message}: the requests to shards.
+ *   <li>{@code shard}: owns a share of the partitions on one event loop.
+ *   <li>{@code partition}: one partition's log, which consists of {@code segment}, {@code producer}
+ *       and {@code disk}.
+ *   <li>{@code compact}: compaction.
+ *   <li>{@code replica}: leading and following one partition: what is committed, who is in sync,
+ *       where a log is truncated.
+ *   <li>{@code replication}: a shard's part in that.
+ * </ul>
+ *
  * <h2>On disk</h2>
  *
  * <p>A partition is a folder {@code topic-N} in a log directory, created with its first record.

@@ -21,5 +21,15 @@
  *
  * <p>A command that is refused changes nothing; a record that doesn't fit the image is a bug and is
  * detected before it is proposed. Replaying the log gives the same image after every entry.
+ *
+ * <ul>
+ *   <li>{@code raft}: the log that the controllers agree on.
+ *   <li>{@code command}: what can be asked.
+ *   <li>{@code decision}: the rules.
+ *   <li>{@code record}: their results, as they are stored.
+ *   <li>{@code image}: the state that all nodes read.
+ *   <li>{@code controller}: the active controller.
+ *   <li>{@code node}: each node's link to the controllers.
+ * </ul>
  */
 package io.gofka.metadata;

@@ -8,5 +8,13 @@
  *
  * <p>A node gets its clock and its disks from a {@link Machine}: the real one, or one for tests, on
  * which it can be killed while the process goes on.
+ *
+ * <ul>
+ *   <li>{@code config}: reads YAML, properties and environment, also as written for Kafka's images.
+ *   <li>{@code directory}: the data directory.
+ *   <li>{@code listener}: opens and alters Kafka listeners.
+ *   <li>{@code login}: checks logins and creates the first users.
+ *   <li>{@code metrics}: {@code /metrics} and {@code /health}.
+ * </ul>
  */
 package io.gofka.node;

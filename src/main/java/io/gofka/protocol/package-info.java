@@ -10,5 +10,7 @@
  * memory is allocated, and every mistake in the input becomes a {@link
  * io.gofka.protocol.WireException}. Sources: the protocol guide, KIP-482 (flexible versions and
  * tagged fields).
+ *
+ * <p>{@code record} has the record batches inside the messages.
  */
 package io.gofka.protocol;

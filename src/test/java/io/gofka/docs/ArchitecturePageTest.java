@@ -3,6 +3,7 @@ package io.gofka.docs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.PackageOrder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +11,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -62,26 +60,34 @@ class ArchitecturePageTest {
   }
 
   @Test
-  void mapHasEveryFolderOfTheCodeAndNoOther() throws IOException {
-    Set<String> named = new TreeSet<>();
-    for (List<String> row : MarkdownTable.rows(Files.readString(ARCHITECTURE), "Folder")) {
-      String folder = row.get(0).replace("`", "");
-      named.add(folder);
-      Matcher inside = Pattern.compile("`(" + folder + "/[a-z/]+)`").matcher(row.get(1));
-      while (inside.find()) {
-        named.add(inside.group(1));
+  void mapHasThePackagesInTheirOrder() throws IOException {
+    List<String> named =
+        MarkdownTable.rows(Files.readString(ARCHITECTURE), "Package").stream()
+            .map(row -> row.get(0).split("`")[1])
+            .toList();
+    assertEquals(PackageOrder.TOP_LEVEL, named);
+  }
+
+  @Test
+  void everyFolderBelowThemIsNamedByThePackageAroundIt() throws IOException {
+    Path root = Path.of("src/main/java/io/gofka");
+    List<Path> unnamed = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(root)) {
+      for (Path folder : files.filter(Files::isDirectory).toList()) {
+        if (root.relativize(folder).getNameCount() > 1 && !isNamedAroundIt(folder)) {
+          unnamed.add(root.relativize(folder));
+        }
       }
     }
-    Path root = Path.of("src/main/java/io/gofka");
-    try (Stream<Path> files = Files.walk(root)) {
-      Set<String> folders =
-          files
-              .filter(Files::isDirectory)
-              .map(folder -> root.relativize(folder).toString())
-              .filter(folder -> !folder.isEmpty())
-              .collect(Collectors.toCollection(TreeSet::new));
-      assertEquals(folders, named);
-    }
+    assertEquals(List.of(), unnamed);
+  }
+
+  /** As {@code name} in code font, or as part of a package or path. */
+  private static boolean isNamedAroundIt(Path folder) throws IOException {
+    String text = Files.readString(folder.resolveSibling("package-info.java"));
+    return Pattern.compile("(@code[\\s*]+|[a-z][./])" + folder.getFileName() + "[}.]")
+        .matcher(text)
+        .find();
   }
 
   private static Map<String, Path> sources() throws IOException {

@@ -16,12 +16,14 @@
  *
  * <ol>
  *   <li>Write an {@link ApiHandler} in the folder that fits ({@code data}, {@code group}, {@code
- *       topic} or {@code cluster}). The request and response classes are generated already. {@code
- *       ListPartitionReassignmentsHandler} is a small example that answers from the metadata,
- *       {@code CreatePartitionsHandler} one that asks the active controller.
+ *       topic}, {@code transaction}, {@code share}, {@code streams}, {@code user}, {@code acl},
+ *       {@code quota}, {@code telemetry} or {@code cluster}). The request and response classes are
+ *       generated already. {@code ListPartitionReassignmentsHandler} is a small example that
+ *       answers from the metadata, {@code CreatePartitionsHandler} one that asks the active
+ *       controller.
  *   <li>Register it in {@link BrokerApis}, or in {@link ControllerApis} if a controller's own
  *       listener offers it, too.
- *   <li>If it changes the cluster, add it to {@code AdminRequests}, for the audit log.
+ *   <li>If it changes the cluster, add it to {@code AdminRequests} in {@code audit}.
  *   <li>Add it to {@code authorization.yaml}, and to the table in {@code docs/protocol.md}, which
  *       {@code ProtocolPageTest} writes with {@code -Dgofka.rewrite=true}.
  * </ol>

@@ -6,5 +6,7 @@
  * Ownership} which partitions it has, {@code CommitQueue} which offsets are committed next. {@code
  * Sharing} shares the partitions of a group that a member leads, and {@code GroupBeginning} finds
  * out where a group begins.
+ *
+ * <p>{@code assign} has the assignors of the classic protocol.
  */
 package io.gofka.client.group;

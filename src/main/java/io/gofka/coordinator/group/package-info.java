@@ -8,5 +8,10 @@
  * {@code share} and {@code streams} have the four kinds. Offsets are in {@code GroupOffsets};
  * {@code OffsetCommits} writes them, also within transactions, and {@code Deletions} removes them.
  * Loading, writing and waiting for the log are done by {@code io.gofka.coordinator.runtime}.
+ *
+ * <p>{@code message} has the requests, {@code table} what all kinds have in common, and {@code
+ * epoch} what the three newer kinds share: epochs, sessions, the way of a member to its target
+ * assignment. {@code assign} has the assignors, {@code migration} the change between the classic
+ * and the consumer protocol, and {@code story} the cause and duration of rebalances.
  */
 package io.gofka.coordinator.group;

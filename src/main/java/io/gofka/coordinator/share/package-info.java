@@ -3,7 +3,9 @@
  * fetches from, is decided in {@code io.gofka.coordinator.group.share}.
  *
  * <p>The leader of a partition knows for each share group which records are available, locked for a
- * member, or done: {@code share.partition}. What a new leader has to know of that is kept by the
- * share coordinator, in {@code __share_group_state}: {@code share.state}.
+ * member, or done: {@code partition}. What a new leader has to know of that is kept by the share
+ * coordinator, in {@code __share_group_state}: {@code state}. {@code session} has the share
+ * sessions of a broker, and {@code deadletter} writes the records that a group gives up to its
+ * dead-letter topic.
  */
 package io.gofka.coordinator.share;

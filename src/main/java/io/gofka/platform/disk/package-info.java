@@ -6,5 +6,7 @@
  * an open file in it; {@link io.gofka.platform.disk.Disks} has all directories of a node; {@link
  * io.gofka.platform.disk.FileDisk} is the implementation for the local file system. {@link
  * io.gofka.platform.disk.FileReserve} reserves space for the time when the disk is full.
+ *
+ * <p>{@code memory} has disks in memory, for clusters inside a test.
  */
 package io.gofka.platform.disk;

@@ -8,5 +8,7 @@
  * and searches by timestamp. {@link io.gofka.protocol.record.RecordReader} and {@link
  * io.gofka.protocol.record.RecordBatchBuilder} also serve the parts of this node that read and
  * write records themselves.
+ *
+ * <p>{@code compression} has the codecs.
  */
 package io.gofka.protocol.record;

@@ -5,5 +5,7 @@
  * what is special here: the topology, standby tasks, statuses, and the endpoints for interactive
  * queries. {@link StreamsRecordFormat} reads and writes Kafka's records. The internal topics are
  * created in {@code api/streams}, in the name of the client.
+ *
+ * <p>{@code topology} works out tasks and internal topics, {@code assign} who runs which task.
  */
 package io.gofka.coordinator.group.streams;

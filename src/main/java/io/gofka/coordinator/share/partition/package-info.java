@@ -11,5 +11,7 @@
  * {@code AcquireShell} is one fetch: it waits for its turn, reads the log, reserves records, has
  * their raised delivery counts written by {@code StateWritesShell}, and only then answers. That
  * write also fences a leader that has been replaced.
+ *
+ * <p>{@code message} has the requests.
  */
 package io.gofka.coordinator.share.partition;

@@ -1,0 +1,17 @@
+/**
+ * One folder for each subject of the page, each with one {@link io.gofka.dashboard.Area}.
+ *
+ * <ul>
+ *   <li>{@code now}: the first page.
+ *   <li>{@code node}: nodes and the quorum.
+ *   <li>{@code topic}: topics and their partitions.
+ *   <li>{@code message}: browsing and sending records.
+ *   <li>{@code group}: groups and their lag.
+ *   <li>{@code transaction}: open transactions.
+ *   <li>{@code flow}: who produces to and consumes from which topic.
+ *   <li>{@code event}: what has happened in the cluster.
+ *   <li>{@code figures}: what each node measures.
+ *   <li>{@code security}: users and ACLs.
+ * </ul>
+ */
+package io.gofka.dashboard.area;

@@ -1,0 +1,26 @@
+package io.gofka.support;
+
+import java.util.List;
+
+/** The order in which the packages below {@code io.gofka} may import each other. */
+public final class PackageOrder {
+  /** Each imports only those before it. */
+  public static final List<String> TOP_LEVEL =
+      List.of(
+          "common",
+          "protocol",
+          "platform",
+          "metadata",
+          "log",
+          "coordinator",
+          "broker",
+          "cluster",
+          "client",
+          "dashboard",
+          "chaos",
+          "node",
+          "cli",
+          "testing");
+
+  private PackageOrder() {}
+}

@@ -1,0 +1,60 @@
+package io.gofka.system.dependency;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import io.gofka.common.Loggers;
+import io.gofka.support.ClassesThatUse;
+import io.gofka.system.process.EarlierRelease;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.JarFile;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.slf4j.LoggerFactory;
+
+/** A level or an appender that a user has set for a logger of the last release still reaches it. */
+class LoggerNamesIT {
+  @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the release.
+  void everyLoggerOfTheReleaseHasKeptItsName() throws IOException {
+    Set<String> names = new TreeSet<>();
+    try (var release = new JarFile(EarlierRelease.LATEST.classes().toFile())) {
+      askingForALogger(importer(LoggerFactory.class).importJar(release), LoggerFactory.class)
+          .forEach(writer -> names.add(writer.getName()));
+    }
+    assertTrue(names.size() > 100, "only " + names.size() + " loggers were found");
+
+    JavaClasses now =
+        importer(Loggers.class)
+            .withImportOption(new DoNotIncludeTests())
+            .importPackages("io.gofka");
+    askingForALogger(now, Loggers.class)
+        .forEach(writer -> names.remove(Loggers.of(writer.reflect()).getName()));
+
+    assertEquals(Set.of(), names);
+  }
+
+  private static ClassFileImporter importer(Class<?> factory) {
+    return new ClassFileImporter().withImportOption(new ClassesThatUse(List.of(factory.getName())));
+  }
+
+  private static Stream<JavaClass> askingForALogger(JavaClasses classes, Class<?> factory) {
+    return classes.stream()
+        .flatMap(each -> each.getMethodCallsFromSelf().stream())
+        .filter(call -> call.getTargetOwner().isEquivalentTo(factory))
+        .filter(
+            call ->
+                call.getTarget().getRawParameterTypes().stream()
+                    .anyMatch(type -> type.isEquivalentTo(Class.class)))
+        .map(call -> call.getOriginOwner());
+  }
+}

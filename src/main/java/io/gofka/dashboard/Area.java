@@ -6,7 +6,9 @@ import io.gofka.dashboard.feed.ViewType;
 import io.vertx.core.Future;
 import java.util.List;
 
-/** One subject of the dashboard, such as topics. Listed in {@link Areas}. */
+/**
+ * One subject of the dashboard, such as topics. Listed in {@link Areas} or an {@link Extension}.
+ */
 public interface Area {
   /** What browsers can watch. */
   default List<ViewType> views() {

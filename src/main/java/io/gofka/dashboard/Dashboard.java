@@ -1,6 +1,5 @@
 package io.gofka.dashboard;
 
-import io.gofka.chaos.demo.Processes;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.dashboard.call.Permissions;
@@ -17,7 +16,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
-import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -29,7 +27,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private final Bus bus;
   private final LogShards shards;
   private final DashboardSettings settings;
-  private final Optional<Processes> processes;
+  private final Supplier<Extension> extension;
   private final ClusterMemory memory = new ClusterMemory();
   private Supplier<NodeLinks> links = () -> NodeLinks.NONE;
   private final PageSecurity security;
@@ -39,7 +37,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
 
   /**
    * @param shards the log shards of this node
-   * @param processes the nodes of a demo cluster, if this is its page
+   * @param extension is asked when the dashboard loads, so that a node's start loads none of it
    */
   public Dashboard(
       Vertx vertx,
@@ -47,13 +45,13 @@ public final class Dashboard implements Handler<HttpServerRequest> {
       LogShards shards,
       DashboardSettings settings,
       PageSecurity security,
-      Optional<Processes> processes) {
+      Supplier<Extension> extension) {
     this.security = security;
     this.vertx = vertx;
     this.bus = bus;
     this.shards = shards;
     this.settings = settings;
-    this.processes = processes;
+    this.extension = extension;
   }
 
   /** To be called before the first request: how to reach the dashboards of other nodes. */
@@ -126,7 +124,14 @@ public final class Dashboard implements Handler<HttpServerRequest> {
               .map(
                   done ->
                       DashboardShell.start(
-                          vertx, bus, shards, settings, links.get(), memory, processes, logins()))
+                          vertx,
+                          bus,
+                          shards,
+                          settings,
+                          links.get(),
+                          memory,
+                          extension.get(),
+                          logins()))
               .onFailure(cause -> LOG.error("The dashboard did not start because of a bug", cause));
     }
     return loaded;

@@ -1,6 +1,5 @@
 package io.gofka.dashboard;
 
-import io.gofka.chaos.demo.Processes;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.CallsShell;
@@ -20,7 +19,6 @@ import io.vertx.core.Vertx;
 import io.vertx.ext.web.Router;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 
 /** The dashboard of one node, once somebody has asked for it. */
@@ -39,7 +37,7 @@ final class DashboardShell {
       DashboardSettings settings,
       NodeLinks links,
       ClusterMemory memory,
-      Optional<Processes> processes,
+      Extension extension,
       LoginsShell logins) {
     this.vertx = vertx;
     this.settings = settings;
@@ -58,8 +56,8 @@ final class DashboardShell {
                 clients::of,
                 clients::relay,
                 logins,
-                settings.chaos(),
-                processes));
+                extension::onPurpose),
+            extension);
   }
 
   static DashboardShell start(
@@ -69,10 +67,10 @@ final class DashboardShell {
       DashboardSettings settings,
       NodeLinks links,
       ClusterMemory memory,
-      Optional<Processes> processes,
+      Extension extension,
       LoginsShell logins) {
     DashboardShell dashboard =
-        new DashboardShell(vertx, bus, shards, settings, links, memory, processes, logins);
+        new DashboardShell(vertx, bus, shards, settings, links, memory, extension, logins);
     dashboard.cluster.start(
         dashboard.all(Area::sources, ReportSource.class), dashboard.all(Area::calls, Call.class));
     return dashboard;

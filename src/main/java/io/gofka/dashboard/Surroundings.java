@@ -1,9 +1,9 @@
 package io.gofka.dashboard;
 
-import io.gofka.chaos.demo.Processes;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.Relay;
 import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.login.LoginsShell;
@@ -25,8 +25,7 @@ import java.util.function.Function;
  *     while no broker is known
  * @param relay for further clients that act as the caller; empty without a login
  * @param logins whether a login is needed, and what users may do
- * @param chaos whether faults may be caused on purpose: the setting {@code chaos.enabled}
- * @param processes the nodes of a demo cluster, when this is its page
+ * @param onPurpose what is being done to the nodes of a cluster on purpose
  */
 public record Surroundings(
     Vertx vertx,
@@ -37,5 +36,4 @@ public record Surroundings(
     Function<Caller, Future<Gofka>> client,
     Function<Caller, Optional<Relay>> relay,
     LoginsShell logins,
-    boolean chaos,
-    Optional<Processes> processes) {}
+    Function<Cluster, OnPurpose> onPurpose) {}

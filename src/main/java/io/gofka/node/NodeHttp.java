@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.common.Loggers;
@@ -166,7 +167,14 @@ final class NodeHttp {
    * @param sync empty when there are no other brokers to be in sync with
    */
   Future<Optional<URI>> serve(Optional<InitialSync> sync) {
-    dashboard = new Dashboard(vertx, bus, shards, settings(), security(), processes);
+    dashboard =
+        new Dashboard(
+            vertx,
+            bus,
+            shards,
+            settings(),
+            security(),
+            () -> new ChaosExtension(config.chaos().enabled(), processes));
     return stages
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
         .compose(

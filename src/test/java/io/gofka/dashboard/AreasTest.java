@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.chaos.ChaosExtension;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
@@ -34,6 +35,7 @@ class AreasTest {
 
   private final Vertx vertx = Vertx.vertx();
   private final TestCluster cluster = new TestCluster();
+  private final Extension chaos = new ChaosExtension(true, Optional.empty());
   private final List<Area> areas =
       Areas.create(
           new Surroundings(
@@ -45,8 +47,8 @@ class AreasTest {
               caller -> Future.failedFuture("no client"),
               caller -> Optional.empty(),
               TestLogins.none(),
-              true,
-              Optional.empty()));
+              chaos::onPurpose),
+          chaos);
 
   @AfterEach
   void stop() {

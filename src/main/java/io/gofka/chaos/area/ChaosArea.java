@@ -1,5 +1,6 @@
 package io.gofka.chaos.area;
 
+import io.gofka.chaos.demo.Processes;
 import io.gofka.client.connection.Relay;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.Surroundings;
@@ -23,11 +24,11 @@ public final class ChaosArea implements Area {
   private final Function<Caller, Optional<Relay>> relay;
   private final StoriesShell stories;
 
-  public ChaosArea(Surroundings node) {
+  public ChaosArea(Surroundings node, Optional<Processes> processes, boolean enabled) {
     this(
         node.vertx(),
         node.cluster(),
-        new FaultsShell(node.vertx(), node.bus(), node.cluster(), node.processes(), node.chaos()),
+        new FaultsShell(node.vertx(), node.bus(), node.cluster(), processes, enabled),
         node.relay());
   }
 

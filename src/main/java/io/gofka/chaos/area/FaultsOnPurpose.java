@@ -39,7 +39,7 @@ public final class FaultsOnPurpose implements OnPurpose {
         .map(fault -> fault.kind().done());
   }
 
-  /** Whether somebody who reports owns the process of a node, and can kill and pause it. */
+  @Override
   public boolean canKill(NodeState node) {
     return killable.contains(node.nodeId());
   }

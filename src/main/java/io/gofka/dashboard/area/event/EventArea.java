@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.event;
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.Surroundings;
 import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.area.now.NowArea;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
@@ -14,12 +15,14 @@ import io.gofka.dashboard.feed.ViewType;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.function.Function;
 
 /** What has happened in the cluster, and how it looked at any moment of the last minutes. */
 public final class EventArea implements Area {
   private static final long MOST_REACH_S = 86_400;
 
   private final Cluster cluster;
+  private final Function<Cluster, OnPurpose> onPurpose;
   private final GroupLags lags;
   private final View picture;
   private final Moments moments = new Moments();
@@ -27,8 +30,9 @@ public final class EventArea implements Area {
 
   public EventArea(Surroundings node) {
     this.cluster = node.cluster();
+    this.onPurpose = node.onPurpose();
     this.lags = node.lags();
-    this.picture = NowArea.picture(cluster, lags);
+    this.picture = NowArea.picture(cluster, onPurpose, lags);
     cluster.eachSecond(this::remember);
   }
 
@@ -92,7 +96,9 @@ public final class EventArea implements Area {
             () -> {
               Cluster past = new PastCluster(cluster, atMs);
               return Picture.of(
-                      NowArea.picture(past, new GroupLags(past)).show(), 0, new JsonObject())
+                      NowArea.picture(past, onPurpose, new GroupLags(past)).show(),
+                      0,
+                      new JsonObject())
                   .put("seen", false);
             });
   }

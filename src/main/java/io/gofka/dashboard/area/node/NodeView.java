@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.node;
 
-import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.area.node.Placement.Copies;
 import io.gofka.dashboard.cluster.Cluster;
@@ -11,6 +10,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * One node: its row (see {@link NodeFigures#row}) and {@code {leads, follows, address, version,
@@ -21,13 +21,15 @@ final class NodeView implements View {
   private static final int MOST_CONNECTIONS = 50;
 
   private final Cluster cluster;
+  private final Function<Cluster, OnPurpose> onPurpose;
   private final String nodeId;
   private final CurrentPlacement placements;
   private final AutoCloseable interest;
   private final AutoCloseable interestInPushed;
 
-  NodeView(Cluster cluster, String nodeId) {
+  NodeView(Cluster cluster, Function<Cluster, OnPurpose> onPurpose, String nodeId) {
     this.cluster = cluster;
+    this.onPurpose = onPurpose;
     this.nodeId = nodeId;
     this.placements = new CurrentPlacement(cluster);
     this.interest = cluster.interest("connections", new JsonObject().put("most", MOST_CONNECTIONS));
@@ -41,7 +43,7 @@ final class NodeView implements View {
     Quorum quorum = Quorum.of(nodes);
     Placement placement = placements.get();
     Optional<Member> found =
-        Members.of(nodes, placement, quorum, FaultsOnPurpose.now(cluster), cluster.nowMs())
+        Members.of(nodes, placement, quorum, onPurpose.apply(cluster), cluster.nowMs())
             .nodes()
             .stream()
             .filter(member -> member.node().nodeId().equals(nodeId))

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.node;
 
-import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
@@ -8,14 +7,17 @@ import io.gofka.dashboard.feed.View;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** All nodes: {@code {said, rest, nodes: {node: …}}}, see {@link NodeFigures#row}. */
 final class NodesView implements View {
   private final Cluster cluster;
+  private final Function<Cluster, OnPurpose> onPurpose;
   private final CurrentPlacement placements;
 
-  NodesView(Cluster cluster) {
+  NodesView(Cluster cluster, Function<Cluster, OnPurpose> onPurpose) {
     this.cluster = cluster;
+    this.onPurpose = onPurpose;
     this.placements = new CurrentPlacement(cluster);
   }
 
@@ -24,7 +26,7 @@ final class NodesView implements View {
     Collection<NodeState> nodes = cluster.nodes().values();
     Quorum quorum = Quorum.of(nodes);
     Members members =
-        Members.of(nodes, placements.get(), quorum, FaultsOnPurpose.now(cluster), cluster.nowMs());
+        Members.of(nodes, placements.get(), quorum, onPurpose.apply(cluster), cluster.nowMs());
     JsonObject rows = new JsonObject();
     for (Member member : members.nodes()) {
       String name = member.node().nodeId();

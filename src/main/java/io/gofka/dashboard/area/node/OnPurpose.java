@@ -8,4 +8,7 @@ import java.util.Optional;
 public interface OnPurpose {
   /** Such as {@code killed}; empty for a node that nobody has touched. */
   Optional<String> of(NodeState node, Role role);
+
+  /** Whether somebody who reports owns the process of a node, and can kill and pause it. */
+  boolean canKill(NodeState node);
 }

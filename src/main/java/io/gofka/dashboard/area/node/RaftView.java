@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.node;
 
-import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The quorum: {@code {known, said, rest, term, end, voters, observers, elections, events}}. Voters
@@ -21,10 +21,12 @@ final class RaftView implements View {
   private static final int EVENTS = 8;
 
   private final Cluster cluster;
+  private final Function<Cluster, OnPurpose> onPurpose;
   private final CurrentPlacement placements;
 
-  RaftView(Cluster cluster) {
+  RaftView(Cluster cluster, Function<Cluster, OnPurpose> onPurpose) {
     this.cluster = cluster;
+    this.onPurpose = onPurpose;
     this.placements = new CurrentPlacement(cluster);
   }
 
@@ -33,7 +35,7 @@ final class RaftView implements View {
     Collection<NodeState> nodes = cluster.nodes().values();
     Quorum quorum = Quorum.of(nodes);
     Members members =
-        Members.of(nodes, placements.get(), quorum, FaultsOnPurpose.now(cluster), cluster.nowMs());
+        Members.of(nodes, placements.get(), quorum, onPurpose.apply(cluster), cluster.nowMs());
     JsonObject voters = new JsonObject();
     List<NodeTrouble> troubles = new ArrayList<>();
     int behind = 0;

@@ -4,6 +4,7 @@ import io.gofka.dashboard.Area;
 import io.gofka.dashboard.Surroundings;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
@@ -13,12 +14,14 @@ import io.gofka.dashboard.feed.ViewType;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.function.Function;
 
 /** The first page, and what every page shows beside its content. */
 public final class NowArea implements Area {
   private static final int MOST_PAGES = 1_000_000;
 
   private final Cluster cluster;
+  private final Function<Cluster, OnPurpose> onPurpose;
   private final GroupLags lags;
 
   /** Outlives the view, so that a page that is loaded again still has it. */
@@ -26,18 +29,21 @@ public final class NowArea implements Area {
 
   public NowArea(Surroundings node) {
     this.cluster = node.cluster();
+    this.onPurpose = node.onPurpose();
     this.lags = node.lags();
   }
 
   /** What the first page shows, for whoever keeps a history of it. */
-  public static View picture(Cluster cluster, GroupLags lags) {
-    return new NowView(cluster, lags, new TrafficMinute());
+  public static View picture(
+      Cluster cluster, Function<Cluster, OnPurpose> onPurpose, GroupLags lags) {
+    return new NowView(cluster, onPurpose, lags, new TrafficMinute());
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of("now", ViewType.FAST_MS, query -> new NowView(cluster, lags, minute)),
+        ViewType.of(
+            "now", ViewType.FAST_MS, query -> new NowView(cluster, onPurpose, lags, minute)),
         ViewType.of(
             "partitions",
             ViewType.SLOW_MS,

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.now;
 
-import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.group.UnownedGroup;
@@ -9,6 +8,7 @@ import io.gofka.dashboard.area.node.LatestEvents;
 import io.gofka.dashboard.area.node.Members;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.area.node.NodeCondition;
+import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.area.node.Placement;
 import io.gofka.dashboard.area.node.Placement.Copies;
 import io.gofka.dashboard.area.node.Quorum;
@@ -25,30 +25,37 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Health, topology, traffic, who is behind, and what has changed. */
 final class NowView implements View {
   private static final int EVENTS = 12;
 
   private final Cluster cluster;
+  private final Function<Cluster, OnPurpose> onPurpose;
   private final GroupLags lags;
   private final TrafficMinute minute;
   private final CurrentPlacement placements;
   private final Map<Integer, JsonObject> topicsByBroker = new HashMap<>();
   private Placement placement = Placement.of(ClusterImage.EMPTY);
   private Topology topology = new Topology(placement);
-  private FaultsOnPurpose faults;
+  private OnPurpose faults;
   private JsonObject traffic = new JsonObject();
   private Map<String, JsonObject> rates = Map.of();
   private List<UnownedGroup> unowned = List.of();
   private long trafficSecond;
 
-  NowView(Cluster cluster, GroupLags lags, TrafficMinute minute) {
+  NowView(
+      Cluster cluster,
+      Function<Cluster, OnPurpose> onPurpose,
+      GroupLags lags,
+      TrafficMinute minute) {
     this.cluster = cluster;
+    this.onPurpose = onPurpose;
     this.lags = lags;
     this.minute = minute;
     this.placements = new CurrentPlacement(cluster);
-    this.faults = FaultsOnPurpose.now(cluster);
+    this.faults = onPurpose.apply(cluster);
   }
 
   @Override
@@ -58,7 +65,7 @@ final class NowView implements View {
     place();
     measure(nodes, nowMs);
     Quorum quorum = Quorum.of(nodes);
-    faults = FaultsOnPurpose.now(cluster);
+    faults = onPurpose.apply(cluster);
     Members members = Members.of(nodes, placement, quorum, faults, nowMs);
     JsonObject brokers = new JsonObject();
     members.brokers().forEach(one -> brokers.put(Integer.toString(one.node().id()), broker(one)));

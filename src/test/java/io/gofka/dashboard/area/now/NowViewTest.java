@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.common.Role;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.ClusterEvent;
@@ -18,7 +19,8 @@ class NowViewTest {
   private static final int MOST_BYTES = 100_000;
 
   private final TestCluster cluster = new TestCluster();
-  private final NowView view = new NowView(cluster, new GroupLags(cluster), new TrafficMinute());
+  private final NowView view =
+      new NowView(cluster, FaultsOnPurpose::now, new GroupLags(cluster), new TrafficMinute());
 
   private void brokers(int count) {
     for (int id = 1; id <= count; id++) {

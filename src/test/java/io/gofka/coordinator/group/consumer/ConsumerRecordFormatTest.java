@@ -11,27 +11,23 @@ import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.epoch.EpochRecords;
 import io.gofka.coordinator.group.epoch.Profile;
+import io.gofka.coordinator.group.epoch.RecordBytes;
 import io.gofka.coordinator.group.epoch.RecordSizes;
 import io.gofka.coordinator.group.message.Bytes;
 import io.gofka.coordinator.group.message.JoinGroup;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.runtime.Effect;
-import io.gofka.protocol.CoordinatorRecords;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
-import org.apache.kafka.coordinator.group.GroupCoordinatorRecordSerde;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -40,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Against Kafka's own reader and writer of {@code __consumer_offsets}. */
 class ConsumerRecordFormatTest {
   private static final ConsumerRecordFormat FORMAT = new ConsumerRecordFormat();
-  private static final GroupCoordinatorRecordSerde KAFKA = new GroupCoordinatorRecordSerde();
   private static final EpochRecords<ConsumerProfile, PartitionId> MAKE =
       new EpochRecords<>(GroupType.CONSUMER, GROUP);
   private static final PartitionId FIRST = new PartitionId(new UUID(1, 2), 0);
@@ -86,25 +81,36 @@ class ConsumerRecordFormatTest {
   @ParameterizedTest
   @MethodSource("records")
   void kafkaReadsWhatIsWrittenAndItsCopyIsReadAgain(EpochRecord record, String expected) {
-    ByteBuffer key =
-        bytes(CoordinatorRecords.writeKey(UnpooledByteBufAllocator.DEFAULT, FORMAT.key(record)));
-    ByteBuffer value =
-        record.value().isEmpty()
-            ? null
-            : bytes(
-                CoordinatorRecords.writeValue(
-                    UnpooledByteBufAllocator.DEFAULT, FORMAT.value(record), (short) 0));
-    CoordinatorRecord kafkas = KAFKA.deserialize(key, value);
+    CoordinatorRecord kafkas = RecordBytes.of(FORMAT, record).readByKafka();
     String said = kafkas.value() == null ? "null" : kafkas.value().message().toString();
     assertTrue(said.contains(expected), said);
+    assertEquals(record, RecordBytes.ofKafka(kafkas).read(FORMAT));
+  }
 
-    ByteBuf copiedKey = Unpooled.wrappedBuffer(KAFKA.serializeKey(kafkas));
+  @Test
+  void recordsKeepTheirBytes() {
     assertEquals(
-        Optional.of(record),
-        FORMAT.read(
-            CoordinatorRecords.readKeyType(copiedKey),
-            copiedKey,
-            Optional.ofNullable(KAFKA.serializeValue(kafkas)).map(Unpooled::wrappedBuffer)));
+        """
+        0003000567726f7570 000000000003010008fffffffffffffffb
+        0006000567726f7570 0000000000030100080000000000000063
+        0005000567726f757000016d 0000026902720263032f6802027404782e2a000000090672616e67650100110100001770020672616e67650301020000
+        0007000567726f757000016d 000002000000000000000100000000000000020300000000000000070000
+        0008000567726f757000016d 000000000005000000040102000000000000000100000000000000020200000000010005020000000202000000000000000100000000000000020200000007010005020000000300
+        0010000567726f75700003782e2a 0000020378310000000000000008000000000000000900
+        0008000567726f757000016d null
+        0008000567726f757000016d null
+        0007000567726f757000016d null
+        0005000567726f757000016d null
+        0006000567726f7570 null
+        0003000567726f7570 null
+        """,
+        Stream.of(
+                records().map(arguments -> (EpochRecord) arguments.get()[0]),
+                MAKE.memberTombstones("m").stream(),
+                MAKE.groupTombstones().stream())
+            .flatMap(records -> records)
+            .map(record -> RecordBytes.of(FORMAT, record).hex() + "\n")
+            .collect(Collectors.joining()));
   }
 
   @Test
@@ -133,14 +139,6 @@ class ConsumerRecordFormatTest {
                   .mapToInt(record -> FORMAT.value(record).size((short) 0))
                   .sum();
       assertTrue(size < 1_000_000, size + " bytes");
-    }
-  }
-
-  private static ByteBuffer bytes(ByteBuf buffer) {
-    try {
-      return ByteBuffer.wrap(ByteBufUtil.getBytes(buffer));
-    } finally {
-      buffer.release();
     }
   }
 }

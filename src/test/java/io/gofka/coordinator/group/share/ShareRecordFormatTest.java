@@ -10,25 +10,20 @@ import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.epoch.EpochRecords;
 import io.gofka.coordinator.group.epoch.Profile;
+import io.gofka.coordinator.group.epoch.RecordBytes;
 import io.gofka.coordinator.group.share.ShareRecords.StateEpochRecord;
 import io.gofka.coordinator.group.share.ShareRecords.StatePartitionsRecord;
 import io.gofka.coordinator.group.share.StatePartitions.Topic;
-import io.gofka.protocol.CoordinatorRecords;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.UnpooledByteBufAllocator;
-import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.Deserializer;
-import org.apache.kafka.coordinator.group.GroupCoordinatorRecordSerde;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -37,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Against Kafka's own reader and writer of {@code __consumer_offsets}. */
 class ShareRecordFormatTest {
   private static final ShareRecordFormat FORMAT = new ShareRecordFormat();
-  private static final GroupCoordinatorRecordSerde KAFKA = new GroupCoordinatorRecordSerde();
   private static final EpochRecords<ShareProfile, PartitionId> MAKE =
       new EpochRecords<>(GroupType.SHARE, "g");
   private static final PartitionId PARTITION = new PartitionId(new UUID(1, 2), 7);
@@ -77,10 +71,38 @@ class ShareRecordFormatTest {
   @ParameterizedTest
   @MethodSource("records")
   void kafkaReadsWhatIsWrittenAndItsCopyIsReadAgain(EpochRecord record, String expected) {
-    CoordinatorRecord kafkas = KAFKA.deserialize(key(record), value(record));
+    CoordinatorRecord kafkas = RecordBytes.of(FORMAT, record).readByKafka();
     String said = kafkas.value() == null ? "null" : kafkas.value().message().toString();
     assertTrue(Pattern.compile(expected).matcher(said).find(), said);
-    assertEquals(record, read(KAFKA.serializeKey(kafkas), KAFKA.serializeValue(kafkas)));
+    assertEquals(record, RecordBytes.ofKafka(kafkas).read(FORMAT));
+  }
+
+  @Test
+  void recordsKeepTheirBytes() {
+    assertEquals(
+        """
+        000b000167 000000000003fffffffffffffffb00
+        000c000167 0000000000030100080000000000000063
+        000a00016700016d 000002720263032f6802027400
+        000d00016700016d 0000020000000000000001000000000000000202000000070000
+        000e00016700016d 0000000000050000000400020000000000000001000000000000000202000000070000
+        000f000167 00000300000000000000010000000000000002027403000000000000000201904e10ffffffffffffffff000000000000006300000000000000010000000000000003027502000000000002000000000000000100000000000000020274020000000100020000000000000001000000000000000302750000
+        000f000167 null
+        2710 00000000000c00
+        000e00016700016d null
+        000d00016700016d null
+        000a00016700016d null
+        000c000167 null
+        000b000167 null
+        """,
+        Stream.of(
+                records().map(arguments -> (EpochRecord) arguments.get()[0]),
+                Stream.of(new StateEpochRecord(12)),
+                MAKE.memberTombstones("m").stream(),
+                MAKE.groupTombstones().stream())
+            .flatMap(records -> records)
+            .map(record -> RecordBytes.of(FORMAT, record).hex() + "\n")
+            .collect(Collectors.joining()));
   }
 
   @Test
@@ -88,35 +110,7 @@ class ShareRecordFormatTest {
     var record = new StateEpochRecord(12);
     assertThrows(
         Deserializer.UnknownRecordTypeException.class,
-        () -> KAFKA.deserialize(key(record), value(record)));
-    assertEquals(record, read(key(record).array(), value(record).array()));
-  }
-
-  private static EpochRecord read(byte[] keyBytes, byte[] valueBytes) {
-    ByteBuf key = Unpooled.wrappedBuffer(keyBytes);
-    return FORMAT
-        .read(
-            CoordinatorRecords.readKeyType(key),
-            key,
-            Optional.ofNullable(valueBytes).map(Unpooled::wrappedBuffer))
-        .orElseThrow();
-  }
-
-  private static ByteBuffer key(EpochRecord record) {
-    return bytes(CoordinatorRecords.writeKey(UnpooledByteBufAllocator.DEFAULT, FORMAT.key(record)));
-  }
-
-  private static ByteBuffer value(EpochRecord record) {
-    return record.value().isEmpty()
-        ? null
-        : bytes(
-            CoordinatorRecords.writeValue(
-                UnpooledByteBufAllocator.DEFAULT, FORMAT.value(record), (short) 0));
-  }
-
-  private static ByteBuffer bytes(ByteBuf buffer) {
-    ByteBuffer copy = ByteBuffer.wrap(ByteBufUtil.getBytes(buffer));
-    buffer.release();
-    return copy;
+        () -> RecordBytes.of(FORMAT, record).readByKafka());
+    assertEquals(record, RecordBytes.of(FORMAT, record).read(FORMAT));
   }
 }

@@ -4,7 +4,6 @@ import static io.gofka.coordinator.group.streams.StreamsGroupFixture.active;
 import static io.gofka.coordinator.group.streams.StreamsGroupFixture.standby;
 import static io.gofka.coordinator.group.streams.topology.Topologies.subtopology;
 import static io.gofka.coordinator.group.streams.topology.Topologies.topology;
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.GroupType;
@@ -12,17 +11,13 @@ import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.epoch.EpochRecords;
 import io.gofka.coordinator.group.epoch.Profile;
-import io.gofka.protocol.CoordinatorRecords;
-import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufUtil;
-import io.netty.buffer.UnpooledByteBufAllocator;
+import io.gofka.coordinator.group.epoch.RecordBytes;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.message.StreamsGroupHeartbeatRequestData;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
-import org.apache.kafka.coordinator.group.GroupCoordinatorRecordSerde;
 import org.apache.kafka.coordinator.group.generated.StreamsGroupMemberMetadataValue;
 import org.apache.kafka.coordinator.group.generated.StreamsGroupMetadataKey;
 import org.apache.kafka.coordinator.group.generated.StreamsGroupMetadataValue;
@@ -37,21 +32,13 @@ import org.junit.jupiter.api.Test;
 /** Our records have the same bytes as those that Kafka's coordinator makes, and are read back. */
 class StreamsRecordFormatTest {
   private static final StreamsRecordFormat FORMAT = new StreamsRecordFormat();
-  private static final GroupCoordinatorRecordSerde KAFKA = new GroupCoordinatorRecordSerde();
   private static final EpochRecords<StreamsProfile, Task> RECORDS =
       new EpochRecords<>(GroupType.STREAMS, "g");
 
   private static void assertSameAs(CoordinatorRecord kafka, EpochRecord ours) {
-    var allocator = UnpooledByteBufAllocator.DEFAULT;
-    ByteBuf key = CoordinatorRecords.writeKey(allocator, FORMAT.key(ours));
-    Optional<ByteBuf> value =
-        ours.value()
-            .map(any -> CoordinatorRecords.writeValue(allocator, FORMAT.value(ours), (short) 0));
-    assertArrayEquals(KAFKA.serializeKey(kafka), ByteBufUtil.getBytes(key));
-    assertArrayEquals(KAFKA.serializeValue(kafka), value.map(ByteBufUtil::getBytes).orElse(null));
-    assertEquals(Optional.of(ours), FORMAT.read(key.readShort(), key, value));
-    key.release();
-    value.ifPresent(ByteBuf::release);
+    RecordBytes bytes = RecordBytes.of(FORMAT, ours);
+    assertEquals(RecordBytes.ofKafka(kafka).hex(), bytes.hex());
+    assertEquals(ours, bytes.read(FORMAT));
   }
 
   @Test

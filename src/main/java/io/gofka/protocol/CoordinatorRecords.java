@@ -15,7 +15,12 @@ public final class CoordinatorRecords {
 
   /** The bytes of a key; the caller owns the buffer. */
   public static ByteBuf writeKey(ByteBufAllocator allocator, ApiMessage key) {
-    return write(allocator, key.apiKey(), key, KEY_VERSION);
+    return writeKey(allocator, key.apiKey(), key);
+  }
+
+  /** The same for a key of another type that has the same fields. */
+  public static ByteBuf writeKey(ByteBufAllocator allocator, short type, ApiMessage fields) {
+    return write(allocator, type, fields, KEY_VERSION);
   }
 
   /** The bytes of a value in this version; the caller owns the buffer. */

@@ -28,7 +28,6 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -52,19 +51,23 @@ final class GroupRecordCodec implements RecordCodec<GroupRecord> {
   /** The only version of the values of consumer, share and streams groups. */
   private static final short EPOCH_VALUE = 0;
 
-  private static final Map<GroupType, EpochRecordFormat> FORMATS =
-      Map.of(
-          GroupType.CONSUMER,
-          new ConsumerRecordFormat(),
-          GroupType.SHARE,
-          new ShareRecordFormat(),
-          GroupType.STREAMS,
-          new StreamsRecordFormat());
+  private static final List<GroupType> EPOCH_GROUPS =
+      List.of(GroupType.CONSUMER, GroupType.SHARE, GroupType.STREAMS);
+
+  /** Each table is built at its first use, not while the node starts. */
+  private static EpochRecordFormat format(GroupType type) {
+    return switch (type) {
+      case CONSUMER -> ConsumerRecordFormat.FORMAT;
+      case SHARE -> ShareRecordFormat.FORMAT;
+      case STREAMS -> StreamsRecordFormat.FORMAT;
+      case CLASSIC -> throw new IllegalStateException("classic groups have no epoch records");
+    };
+  }
 
   @Override
   public ByteBuf key(ByteBufAllocator allocator, GroupRecord record) {
     if (record instanceof EpochRecord other) {
-      return CoordinatorRecords.writeKey(allocator, FORMATS.get(other.type()).key(other));
+      return format(other.type()).key(allocator, other);
     }
     if (record instanceof OffsetRecord offset) {
       return CoordinatorRecords.writeKey(
@@ -91,7 +94,7 @@ final class GroupRecordCodec implements RecordCodec<GroupRecord> {
           .map(
               present ->
                   CoordinatorRecords.writeValue(
-                      allocator, FORMATS.get(other.type()).value(other), EPOCH_VALUE));
+                      allocator, format(other.type()).value(other), EPOCH_VALUE));
     }
     throw new IllegalStateException("no format for " + record);
   }
@@ -160,8 +163,8 @@ final class GroupRecordCodec implements RecordCodec<GroupRecord> {
       return Optional.of(
           new GroupMetadataRecord(group.group(), value.map(GroupRecordCodec::readGroup)));
     }
-    for (EpochRecordFormat format : FORMATS.values()) {
-      Optional<EpochRecord> read = format.read(type, key, value);
+    for (GroupType kind : EPOCH_GROUPS) {
+      Optional<EpochRecord> read = format(kind).read(type, key, value);
       if (read.isPresent()) {
         return Optional.of(read.get());
       }

@@ -25,6 +25,16 @@ public interface EpochRecord extends GroupRecord {
     return value().map(String::valueOf).orElse("deleted");
   }
 
+  /** A record about one member. */
+  interface MemberRecord extends EpochRecord {
+    String memberId();
+
+    @Override
+    default String subject() {
+      return memberId();
+    }
+  }
+
   /**
    * @param inputHash of what the latest target assignment was computed from, apart from the members
    */
@@ -57,12 +67,7 @@ public interface EpochRecord extends GroupRecord {
 
   /** Its tombstone deletes the member. */
   record ProfileRecord<P extends Profile>(
-      GroupType type, String groupId, String memberId, Optional<P> value) implements EpochRecord {
-    @Override
-    public String subject() {
-      return memberId;
-    }
-
+      GroupType type, String groupId, String memberId, Optional<P> value) implements MemberRecord {
     @Override
     public String text() {
       return value
@@ -73,12 +78,7 @@ public interface EpochRecord extends GroupRecord {
   }
 
   record TargetRecord<U>(GroupType type, String groupId, String memberId, Optional<Set<U>> value)
-      implements EpochRecord {
-    @Override
-    public String subject() {
-      return memberId;
-    }
-
+      implements MemberRecord {
     @Override
     public String text() {
       return value
@@ -89,12 +89,7 @@ public interface EpochRecord extends GroupRecord {
 
   record CurrentRecord<U>(
       GroupType type, String groupId, String memberId, Optional<Current<U>> value)
-      implements EpochRecord {
-    @Override
-    public String subject() {
-      return memberId;
-    }
-
+      implements MemberRecord {
     @Override
     public String text() {
       return value

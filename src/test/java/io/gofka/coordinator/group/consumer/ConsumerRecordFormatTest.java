@@ -1,6 +1,7 @@
 package io.gofka.coordinator.group.consumer;
 
 import static io.gofka.coordinator.group.CoordinatorDriver.GROUP;
+import static io.gofka.coordinator.group.consumer.ConsumerRecordFormat.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -35,7 +36,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Against Kafka's own reader and writer of {@code __consumer_offsets}. */
 class ConsumerRecordFormatTest {
-  private static final ConsumerRecordFormat FORMAT = new ConsumerRecordFormat();
   private static final EpochRecords<ConsumerProfile, PartitionId> MAKE =
       new EpochRecords<>(GroupType.CONSUMER, GROUP);
   private static final PartitionId FIRST = new PartitionId(new UUID(1, 2), 0);

@@ -27,7 +27,7 @@ public final class RecordBytes {
   public static RecordBytes of(EpochRecordFormat format, EpochRecord record) {
     var allocator = UnpooledByteBufAllocator.DEFAULT;
     return new RecordBytes(
-        bytes(CoordinatorRecords.writeKey(allocator, format.key(record))),
+        bytes(format.key(allocator, record)),
         record.value().isEmpty()
             ? null
             : bytes(CoordinatorRecords.writeValue(allocator, format.value(record), (short) 0)));

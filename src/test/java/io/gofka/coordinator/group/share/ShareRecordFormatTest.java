@@ -1,5 +1,6 @@
 package io.gofka.coordinator.group.share;
 
+import static io.gofka.coordinator.group.share.ShareRecordFormat.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,7 +32,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Against Kafka's own reader and writer of {@code __consumer_offsets}. */
 class ShareRecordFormatTest {
-  private static final ShareRecordFormat FORMAT = new ShareRecordFormat();
   private static final EpochRecords<ShareProfile, PartitionId> MAKE =
       new EpochRecords<>(GroupType.SHARE, "g");
   private static final PartitionId PARTITION = new PartitionId(new UUID(1, 2), 7);

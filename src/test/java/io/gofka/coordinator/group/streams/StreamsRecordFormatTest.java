@@ -2,6 +2,7 @@ package io.gofka.coordinator.group.streams;
 
 import static io.gofka.coordinator.group.streams.StreamsGroupFixture.active;
 import static io.gofka.coordinator.group.streams.StreamsGroupFixture.standby;
+import static io.gofka.coordinator.group.streams.StreamsRecordFormat.FORMAT;
 import static io.gofka.coordinator.group.streams.topology.Topologies.subtopology;
 import static io.gofka.coordinator.group.streams.topology.Topologies.topology;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Our records have the same bytes as those that Kafka's coordinator makes, and are read back. */
 class StreamsRecordFormatTest {
-  private static final StreamsRecordFormat FORMAT = new StreamsRecordFormat();
   private static final EpochRecords<StreamsProfile, Task> RECORDS =
       new EpochRecords<>(GroupType.STREAMS, "g");
 

@@ -1,0 +1,177 @@
+package io.gofka.metadata.command;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.common.HostPort;
+import io.gofka.metadata.ReleasedBytes;
+import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.DelegationTokenImage;
+import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.VersionRange;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
+import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The commands that only nodes send have the numbers and bytes that released nodes expect. */
+class CommandBytesTest {
+  private static final short VERSION = 0;
+  private static final UUID TOPIC = new UUID(0x11, 0x12);
+  private static final UUID INCARNATION = new UUID(0x21, 0x22);
+  private static final List<Endpoint> ENDPOINTS =
+      List.of(
+          new Endpoint("SSL", Optional.of("out"), 9093),
+          new Endpoint("PLAINTEXT", Optional.empty(), 9092));
+  private static final Optional<HostPort> ADDRESS = Optional.of(new HostPort("in", 42069));
+  private static final SortedMap<String, VersionRange> FEATURES =
+      new TreeMap<>(
+          Map.of(
+              "b", new VersionRange((short) 3, (short) 4),
+              "a", new VersionRange((short) 1, (short) 2)));
+  private static final DelegationTokenImage TOKEN =
+      new DelegationTokenImage("t", "f", "User:o", "User:q", List.of("User:r", "User:s"), 1, 2, 3);
+
+  private static List<Arguments> requests() {
+    AlterPartition.Change change =
+        new AlterPartition.Change(
+            TOPIC,
+            2,
+            3,
+            4,
+            List.of(new AlterPartition.InSync(1, 77), new AlterPartition.InSync(5, -1)),
+            LeaderRecoveryState.RECOVERING);
+    ScramCredentialUpsertion user =
+        new ScramCredentialUpsertion()
+            .name("u")
+            .mechanism((byte) 2)
+            .iterations(4096)
+            .salt(Unpooled.copyInt(5))
+            .saltedPassword(Unpooled.copyInt(6));
+    return List.of(
+        arguments(
+            "register-broker",
+            Commands.REGISTER_BROKER,
+            new RegisterBroker(
+                "n1",
+                OptionalInt.of(1),
+                Optional.of(INCARNATION),
+                ENDPOINTS,
+                ADDRESS,
+                Optional.of("r"),
+                List.of(new UUID(0x31, 0x32)),
+                OptionalLong.of(77),
+                FEATURES)),
+        arguments(
+            "register-broker.plain",
+            Commands.REGISTER_BROKER,
+            new RegisterBroker("n1", OptionalInt.empty(), List.of(), Optional.empty())),
+        arguments(
+            "register-controller",
+            Commands.REGISTER_CONTROLLER,
+            new RegisterController(
+                "n3", OptionalInt.of(3), INCARNATION, ENDPOINTS, ADDRESS, FEATURES)),
+        arguments(
+            "register-controller.plain",
+            Commands.REGISTER_CONTROLLER,
+            new RegisterController(
+                "n3",
+                OptionalInt.empty(),
+                INCARNATION,
+                List.of(),
+                Optional.empty(),
+                new TreeMap<>())),
+        arguments(
+            "alter-partition",
+            Commands.ALTER_PARTITION,
+            new AlterPartition(1, 77, List.of(change))),
+        arguments(
+            "replicas-failed",
+            Commands.REPLICAS_FAILED,
+            new ReplicasFailed(1, 77, List.of(new ReplicasFailed.Replica(TOPIC, 2)))),
+        arguments("ask-to-stop", Commands.ASK_TO_STOP, new AskToStop("n1", AskToStop.Kind.PERMIT)),
+        arguments(
+            "ask-to-stop.advice", Commands.ASK_TO_STOP, new AskToStop("n1", AskToStop.Kind.ADVICE)),
+        arguments(
+            "first-users",
+            Commands.FIRST_USERS,
+            new FirstUsers(new AlterUserScramCredentialsRequest().upsertions(List.of(user)))),
+        arguments("create-token", Commands.CREATE_TOKEN, TOKEN),
+        arguments(
+            "token-expiry", Commands.SET_TOKEN_EXPIRY, new TokenExpiry("f", "User:r", 5, -1)));
+  }
+
+  private static List<Arguments> replies() {
+    return List.of(
+        arguments(
+            "register-broker",
+            Commands.REGISTER_BROKER,
+            new RegisterBroker.Registration(1, "c", 77)),
+        arguments("register-controller", Commands.REGISTER_CONTROLLER, 3),
+        arguments(
+            "alter-partition",
+            Commands.ALTER_PARTITION,
+            List.of(
+                new AlterPartition.Result(
+                    TOPIC,
+                    2,
+                    ErrorCode.NEW_LEADER_ELECTED,
+                    1,
+                    3,
+                    4,
+                    List.of(1, 5),
+                    LeaderRecoveryState.RECOVERING))),
+        arguments("ask-to-stop", Commands.ASK_TO_STOP, AskToStop.Answer.GO),
+        arguments("ask-to-stop.obstacle", Commands.ASK_TO_STOP, new AskToStop.Answer("wait")),
+        arguments("token-expiry", Commands.SET_TOKEN_EXPIRY, TOKEN),
+        arguments("none", Commands.REPLICAS_FAILED, null),
+        arguments("none", Commands.FIRST_USERS, null),
+        arguments("none", Commands.CREATE_TOKEN, null));
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("requests")
+  <Q> void requestHasItsReleasedBytes(String name, Command<Q, ?> command, Q asked) {
+    String written = ByteBufUtil.hexDump(command.encode(asked, VERSION));
+    assertEquals(ReleasedBytes.hex("request." + name), written);
+    assertEquals(asked, command.decode(ReleasedBytes.of("request." + name), VERSION));
+  }
+
+  @ParameterizedTest(name = "{1}: {0}")
+  @MethodSource("replies")
+  <R> void replyHasItsReleasedBytes(String name, Command<?, R> command, R reply) {
+    String written = ByteBufUtil.hexDump(command.encodeReply(reply, VERSION));
+    assertEquals(ReleasedBytes.hex("reply." + name), written);
+    assertEquals(reply, command.decodeReply(ReleasedBytes.of("reply." + name), VERSION));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "1000, RegisterBroker",
+    "1001, RegisterController",
+    "1002, AlterPartition",
+    "1003, ReplicasFailed",
+    "1004, AskToStop",
+    "1005, FirstUsers",
+    "1006, CreateToken",
+    "1007, TokenExpiry"
+  })
+  void commandHasItsReleasedNumberAndVersion(int id, String name) {
+    Command<?, ?> command = Commands.of(id).orElseThrow();
+    assertEquals(name, command.toString());
+    assertEquals(VERSION, command.versions().min());
+  }
+}

@@ -5,23 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.chaos.ChaosExtension;
-import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
-import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.feed.ViewType;
-import io.gofka.dashboard.login.TestLogins;
-import io.gofka.log.message.LogShards;
-import io.gofka.platform.bus.Bus;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -34,21 +26,7 @@ class AreasTest {
   private static final Pattern PATH_FIELD = Pattern.compile("\\{([^}]*)}");
 
   private final Vertx vertx = Vertx.vertx();
-  private final TestCluster cluster = new TestCluster();
-  private final Extension chaos = new ChaosExtension(true, Optional.empty());
-  private final List<Area> areas =
-      Areas.create(
-          new Surroundings(
-              vertx,
-              new Bus(vertx),
-              new LogShards(1),
-              cluster,
-              new GroupLags(cluster),
-              caller -> Future.failedFuture("no client"),
-              caller -> Optional.empty(),
-              TestLogins.none(),
-              chaos::onPurpose),
-          chaos);
+  private final List<Area> areas = AllAreas.create(vertx);
 
   @AfterEach
   void stop() {

@@ -1,0 +1,34 @@
+package io.gofka.dashboard;
+
+import io.gofka.chaos.ChaosExtension;
+import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.cluster.TestCluster;
+import io.gofka.dashboard.login.TestLogins;
+import io.gofka.log.message.LogShards;
+import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Optional;
+
+/** The areas of a node, in an empty cluster. */
+final class AllAreas {
+  private AllAreas() {}
+
+  static List<Area> create(Vertx vertx) {
+    TestCluster cluster = new TestCluster();
+    Extension chaos = new ChaosExtension(true, Optional.empty());
+    return Areas.create(
+        new Surroundings(
+            vertx,
+            new Bus(vertx),
+            new LogShards(1),
+            cluster,
+            new GroupLags(cluster),
+            caller -> Future.failedFuture("no client"),
+            caller -> Optional.empty(),
+            TestLogins.none(),
+            chaos::onPurpose),
+        chaos);
+  }
+}

@@ -5,8 +5,8 @@ import io.gofka.chaos.area.FaultsOnPurpose;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.chaos.traffic.TrafficArea;
 import io.gofka.dashboard.Area;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.Extension;
-import io.gofka.dashboard.Surroundings;
 import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.cluster.Cluster;
 import java.util.List;
@@ -20,7 +20,7 @@ import java.util.Optional;
  */
 public record ChaosExtension(boolean enabled, Optional<Processes> processes) implements Extension {
   @Override
-  public List<Area> areas(Surroundings context) {
+  public List<Area> areas(DashboardContext context) {
     return List.of(new TrafficArea(context), new ChaosArea(context, processes, enabled));
   }
 

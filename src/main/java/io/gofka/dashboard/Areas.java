@@ -17,19 +17,19 @@ import java.util.stream.Stream;
 final class Areas {
   private Areas() {}
 
-  static List<Area> create(Surroundings node, Extension extension) {
+  static List<Area> create(DashboardContext context, Extension extension) {
     List<Area> own =
         List.of(
-            new NowArea(node),
-            new FiguresArea(node),
-            new NodeArea(node),
-            new EventArea(node),
-            new TopicArea(node),
-            new MessageArea(node),
-            new GroupArea(node),
-            new TransactionArea(node),
-            new FlowArea(node),
-            new SecurityArea(node));
-    return Stream.concat(own.stream(), extension.areas(node).stream()).toList();
+            new NowArea(context),
+            new FiguresArea(context),
+            new NodeArea(context),
+            new EventArea(context),
+            new TopicArea(context),
+            new MessageArea(context),
+            new GroupArea(context),
+            new TransactionArea(context),
+            new FlowArea(context),
+            new SecurityArea(context));
+    return Stream.concat(own.stream(), extension.areas(context).stream()).toList();
   }
 }

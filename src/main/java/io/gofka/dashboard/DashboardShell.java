@@ -47,7 +47,7 @@ final class DashboardShell {
     cluster.knowCallers(logins.permissions());
     this.areas =
         Areas.create(
-            new Surroundings(
+            new DashboardContext(
                 vertx,
                 bus,
                 shards,

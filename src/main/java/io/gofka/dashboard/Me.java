@@ -3,6 +3,7 @@ package io.gofka.dashboard;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Rights;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -25,6 +26,7 @@ final class Me {
         "GET",
         "/me",
         Access.FIGURES,
+        Permission.NONE,
         "What those who can open this page may do.",
         List.of(),
         request -> Future.succeededFuture(answer(settings, request.caller())));

@@ -19,7 +19,7 @@ final class AllAreas {
     TestCluster cluster = new TestCluster();
     Extension chaos = new ChaosExtension(true, Optional.empty());
     return Areas.create(
-        new Surroundings(
+        new DashboardContext(
             vertx,
             new Bus(vertx),
             new LogShards(1),

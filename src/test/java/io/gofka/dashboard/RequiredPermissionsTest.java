@@ -5,11 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Principal;
-import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
-import io.gofka.dashboard.call.Field;
-import io.gofka.dashboard.call.Needs;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.ViewType;
@@ -17,10 +14,8 @@ import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -149,8 +144,7 @@ class RequiredPermissionsTest {
     Map<String, String> needs = new TreeMap<>();
     for (Area area : areas) {
       for (ViewType view : area.views()) {
-        String kind =
-            view.access() + (Needs.isPersonal(view.name()) ? ", personal: " : ", shared: ");
+        String kind = view.access() + (view.personal() ? ", personal: " : ", shared: ");
         needs.put(view.name(), kind + needed(caller -> check(view, caller)));
       }
     }
@@ -211,14 +205,11 @@ class RequiredPermissionsTest {
   }
 
   private static void check(Call call, Caller caller, Map<String, String> values) {
-    List<Field> fields =
-        values.keySet().stream().map(name -> Field.optional(name, Field.Type.TEXT, "")).toList();
-    Needs.checkCall(call, Arguments.of(fields, new JsonObject(new HashMap<>(values)), caller));
+    call.permission().check(caller, name -> Optional.ofNullable(values.get(name)));
   }
 
   private static void check(ViewType view, Caller caller) {
-    Needs.checkView(
-        caller, view.name(), view.access(), name -> Optional.ofNullable(FIELDS.get(name)));
+    view.permission().check(caller, name -> Optional.ofNullable(FIELDS.get(name)));
   }
 
   /** Grants what was denied until the check passes. A refusal without a denial is for faults. */

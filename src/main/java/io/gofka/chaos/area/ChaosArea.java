@@ -3,11 +3,12 @@ package io.gofka.chaos.area;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.client.connection.Relay;
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.ViewType;
@@ -24,12 +25,12 @@ public final class ChaosArea implements Area {
   private final Function<Caller, Optional<Relay>> relay;
   private final StoriesShell stories;
 
-  public ChaosArea(Surroundings node, Optional<Processes> processes, boolean enabled) {
+  public ChaosArea(DashboardContext context, Optional<Processes> processes, boolean enabled) {
     this(
-        node.vertx(),
-        node.cluster(),
-        new FaultsShell(node.vertx(), node.bus(), node.cluster(), processes, enabled),
-        node.relay());
+        context.vertx(),
+        context.cluster(),
+        new FaultsShell(context.vertx(), context.bus(), context.cluster(), processes, enabled),
+        context.relay());
   }
 
   ChaosArea(
@@ -43,9 +44,11 @@ public final class ChaosArea implements Area {
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of("faults", ViewType.FAST_MS, query -> new FaultsView(cluster)),
-        ViewType.of(
+        ViewType.shared(
+            "faults", Permission.DESCRIBE_ALL, ViewType.FAST_MS, query -> new FaultsView(cluster)),
+        ViewType.shared(
             "chaos",
+            Permission.DESCRIBE_ALL,
             ViewType.FAST_MS,
             query -> new ChaosView(cluster, stories::ledPartitions, query)));
   }
@@ -63,6 +66,7 @@ public final class ChaosArea implements Area {
             "POST",
             "/faults",
             Access.COMMAND,
+            Permission.FAULTS,
             "Breaks something on purpose, for a time.",
             FaultOrder.FIELDS,
             asked -> {
@@ -74,6 +78,7 @@ public final class ChaosArea implements Area {
             "DELETE",
             "/faults/{id}",
             Access.COMMAND,
+            Permission.FAULTS,
             "Ends a fault. One that has ended already is no error.",
             List.of(
                 Field.required("id", Field.Type.TEXT, "As POST /faults has answered."),
@@ -84,6 +89,7 @@ public final class ChaosArea implements Area {
             "DELETE",
             "/faults",
             Access.COMMAND,
+            Permission.FAULTS,
             "Ends all faults of the cluster.",
             List.of(),
             asked -> faults.endAll()),
@@ -92,6 +98,7 @@ public final class ChaosArea implements Area {
             "GET",
             "/scenarios",
             Access.FIGURES,
+            Permission.NONE,
             "Lists the ready scenarios of faults.",
             List.of(),
             asked -> Future.succeededFuture(Scenario.all())),
@@ -100,6 +107,7 @@ public final class ChaosArea implements Area {
             "POST",
             "/scenarios/{scenario}",
             Access.COMMAND,
+            Permission.FAULTS,
             "Breaks what a scenario says. The view “chaos” with the answered story shows how the"
                 + " cluster recovers.",
             List.of(

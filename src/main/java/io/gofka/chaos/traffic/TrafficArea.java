@@ -2,10 +2,11 @@ package io.gofka.chaos.traffic;
 
 import io.gofka.client.connection.Relay;
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -23,12 +24,12 @@ public final class TrafficArea implements Area {
 
   private static final long TICK_MS = 1_000;
 
-  private final Surroundings node;
+  private final DashboardContext context;
   private Optional<TrafficShell> traffic = Optional.empty();
   private long timer;
 
-  public TrafficArea(Surroundings node) {
-    this.node = node;
+  public TrafficArea(DashboardContext context) {
+    this.context = context;
   }
 
   @Override
@@ -39,14 +40,16 @@ public final class TrafficArea implements Area {
             "GET",
             "/traffic",
             Access.FIGURES,
+            Permission.DESCRIBE_ALL,
             "Shows the producers and groups that nodes run, and what their checkers have found.",
             List.of(),
-            asked -> report().map(own -> AllClients.of(node.cluster(), own)));
+            asked -> report().map(own -> AllClients.of(context.cluster(), own)));
     return Stream.concat(
             Stream.of(show),
             Stream.of(new Producers(), new Groups())
                 .flatMap(
-                    kind -> new TrafficCalls(kind, node.cluster(), this::traffic).all().stream()))
+                    kind ->
+                        new TrafficCalls(kind, context.cluster(), this::traffic).all().stream()))
         .toList();
   }
 
@@ -62,10 +65,10 @@ public final class TrafficArea implements Area {
       TrafficShell shell = new TrafficShell();
       traffic = Optional.of(shell);
       tick(shell);
-      timer = node.vertx().setPeriodic(TICK_MS, id -> tick(shell));
+      timer = context.vertx().setPeriodic(TICK_MS, id -> tick(shell));
     }
     TrafficShell running = traffic.get();
-    Optional<Relay> relay = node.relay().apply(caller);
+    Optional<Relay> relay = context.relay().apply(caller);
     running.on(
         () -> {
           running.actThrough(relay);
@@ -75,7 +78,7 @@ public final class TrafficArea implements Area {
   }
 
   private void tick(TrafficShell shell) {
-    ClusterImage image = node.cluster().image();
+    ClusterImage image = context.cluster().image();
     shell.on(
         () -> {
           shell.tick(brokers(image), topic -> image.topic(topic).map(TopicImage::id));
@@ -109,7 +112,7 @@ public final class TrafficArea implements Area {
 
   @Override
   public Future<Void> close() {
-    node.vertx().cancelTimer(timer);
+    context.vertx().cancelTimer(timer);
     return traffic.map(TrafficShell::close).orElseGet(Future::succeededFuture);
   }
 }

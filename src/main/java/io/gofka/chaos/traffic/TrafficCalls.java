@@ -5,9 +5,12 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -25,6 +28,12 @@ import java.util.stream.Stream;
  * where others do, or else on the node that was asked.
  */
 final class TrafficCalls {
+  /** A user who commands the traffic can change that of others, which then runs as this user. */
+  private static final Permission PERMISSION =
+      Permission.DESCRIBE_ALL
+          .and(Permission.onEvery(ResourceType.TOPIC, Operation.READ, Operation.WRITE))
+          .and(Permission.onEvery(ResourceType.GROUP, Operation.READ));
+
   private static final Field ID = Field.required("id", Field.Type.TEXT, "Its name.");
 
   private static final Field NODE =
@@ -98,6 +107,7 @@ final class TrafficCalls {
         method,
         "/traffic/" + kind.plural() + path,
         Access.COMMAND,
+        PERMISSION,
         summary,
         fields,
         asked -> {
@@ -168,6 +178,7 @@ final class TrafficCalls {
         "POST",
         "/traffic/" + kind.plural() + path,
         Access.COMMAND,
+        PERMISSION,
         summary,
         List.of(
             Field.optional(

@@ -11,6 +11,8 @@ import java.util.function.Function;
  *
  * @param method of HTTP: GET for questions, POST, PUT or DELETE for commands
  * @param path below {@code /api/v1}, such as {@code /topics/{topic}}; names in braces are fields
+ * @param access decides whether {@code http.commands} must allow it
+ * @param permission what a logged-in user needs
  * @param summary one sentence for the API's description
  * @param answer gets the request with the fields as described. What it refuses fails with {@link
  *     Refused} or {@link io.gofka.common.ApiException}, or throws it
@@ -20,6 +22,7 @@ public record Call(
     String method,
     String path,
     Access access,
+    Permission permission,
     String summary,
     List<Field> fields,
     Function<Arguments, Future<JsonObject>> answer) {

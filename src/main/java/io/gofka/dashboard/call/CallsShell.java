@@ -89,7 +89,7 @@ public final class CallsShell {
     Future<JsonObject> answer;
     try {
       Arguments asked = Arguments.of(call.fields(), request, caller);
-      Needs.checkCall(call, asked);
+      call.permission().check(caller, asked::optionalText);
       answer = call.answer().apply(asked);
     } catch (RuntimeException refused) {
       answer = Future.failedFuture(refused);

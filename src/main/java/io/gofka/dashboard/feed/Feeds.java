@@ -2,7 +2,6 @@ package io.gofka.dashboard.feed;
 
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Caller;
-import io.gofka.dashboard.call.Needs;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
@@ -45,10 +44,8 @@ final class Feeds {
    */
   String admit(String address, Caller caller) {
     ViewType type = type(address);
-    Needs.checkView(caller, type.name(), type.access(), name -> query(address).text(name));
-    return caller.isLoggedIn() && Needs.isPersonal(type.name())
-        ? caller.id() + '\n' + address
-        : address;
+    type.permission().check(caller, name -> query(address).text(name));
+    return caller.isLoggedIn() && type.personal() ? caller.id() + '\n' + address : address;
   }
 
   static String addressOf(String key) {

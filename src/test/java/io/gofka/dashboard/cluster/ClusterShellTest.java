@@ -13,6 +13,7 @@ import io.gofka.common.HostPort;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -189,6 +190,7 @@ class ClusterShellTest {
             "GET",
             "/echo",
             Access.FIGURES,
+            Permission.DESCRIBE_ALL,
             "Says it again.",
             List.of(Field.required("text", Field.Type.TEXT, "What to say.")),
             asked -> Future.succeededFuture(new JsonObject().put("said", asked.text("text"))));

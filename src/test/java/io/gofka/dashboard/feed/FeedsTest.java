@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -21,8 +22,13 @@ class FeedsTest {
   private final Feeds feeds =
       new Feeds(
           List.of(
-              ViewType.of("topic", 1_000, query -> view(query.requiredText("name"))),
-              new ViewType("messages", Access.RECORDS, 250, query -> view("messages"))));
+              ViewType.shared(
+                  "topic",
+                  Permission.DESCRIBE_ALL,
+                  1_000,
+                  query -> view(query.requiredText("name"))),
+              ViewType.shared("messages", Permission.DESCRIBE_ALL, 250, query -> view("messages"))
+                  .withRecords()));
 
   private View view(String name) {
     log.add("open " + name);

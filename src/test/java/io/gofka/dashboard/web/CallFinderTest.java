@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.Future;
 import java.util.List;
@@ -27,6 +28,7 @@ class CallFinderTest {
         method,
         path,
         Access.FIGURES,
+        Permission.DESCRIBE_ALL,
         "",
         List.of(),
         request -> Future.failedFuture("not called"));

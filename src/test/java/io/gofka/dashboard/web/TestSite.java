@@ -5,6 +5,7 @@ import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.CallsShell;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.feed.FeedsShell;
@@ -47,21 +48,24 @@ final class TestSite implements AutoCloseable {
   TestSite(boolean commands, LoginsShell logins) {
     List<ViewType> views =
         List.of(
-            ViewType.of("state", 250, query -> state::get),
-            ViewType.of(
+            ViewType.shared("state", Permission.DESCRIBE_ALL, 250, query -> state::get),
+            ViewType.shared(
                 "broken",
+                Permission.DESCRIBE_ALL,
                 250,
                 query ->
                     () -> {
                       throw new IllegalStateException("broken on purpose");
                     }),
-            new ViewType("records", Access.RECORDS, 250, query -> state::get));
+            ViewType.shared("records", Permission.DESCRIBE_ALL, 250, query -> state::get)
+                .withRecords());
     Call echo =
         new Call(
             "echo",
             "GET",
             "/echo/{word}",
             Access.FIGURES,
+            Permission.DESCRIBE_ALL,
             "Answers with the request.",
             List.of(
                 Field.required("word", Field.Type.TEXT, "A word."),
@@ -81,6 +85,7 @@ final class TestSite implements AutoCloseable {
             "POST",
             "/changes",
             Access.COMMAND,
+            Permission.DESCRIBE_ALL,
             "Changes the state.",
             List.of(Field.required("to", Field.Type.OBJECT, "The new state.")),
             request -> {
@@ -93,6 +98,7 @@ final class TestSite implements AutoCloseable {
             "DELETE",
             "/changes",
             Access.FIGURES,
+            Permission.DESCRIBE_ALL,
             "Is always refused.",
             List.of(),
             request -> Future.failedFuture(new Refused("There is nothing to delete.")));

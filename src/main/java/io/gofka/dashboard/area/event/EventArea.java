@@ -1,13 +1,14 @@
 package io.gofka.dashboard.area.event;
 
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.area.now.NowArea;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.EventSource;
 import io.gofka.dashboard.feed.View;
@@ -28,10 +29,10 @@ public final class EventArea implements Area {
   private final Moments moments = new Moments();
   private final RecordSeries records = new RecordSeries();
 
-  public EventArea(Surroundings node) {
-    this.cluster = node.cluster();
-    this.onPurpose = node.onPurpose();
-    this.lags = node.lags();
+  public EventArea(DashboardContext context) {
+    this.cluster = context.cluster();
+    this.onPurpose = context.onPurpose();
+    this.lags = context.lags();
     this.picture = NowArea.picture(cluster, onPurpose, lags);
     cluster.eachSecond(this::remember);
   }
@@ -47,8 +48,9 @@ public final class EventArea implements Area {
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of(
+        ViewType.shared(
             "events",
+            Permission.DESCRIBE_ALL,
             ViewType.FAST_MS,
             query ->
                 new EventView(
@@ -66,6 +68,7 @@ public final class EventArea implements Area {
             "GET",
             "/events",
             Access.FIGURES,
+            Permission.DESCRIBE_ALL,
             "The last events of the cluster, the oldest first.",
             List.of(
                 Field.optional(
@@ -83,6 +86,7 @@ public final class EventArea implements Area {
             "GET",
             "/moments/{at}",
             Access.FIGURES,
+            Permission.DESCRIBE_ALL,
             "How the cluster was at an earlier time.",
             List.of(Field.required("at", Field.Type.WHOLE, "The time in milliseconds since 1970.")),
             request -> Future.succeededFuture(moment(request.whole("at")))));

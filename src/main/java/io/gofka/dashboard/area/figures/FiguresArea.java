@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.platform.bus.Bus;
@@ -12,8 +12,8 @@ import java.util.List;
 public final class FiguresArea implements Area {
   private final List<ReportSource> sources;
 
-  public FiguresArea(Surroundings node) {
-    this(node.vertx(), node.bus(), node.cluster());
+  public FiguresArea(DashboardContext context) {
+    this(context.vertx(), context.bus(), context.cluster());
   }
 
   /**

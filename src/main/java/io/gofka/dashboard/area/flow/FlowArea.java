@@ -1,11 +1,13 @@
 package io.gofka.dashboard.area.flow;
 
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
-import io.gofka.dashboard.call.Access;
+import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import java.util.List;
 
 /**
@@ -13,20 +15,26 @@ import java.util.List;
  * {@code flow} with the keys of the records that it shows.
  */
 public final class FlowArea implements Area {
-  private final Surroundings node;
+  private final DashboardContext context;
 
-  public FlowArea(Surroundings node) {
-    this.node = node;
+  public FlowArea(DashboardContext context) {
+    this.context = context;
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of("flow", ViewType.FAST_MS, query -> open(query, false)),
-        new ViewType("flow.keys", Access.RECORDS, ViewType.FAST_MS, query -> open(query, true)));
+        ViewType.shared(
+            "flow", Permission.DESCRIBE_ALL, ViewType.FAST_MS, query -> open(query, false)),
+        ViewType.shared(
+                "flow.keys",
+                Permission.DESCRIBE_ALL.and(Permission.onEvery(ResourceType.TOPIC, Operation.READ)),
+                ViewType.FAST_MS,
+                query -> open(query, true))
+            .withRecords());
   }
 
   private View open(Query query, boolean withKeys) {
-    return new FlowView(node.cluster(), node.lags(), query.text("topic"), withKeys);
+    return new FlowView(context.cluster(), context.lags(), query.text("topic"), withKeys);
   }
 }

@@ -1,11 +1,13 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
-import io.gofka.dashboard.area.topic.ClientAnswers;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.platform.security.Operation;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -13,29 +15,32 @@ import java.util.stream.Stream;
 public final class GroupArea implements Area {
   private static final int MAX_PAGES = 1_000_000;
 
-  private final Surroundings node;
+  private final DashboardContext context;
 
-  public GroupArea(Surroundings node) {
-    this.node = node;
-    UnownedEvents events = new UnownedEvents(node.cluster());
-    node.cluster().eachSecond(() -> events.onLook(UnownedGroup.all(node.cluster())));
+  public GroupArea(DashboardContext context) {
+    this.context = context;
+    UnownedEvents events = new UnownedEvents(context.cluster());
+    context.cluster().eachSecond(() -> events.onLook(UnownedGroup.all(context.cluster())));
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of(
+        ViewType.personal(
             "groups",
+            Permission.NONE,
             ViewType.SLOW_MS,
             query ->
-                new GroupsView(node.cluster(), node.lags(), GroupOrder.of(query), query.caller())),
-        ViewType.of(
+                new GroupsView(
+                    context.cluster(), context.lags(), GroupOrder.of(query), query.caller())),
+        ViewType.personal(
             "group",
+            Permission.onGroup(Operation.DESCRIBE),
             ViewType.SLOW_MS,
             query ->
                 new GroupView(
-                    node.cluster(),
-                    node.lags(),
+                    context.cluster(),
+                    context.lags(),
                     query.requiredText("group"),
                     (int) query.number("page", 1, 1, MAX_PAGES),
                     query.caller())));
@@ -44,15 +49,15 @@ public final class GroupArea implements Area {
   @Override
   public List<Call> calls() {
     return Stream.of(
-            List.of(new RecordTimesCall(node).call()),
-            new GroupMoves(node).calls(),
-            new GroupCommands(new ClientAnswers(node.client())).calls())
+            List.of(new RecordTimesCall(context).call()),
+            new GroupMoves(context).calls(),
+            new GroupCommands(new ClientAnswers(context.client())).calls())
         .flatMap(List::stream)
         .toList();
   }
 
   @Override
   public List<ReportSource> sources() {
-    return List.of(new GroupSource(node.bus(), node.cluster()));
+    return List.of(new GroupSource(context.bus(), context.cluster()));
   }
 }

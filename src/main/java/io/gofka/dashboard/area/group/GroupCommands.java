@@ -1,12 +1,14 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.client.admin.GroupTools;
-import io.gofka.dashboard.area.topic.ClientAnswers;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -28,6 +30,7 @@ final class GroupCommands {
             "DELETE",
             "/groups/{group}",
             Access.COMMAND,
+            Permission.onGroup(Operation.DELETE),
             "Deletes a group that has no members, with all its positions.",
             List.of(GROUP),
             this::delete),
@@ -36,6 +39,7 @@ final class GroupCommands {
             "DELETE",
             "/groups/{group}/topics/{topic}",
             Access.COMMAND,
+            Permission.onGroup(Operation.DELETE).and(Permission.onTopic(Operation.READ)),
             "Deletes a group's positions in a topic that it no longer reads.",
             List.of(GROUP, Field.required("topic", Field.Type.TEXT, "Name of the topic.")),
             this::forget),
@@ -44,6 +48,7 @@ final class GroupCommands {
             "DELETE",
             "/groups/{group}/members/{member}",
             Access.COMMAND,
+            Permission.onGroup(Operation.READ),
             "Removes a member from a classic or consumer group. One that still runs joins again.",
             List.of(
                 GROUP, Field.required("member", Field.Type.TEXT, "Its member id or instance id.")),
@@ -53,6 +58,7 @@ final class GroupCommands {
             "GET",
             "/groups/{group}/history",
             Access.FIGURES,
+            Permission.onGroup(Operation.DESCRIBE),
             "Tells a group's last rebalances, the latest first, and the partitions that nobody owns.",
             List.of(GROUP),
             this::history));

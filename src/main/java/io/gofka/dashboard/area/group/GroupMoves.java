@@ -4,16 +4,18 @@ import io.gofka.client.Gofka;
 import io.gofka.client.OffsetReset;
 import io.gofka.client.Position;
 import io.gofka.common.TopicPartition;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.group.GroupMove.Place;
 import io.gofka.dashboard.area.group.LeaderReports.LogState;
-import io.gofka.dashboard.area.topic.ClientAnswers;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -36,10 +38,10 @@ final class GroupMoves {
 
   private static final int MAX_DRAWN = 6;
 
-  private final Surroundings node;
+  private final DashboardContext context;
 
-  GroupMoves(Surroundings node) {
-    this.node = node;
+  GroupMoves(DashboardContext context) {
+    this.context = context;
   }
 
   List<Call> calls() {
@@ -64,6 +66,7 @@ final class GroupMoves {
             "GET",
             "/groups/{group}/move",
             Access.FIGURES,
+            Permission.onGroup(Operation.DESCRIBE),
             "Tells what a group would read again or skip if it was moved. Changes nothing.",
             fields,
             this::plan),
@@ -72,6 +75,7 @@ final class GroupMoves {
             "POST",
             "/groups/{group}/move",
             Access.COMMAND,
+            Permission.onGroup(Operation.READ),
             "Moves a group that has no members.",
             fields,
             this::move));
@@ -96,7 +100,8 @@ final class GroupMoves {
     SortedMap<TopicPartition, Long> positions = new TreeMap<>();
     return !needed
         ? Future.succeededFuture(positions)
-        : node.client()
+        : context
+            .client()
             .apply(wanted.caller())
             .compose(gofka -> Gofka.toFuture(gofka.admin().lag(wanted.text("group"))))
             .map(
@@ -181,7 +186,8 @@ final class GroupMoves {
   }
 
   private Future<List<OffsetReset>> plans(Caller caller, String group, List<Step> steps) {
-    return node.client()
+    return context
+        .client()
         .apply(caller)
         .compose(
             gofka ->
@@ -210,10 +216,10 @@ final class GroupMoves {
   private Future<JsonObject> plan(Arguments wanted) {
     String group = wanted.text("group");
     String undone = group + " can’t be moved there.";
-    Optional<GroupLag> known = node.lags().of(group);
+    Optional<GroupLag> known = context.lags().of(group);
     return positions(wanted)
         .compose(positions -> plans(wanted.caller(), group, steps(wanted, undone, positions)))
-        .compose(plans -> show(GroupMove.of(plans, new LeaderReports(node.cluster())), known))
+        .compose(plans -> show(GroupMove.of(plans, new LeaderReports(context.cluster())), known))
         .recover(cause -> Future.failedFuture(ClientAnswers.refusal(undone, cause)));
   }
 
@@ -246,7 +252,7 @@ final class GroupMoves {
 
   /** Records a second that are written to these partitions. */
   private double arriving(List<GroupMove> moves) {
-    LeaderReports leaders = new LeaderReports(node.cluster());
+    LeaderReports leaders = new LeaderReports(context.cluster());
     return moves.stream()
         .flatMap(move -> leaders.log(move.partition()).stream())
         .mapToDouble(LogState::recordsPerSecond)
@@ -259,7 +265,7 @@ final class GroupMoves {
 
   /** How many seconds ago the records were written between which the group moves. */
   private Future<Map<String, Double>> agesOf(List<GroupMove> moves) {
-    LeaderReports leaders = new LeaderReports(node.cluster());
+    LeaderReports leaders = new LeaderReports(context.cluster());
     SortedMap<String, List<String>> questions = new TreeMap<>();
     for (GroupMove move : moves) {
       leaders
@@ -277,7 +283,8 @@ final class GroupMoves {
     questions.forEach(
         (leader, records) ->
             asked.add(
-                node.cluster()
+                context
+                    .cluster()
                     .ask(
                         leader,
                         RecordTimes.CALL,
@@ -290,7 +297,7 @@ final class GroupMoves {
     for (Map.Entry<String, Object> record : answer) {
       Long atMs = ((JsonObject) record.getValue()).getLong("at");
       if (atMs != null) {
-        long ageMs = Math.max(0, node.cluster().nowMs() - atMs);
+        long ageMs = Math.max(0, context.cluster().nowMs() - atMs);
         ages.put(record.getKey(), GroupFigures.seconds(ageMs));
       }
     }

@@ -2,11 +2,12 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
@@ -37,10 +38,10 @@ final class RecordTimesCall {
   /** Records of one batch that are no further apart count as written at the same time. */
   private static final long SAME_TIME_MS = 100;
 
-  private final Surroundings node;
+  private final DashboardContext context;
 
-  RecordTimesCall(Surroundings node) {
-    this.node = node;
+  RecordTimesCall(DashboardContext context) {
+    this.context = context;
   }
 
   Call call() {
@@ -49,6 +50,7 @@ final class RecordTimesCall {
         "GET",
         "/record-times",
         Access.FIGURES,
+        Permission.DESCRIBE_ALL,
         "Tells when records were written. Only the leader of their partitions answers.",
         List.of(
             Field.required(
@@ -77,7 +79,7 @@ final class RecordTimesCall {
       if (parts.length != 3 || !parts[1].matches("\\d{1,9}") || !parts[2].matches("\\d{1,18}")) {
         throw new Refused("“" + record + "” is not of the form topic/partition/offset.");
       }
-      Optional<TopicImage> topic = node.cluster().image().topic(parts[0]);
+      Optional<TopicImage> topic = context.cluster().image().topic(parts[0]);
       int number = Integer.parseInt(parts[1]);
       if (topic.isPresent() && number < topic.get().partitions().size()) {
         TopicIdPartition partition = topic.get().partition(number);
@@ -105,8 +107,9 @@ final class RecordTimesCall {
             0,
             IsolationLevel.READ_UNCOMMITTED,
             ReadRecords.Form.BUFFER);
-    return node.bus()
-        .request(LogAddresses.LOG_READ.at(node.shards().of(partition)), read)
+    return context
+        .bus()
+        .request(LogAddresses.LOG_READ.at(context.shards().of(partition)), read)
         .compose(
             results -> {
               ReadResult result = results.get(0);
@@ -114,7 +117,8 @@ final class RecordTimesCall {
                 result.records().release();
                 return Future.succeededFuture(Optional.empty());
               }
-              return node.vertx()
+              return context
+                  .vertx()
                   .executeBlocking(() -> first(result, offset), false)
                   .compose(
                       found ->

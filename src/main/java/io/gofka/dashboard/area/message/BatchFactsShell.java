@@ -3,11 +3,12 @@ package io.gofka.dashboard.area.message;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
@@ -16,6 +17,7 @@ import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.security.Operation;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -44,11 +46,11 @@ final class BatchFactsShell {
           Field.required("partition", Field.Type.WHOLE, "Number of the partition."),
           Field.required("offset", Field.Type.WHOLE, "An offset of the batch."));
 
-  private final Surroundings node;
+  private final DashboardContext context;
   private long reads;
 
-  BatchFactsShell(Surroundings node) {
-    this.node = node;
+  BatchFactsShell(DashboardContext context) {
+    this.context = context;
   }
 
   Call call() {
@@ -57,6 +59,7 @@ final class BatchFactsShell {
         "GET",
         "/topics/{topic}/partitions/{partition}/records/{offset}/batch",
         Access.RECORDS,
+        Permission.onTopic(Operation.READ),
         "The batch in which a record is stored.",
         FIELDS,
         asked -> atLeader(CALL, asked, this::batch));
@@ -68,6 +71,7 @@ final class BatchFactsShell {
         "GET",
         "/topics/{topic}/partitions/{partition}/markers",
         Access.RECORDS,
+        Permission.onTopic(Operation.READ),
         "The next markers of transactions from an offset on, within 2 MB of the log.",
         FIELDS,
         asked -> atLeader(MARKERS_CALL, asked, this::markers));
@@ -78,7 +82,8 @@ final class BatchFactsShell {
     String name = asked.text("topic");
     int partition = Math.toIntExact(asked.whole("partition"));
     TopicImage topic =
-        node.cluster()
+        context
+            .cluster()
             .image()
             .topic(name)
             .filter(found -> partition >= 0 && partition < found.partitions().size())
@@ -86,15 +91,17 @@ final class BatchFactsShell {
                 () -> Refused.notFound("There is no partition " + name + "-" + partition + "."));
     int leader = topic.partitions().get(partition).leader();
     String leaderNode =
-        node.cluster()
+        context
+            .cluster()
             .image()
             .broker(leader)
             .map(BrokerImage::nodeId)
             .orElseThrow(() -> Refused.unavailable(name + "-" + partition + " has no leader now."));
     long offset = asked.whole("offset");
-    return leaderNode.equals(node.cluster().selfNodeId())
+    return leaderNode.equals(context.cluster().selfNodeId())
         ? here.apply(topic.partition(partition), offset)
-        : node.cluster()
+        : context
+            .cluster()
             .ask(
                 leaderNode,
                 call,
@@ -162,8 +169,11 @@ final class BatchFactsShell {
             0,
             IsolationLevel.READ_UNCOMMITTED,
             ReadRecords.Form.BUFFER);
-    int shard = node.shards().of(partition.topic(), partition.partition());
-    return node.bus().request(LogAddresses.LOG_READ.at(shard), read).map(results -> results.get(0));
+    int shard = context.shards().of(partition.topic(), partition.partition());
+    return context
+        .bus()
+        .request(LogAddresses.LOG_READ.at(shard), read)
+        .map(results -> results.get(0));
   }
 
   private static JsonObject facts(ReadResult result, long offset) {

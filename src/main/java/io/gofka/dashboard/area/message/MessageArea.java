@@ -2,17 +2,19 @@ package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
-import io.gofka.dashboard.area.topic.ClientAnswers;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.topic.Standards;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
@@ -27,23 +29,29 @@ public final class MessageArea implements Area {
   private static final int MAX_SEARCHES = 16;
   private static final long BYTES_PER_SECOND = 20_000_000;
 
-  private final Surroundings node;
+  private final DashboardContext context;
   private final ClientAnswers client;
   private final ReadBudget budget = new ReadBudget(BYTES_PER_SECOND);
   private final Map<String, SearchView> searches = new HashMap<>();
 
-  public MessageArea(Surroundings node) {
-    this.node = node;
-    this.client = new ClientAnswers(node.client());
+  public MessageArea(DashboardContext context) {
+    this.context = context;
+    this.client = new ClientAnswers(context.client());
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        new ViewType("messages", Access.RECORDS, ViewType.FAST_MS, this::search),
-        new ViewType("tail", Access.RECORDS, ViewType.FAST_MS, this::tail),
-        ViewType.of(
-            "positions", ViewType.SLOW_MS, query -> new PositionsView(node.cluster(), query)));
+        ViewType.personal(
+                "messages", Permission.onTopic(Operation.READ), ViewType.FAST_MS, this::search)
+            .withRecords(),
+        ViewType.personal("tail", Permission.onTopic(Operation.READ), ViewType.FAST_MS, this::tail)
+            .withRecords(),
+        ViewType.shared(
+            "positions",
+            Permission.onTopic(Operation.DESCRIBE),
+            ViewType.SLOW_MS,
+            query -> new PositionsView(context.cluster(), query)));
   }
 
   /** {@code id} tells apart the same search of several viewers, so that each can stop its own. */
@@ -65,8 +73,8 @@ public final class MessageArea implements Area {
     }
     SearchView view =
         new SearchView(
-            node.vertx(),
-            () -> node.client().apply(query.caller()),
+            context.vertx(),
+            () -> context.client().apply(query.caller()),
             begin,
             () -> searches.remove(id));
     searches.put(id, view);
@@ -75,7 +83,7 @@ public final class MessageArea implements Area {
 
   @Override
   public List<Call> calls() {
-    BatchFactsShell facts = new BatchFactsShell(node);
+    BatchFactsShell facts = new BatchFactsShell(context);
     Call batches = facts.call();
     return Stream.concat(
             Stream.of(
@@ -84,6 +92,7 @@ public final class MessageArea implements Area {
                     "PUT",
                     "/searches/{id}",
                     Access.RECORDS,
+                    Permission.NONE,
                     "Pauses a search of a page, lets it go on, or asks for more rows.",
                     List.of(
                         Field.required("id", Field.Type.TEXT, "The id that the page has chosen."),
@@ -93,11 +102,11 @@ public final class MessageArea implements Area {
             Stream.concat(
                 Stream.concat(
                     Stream.of(batches, facts.markersCall()),
-                    new RecordQuestions(node.vertx(), client, batches).calls().stream()),
+                    new RecordQuestions(context.vertx(), client, batches).calls().stream()),
                 new RecordCommands(
-                        node.cluster(),
+                        context.cluster(),
                         client,
-                        new Standards(node.cluster(), client, node.logins().rule()))
+                        new Standards(context.cluster(), client, context.logins().rule()))
                     .calls().stream()))
         .toList();
   }

@@ -5,17 +5,19 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.send.Murmur2;
 import io.gofka.common.Clock;
-import io.gofka.dashboard.area.topic.ClientAnswers;
 import io.gofka.dashboard.area.topic.Standards;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.security.Operation;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -47,6 +49,7 @@ final class RecordCommands {
             "POST",
             "/topics/{topic}/records",
             Access.COMMAND,
+            Permission.onTopic(Operation.WRITE),
             "Sends a record, or several alike. Answers when all in-sync copies have them.",
             List.of(
                 Field.required("topic", Field.Type.TEXT, "Name of the topic."),

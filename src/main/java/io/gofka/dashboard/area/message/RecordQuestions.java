@@ -4,12 +4,14 @@ import io.gofka.client.Codec;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
-import io.gofka.dashboard.area.topic.ClientAnswers;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -53,6 +55,7 @@ final class RecordQuestions {
             "GET",
             "/topics/{topic}/partitions/{partition}/records/{offset}",
             Access.RECORDS,
+            Permission.onTopic(Operation.READ),
             "One record. Long values are cut; their bytes are at …/bytes.",
             PLACE,
             this::show),
@@ -61,6 +64,7 @@ final class RecordQuestions {
             "GET",
             "/topics/{topic}/partitions/{partition}/records/{offset}/bytes",
             Access.RECORDS,
+            Permission.onTopic(Operation.READ),
             "Some bytes of a record's key or value, in base64, and how many there are.",
             java.util.stream.Stream.concat(
                     PLACE.stream(),

@@ -1,7 +1,8 @@
 package io.gofka.dashboard.area.node;
 
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.ViewType;
 import java.util.List;
@@ -12,19 +13,28 @@ public final class NodeArea implements Area {
   private final Cluster cluster;
   private final Function<Cluster, OnPurpose> onPurpose;
 
-  public NodeArea(Surroundings node) {
-    this.cluster = node.cluster();
-    this.onPurpose = node.onPurpose();
+  public NodeArea(DashboardContext context) {
+    this.cluster = context.cluster();
+    this.onPurpose = context.onPurpose();
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of("nodes", ViewType.SLOW_MS, query -> new NodesView(cluster, onPurpose)),
-        ViewType.of(
+        ViewType.shared(
+            "nodes",
+            Permission.DESCRIBE_ALL,
+            ViewType.SLOW_MS,
+            query -> new NodesView(cluster, onPurpose)),
+        ViewType.shared(
             "node",
+            Permission.DESCRIBE_ALL,
             ViewType.SLOW_MS,
             query -> new NodeView(cluster, onPurpose, query.requiredText("node"))),
-        ViewType.of("raft", ViewType.FAST_MS, query -> new RaftView(cluster, onPurpose)));
+        ViewType.shared(
+            "raft",
+            Permission.DESCRIBE_ALL,
+            ViewType.FAST_MS,
+            query -> new RaftView(cluster, onPurpose)));
   }
 }

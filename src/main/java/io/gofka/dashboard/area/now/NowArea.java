@@ -1,13 +1,14 @@
 package io.gofka.dashboard.area.now;
 
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.node.OnPurpose;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
@@ -27,10 +28,10 @@ public final class NowArea implements Area {
   /** Outlives the view, so that a page that is loaded again still has it. */
   private final TrafficMinute minute = new TrafficMinute();
 
-  public NowArea(Surroundings node) {
-    this.cluster = node.cluster();
-    this.onPurpose = node.onPurpose();
-    this.lags = node.lags();
+  public NowArea(DashboardContext context) {
+    this.cluster = context.cluster();
+    this.onPurpose = context.onPurpose();
+    this.lags = context.lags();
   }
 
   /** What the first page shows, for whoever keeps a history of it. */
@@ -42,14 +43,21 @@ public final class NowArea implements Area {
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of(
-            "now", ViewType.FAST_MS, query -> new NowView(cluster, onPurpose, lags, minute)),
-        ViewType.of(
+        ViewType.shared(
+            "now",
+            Permission.DESCRIBE_ALL,
+            ViewType.FAST_MS,
+            query -> new NowView(cluster, onPurpose, lags, minute)),
+        ViewType.shared(
             "partitions",
+            Permission.DESCRIBE_ALL,
             ViewType.SLOW_MS,
             query -> new PartitionsView(cluster, (int) query.number("page", 0, 0, MOST_PAGES))),
-        ViewType.of(
-            "shell", ViewType.SLOW_MS, query -> new ShellView(cluster, lags, query.caller())));
+        ViewType.personal(
+            "shell",
+            Permission.NONE,
+            ViewType.SLOW_MS,
+            query -> new ShellView(cluster, lags, query.caller())));
   }
 
   @Override
@@ -60,6 +68,7 @@ public final class NowArea implements Area {
             "GET",
             "/clock",
             Access.FIGURES,
+            Permission.NONE,
             "The time of this node, in milliseconds since 1970.",
             List.of(),
             request -> Future.succeededFuture(new JsonObject().put("now", cluster.nowMs()))),
@@ -68,6 +77,7 @@ public final class NowArea implements Area {
             "GET",
             "/find",
             Access.FIGURES,
+            Permission.DESCRIBE_ALL,
             "Finds topics, groups and nodes by a part of their name.",
             List.of(
                 Field.optional(

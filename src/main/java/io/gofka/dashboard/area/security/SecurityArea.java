@@ -5,14 +5,15 @@ import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.group.GroupLag;
-import io.gofka.dashboard.area.topic.ClientAnswers;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.platform.security.Operation;
@@ -43,25 +44,26 @@ public final class SecurityArea implements Area {
                   Field.optional("host", Field.Type.TEXT, "An address. Default: all.")))
           .toList();
 
-  private final Surroundings node;
+  private final DashboardContext context;
   private final ClientAnswers client;
 
-  public SecurityArea(Surroundings node) {
-    this.node = node;
-    this.client = new ClientAnswers(node.client());
+  public SecurityArea(DashboardContext context) {
+    this.context = context;
+    this.client = new ClientAnswers(context.client());
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of(
+        ViewType.personal(
             "security",
+            Permission.onCluster(Operation.DESCRIBE),
             ViewType.SLOW_MS,
             query ->
                 new SecurityView(
-                    node.cluster(),
-                    () -> node.lags().all().stream().map(GroupLag::group),
-                    node.logins().rule(),
+                    context.cluster(),
+                    () -> context.lags().all().stream().map(GroupLag::group),
+                    context.logins().rule(),
                     query.caller())));
   }
 
@@ -73,6 +75,7 @@ public final class SecurityArea implements Area {
             "GET",
             "/permission",
             Access.FIGURES,
+            Permission.onCluster(Operation.DESCRIBE),
             "Whether a user may do something from the caller's address, and the rule that decides.",
             QUESTION,
             asked -> Future.succeededFuture(may(asked))),
@@ -81,6 +84,7 @@ public final class SecurityArea implements Area {
             "POST",
             "/acls",
             Access.COMMAND,
+            Permission.onCluster(Operation.ALTER),
             "Adds an ACL.",
             RULE,
             asked -> {
@@ -92,6 +96,7 @@ public final class SecurityArea implements Area {
             "DELETE",
             "/acls",
             Access.COMMAND,
+            Permission.onCluster(Operation.ALTER),
             "Removes exactly this ACL.",
             RULE,
             asked -> {
@@ -103,6 +108,7 @@ public final class SecurityArea implements Area {
             "PUT",
             "/users/{user}",
             Access.COMMAND,
+            Permission.onCluster(Operation.ALTER),
             "Adds a user, or changes its password.",
             List.of(
                 Field.required("user", Field.Type.TEXT, "Name of the user."),
@@ -133,17 +139,17 @@ public final class SecurityArea implements Area {
   private JsonObject may(Arguments asked) {
     Acl wanted = Rules.read(asked);
     Principal principal = Principal.parse(wanted.principal());
-    Caller user = new Caller(principal, asked.caller().host(), node.logins().permissions());
+    Caller user = new Caller(principal, asked.caller().host(), context.logins().permissions());
     boolean allowed =
         user.may(
             Rules.constant(Operation.values(), asked, "operation"),
             Rules.constant(ResourceType.values(), asked, "kind"),
             wanted.name());
     JsonObject answer = new JsonObject().put("allowed", allowed);
-    if (node.logins().rule().config().superUsers().contains(principal)) {
+    if (context.logins().rule().config().superUsers().contains(principal)) {
       return answer.put("super", true);
     }
-    Rules.of(node.cluster().image())
+    Rules.of(context.cluster().image())
         .filter(acl -> acl.allows() == allowed && acl.covers(wanted.type(), wanted.name()))
         .filter(acl -> List.of(wanted.principal(), Rules.EVERYBODY).contains(acl.principal()))
         .filter(acl -> Set.of(Acl.ALL, user.host().getHostAddress()).contains(acl.host()))

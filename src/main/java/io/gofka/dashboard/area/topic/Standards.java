@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.topic;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.metadata.image.BrokerImage;

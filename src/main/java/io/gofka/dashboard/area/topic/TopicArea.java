@@ -1,11 +1,14 @@
 package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.platform.security.Operation;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Function;
@@ -13,36 +16,42 @@ import java.util.stream.Stream;
 
 /** Topics: their list, partitions and settings; creating and deleting them. */
 public final class TopicArea implements Area {
-  private final Surroundings node;
+  private final DashboardContext context;
   private final TopicIndex index;
   private final Standards standards;
   private final ClientAnswers client;
 
-  public TopicArea(Surroundings node) {
-    this.node = node;
-    this.index = new TopicIndex(node.cluster());
-    this.client = new ClientAnswers(node.client());
-    this.standards = new Standards(node.cluster(), client, node.logins().rule());
+  public TopicArea(DashboardContext context) {
+    this.context = context;
+    this.index = new TopicIndex(context.cluster());
+    this.client = new ClientAnswers(context.client());
+    this.standards = new Standards(context.cluster(), client, context.logins().rule());
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of(
+        ViewType.personal(
             "topics",
+            Permission.NONE,
             ViewType.SLOW_MS,
             withStandards(
                 query ->
                     new TopicsView(
-                        node.cluster(), index, standards, TopicOrder.of(query), query.caller()))),
-        ViewType.of(
+                        context.cluster(),
+                        index,
+                        standards,
+                        TopicOrder.of(query),
+                        query.caller()))),
+        ViewType.personal(
             "topic",
+            Permission.onTopic(Operation.DESCRIBE),
             ViewType.SLOW_MS,
             withStandards(
                 query ->
                     new TopicView(
-                        node.cluster(),
-                        node.lags(),
+                        context.cluster(),
+                        context.lags(),
                         standards,
                         query.requiredText("topic"),
                         PartitionOrder.of(query),
@@ -70,8 +79,8 @@ public final class TopicArea implements Area {
   @Override
   public List<Call> calls() {
     return Stream.of(
-            new TopicQuestions(node.cluster(), node.lags(), index, standards).calls(),
-            new TopicCommands(node.cluster(), client).calls(),
+            new TopicQuestions(context.cluster(), context.lags(), index, standards).calls(),
+            new TopicCommands(context.cluster(), client).calls(),
             new TopicSettings(client, standards).calls())
         .flatMap(List::stream)
         .toList();

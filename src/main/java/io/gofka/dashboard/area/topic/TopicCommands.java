@@ -5,10 +5,14 @@ import io.gofka.client.Position;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -35,6 +39,8 @@ final class TopicCommands {
             "POST",
             "/topics",
             Access.COMMAND,
+            Permission.on(Operation.CREATE, ResourceType.TOPIC, "name")
+                .orOnCluster(Operation.CREATE),
             "Creates a topic.",
             List.of(
                 Field.required(
@@ -51,6 +57,7 @@ final class TopicCommands {
             "DELETE",
             "/topics/{topic}",
             Access.COMMAND,
+            Permission.onTopic(Operation.DELETE),
             "Deletes a topic with all its records.",
             List.of(TOPIC),
             this::delete),
@@ -59,6 +66,7 @@ final class TopicCommands {
             "PUT",
             "/topics/{topic}/partitions",
             Access.COMMAND,
+            Permission.onTopic(Operation.ALTER),
             "Adds partitions to a topic.",
             List.of(TOPIC, Field.required("partitions", Field.Type.WHOLE, "How many it has then.")),
             this::addPartitions),
@@ -67,6 +75,7 @@ final class TopicCommands {
             "DELETE",
             "/topics/{topic}/records",
             Access.COMMAND,
+            Permission.onTopic(Operation.DELETE),
             "Deletes all records that a topic has now. The topic itself stays.",
             List.of(TOPIC),
             this::empty));

@@ -6,11 +6,13 @@ import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -44,6 +46,7 @@ final class TopicQuestions {
         question(
             "topics",
             "/topics",
+            Permission.NONE,
             "One page of the list of topics.",
             List.of(
                 Field.optional("q", Field.Type.TEXT, "Part of the name."),
@@ -61,6 +64,7 @@ final class TopicQuestions {
         question(
             "topic",
             "/topics/{topic}",
+            Permission.onTopic(Operation.DESCRIBE),
             "One topic with a page of its partitions.",
             List.of(Field.required("topic", Field.Type.TEXT, "Name of the topic."), SORT, PAGE),
             asked -> {
@@ -80,6 +84,7 @@ final class TopicQuestions {
         question(
             "topic.names",
             "/topic-names",
+            Permission.NONE,
             "Names of topics, for forms; not the cluster's own ones.",
             List.of(Field.optional("q", Field.Type.TEXT, "Part of the name.")),
             asked ->
@@ -88,6 +93,7 @@ final class TopicQuestions {
         question(
             "topic.brokers",
             "/active-brokers",
+            Permission.NONE,
             "The brokers that can lead partitions of a new topic.",
             List.of(),
             asked -> new JsonObject().put("brokers", brokers())));
@@ -96,6 +102,7 @@ final class TopicQuestions {
   private static Call question(
       String name,
       String path,
+      Permission permission,
       String summary,
       List<Field> fields,
       Function<Arguments, JsonObject> answer) {
@@ -104,6 +111,7 @@ final class TopicQuestions {
         "GET",
         path,
         Access.FIGURES,
+        permission,
         summary,
         fields,
         asked -> Future.succeededFuture(answer.apply(asked)));

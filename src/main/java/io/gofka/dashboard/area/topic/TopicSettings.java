@@ -6,11 +6,14 @@ import io.gofka.client.Setting;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigType;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.platform.security.Operation;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -42,6 +45,7 @@ final class TopicSettings {
             "GET",
             "/topics/{topic}/settings",
             Access.FIGURES,
+            Permission.onTopic(Operation.DESCRIBE_CONFIGS),
             "All settings of a topic, with their sources and what applies without an own value.",
             List.of(TOPIC),
             this::show),
@@ -50,6 +54,7 @@ final class TopicSettings {
             "PUT",
             "/topics/{topic}/settings",
             Access.COMMAND,
+            Permission.onTopic(Operation.ALTER_CONFIGS),
             "Changes settings of a topic; others stay as they are.",
             List.of(
                 TOPIC,
@@ -62,6 +67,7 @@ final class TopicSettings {
             "GET",
             "/topics/{topic}/older-records",
             Access.FIGURES,
+            Permission.onTopic(Operation.DESCRIBE),
             "How many records of a topic are older than a time.",
             List.of(TOPIC, Field.required("ms", Field.Type.WHOLE, "Age in milliseconds.")),
             this::older));

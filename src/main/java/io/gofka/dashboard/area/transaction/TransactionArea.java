@@ -5,16 +5,19 @@ import io.gofka.client.OpenTransaction;
 import io.gofka.client.OpenTransaction.State;
 import io.gofka.client.Plan;
 import io.gofka.dashboard.Area;
-import io.gofka.dashboard.Surroundings;
-import io.gofka.dashboard.area.topic.ClientAnswers;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -26,26 +29,28 @@ import java.util.function.Predicate;
 
 /** Open transactions, and ending one. */
 public final class TransactionArea implements Area {
-  private final Surroundings node;
+  private final DashboardContext context;
   private final OpenTransactions transactions;
   private final ClientAnswers client;
 
-  public TransactionArea(Surroundings node) {
-    this.node = node;
-    this.transactions = new OpenTransactions(node.cluster());
-    this.client = new ClientAnswers(node.client());
-    HangingEvents events = new HangingEvents(node.cluster());
-    node.cluster().eachSecond(() -> events.onLook(transactions.look().open()));
+  public TransactionArea(DashboardContext context) {
+    this.context = context;
+    this.transactions = new OpenTransactions(context.cluster());
+    this.client = new ClientAnswers(context.client());
+    HangingEvents events = new HangingEvents(context.cluster());
+    context.cluster().eachSecond(() -> events.onLook(transactions.look().open()));
   }
 
   @Override
   public List<ViewType> views() {
     return List.of(
-        ViewType.of(
+        ViewType.shared(
             "transactions",
+            Permission.DESCRIBE_ALL,
             ViewType.SLOW_MS,
             query ->
-                new TransactionsView(node.cluster(), transactions, node.lags(), chosen(query))));
+                new TransactionsView(
+                    context.cluster(), transactions, context.lags(), chosen(query))));
   }
 
   private static Optional<String> chosen(Query query) {
@@ -63,6 +68,10 @@ public final class TransactionArea implements Area {
             "POST",
             "/transactions/end",
             Access.COMMAND,
+            Permission.ifGiven(
+                "id",
+                Permission.on(Operation.WRITE, ResourceType.TRANSACTIONAL_ID, "id"),
+                Permission.onCluster(Operation.ALTER)),
             "Aborts an open transaction, named by id or by producer, and fences its producer.",
             List.of(
                 Field.optional("id", Field.Type.TEXT, "Its transactional id."),
@@ -122,6 +131,6 @@ public final class TransactionArea implements Area {
 
   @Override
   public List<ReportSource> sources() {
-    return List.of(new TransactionSource(node.bus()));
+    return List.of(new TransactionSource(context.bus()));
   }
 }

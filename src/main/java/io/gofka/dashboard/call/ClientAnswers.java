@@ -1,10 +1,7 @@
-package io.gofka.dashboard.area.topic;
+package io.gofka.dashboard.call;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.dashboard.call.Caller;
-import io.gofka.dashboard.call.Failures;
-import io.gofka.dashboard.call.Refused;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.Locale;

@@ -27,7 +27,7 @@ import java.util.function.Function;
  * @param logins whether a login is needed, and what users may do
  * @param onPurpose what is being done to the nodes of a cluster on purpose
  */
-public record Surroundings(
+public record DashboardContext(
     Vertx vertx,
     Bus bus,
     LogShards shards,

@@ -3,7 +3,7 @@ package io.gofka.cli.group;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.client.Gofka;
-import io.gofka.client.admin.GroupTools;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.story.StoryStore;
 import io.vertx.core.json.JsonObject;
@@ -42,7 +42,7 @@ final class GroupHistory implements Callable<Integer> {
   }
 
   private int show(Gofka kafka) {
-    Optional<JsonObject> history = connection.await(GroupTools.of(kafka.admin()).history(group));
+    Optional<JsonObject> history = connection.await(ClientAdmin.of(kafka).history(group));
     if (history.isEmpty()) {
       GroupLookup.find(connection, kafka, group);
       return connection.fail(

@@ -6,7 +6,7 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.client.Gofka;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
-import io.gofka.client.admin.GroupTools;
+import io.gofka.client.admin.ClientAdmin;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,7 +115,7 @@ public final class GroupsCommand implements Callable<Integer> {
                 new GroupReport(
                     GroupLookup.find(connection, kafka, name, commands),
                     connection.await(kafka.admin().lag(name)),
-                    connection.await(GroupTools.of(kafka.admin()).history(name))));
+                    connection.await(ClientAdmin.of(kafka).history(name))));
           }
           if (connection.json()) {
             out.println(GroupReport.jsonDetailed(groups).encodePrettily());

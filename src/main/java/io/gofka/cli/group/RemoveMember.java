@@ -5,7 +5,7 @@ import io.gofka.cli.PlanOptions;
 import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
-import io.gofka.client.admin.GroupTools;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.story.Who;
 import java.util.List;
@@ -43,12 +43,12 @@ final class RemoveMember implements Callable<Integer> {
     return connection.use(
         kafka -> {
           GroupDetails details = GroupLookup.find(connection, kafka, group);
-          GroupTools tools = GroupTools.of(kafka.admin());
+          ClientAdmin admin = ClientAdmin.of(kafka);
           List<Plan> plans =
               members.stream()
                   .map(
                       member ->
-                          connection.await(tools.planRemoveMember(group, idOf(details, member))))
+                          connection.await(admin.planRemoveMember(group, idOf(details, member))))
                   .toList();
           return options.carryOut(connection, plans);
         });

@@ -8,14 +8,15 @@ import io.gofka.cli.text.Sentences;
 import io.gofka.cli.text.TextTable;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.Admin;
-import io.gofka.client.GroupLag.PartitionLag;
-import io.gofka.client.OffsetReset;
-import io.gofka.client.OffsetReset.Change;
 import io.gofka.client.Position;
-import io.gofka.client.admin.GroupTools;
+import io.gofka.client.TopicPartition;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.PartitionReset;
+import io.gofka.client.admin.PlannedReset;
+import io.gofka.client.admin.ResetTarget;
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -72,48 +73,48 @@ final class ResetGroup implements Callable<Integer> {
     return connection.use(
         kafka -> {
           TopicLookup.find(connection, kafka, topic);
+          ClientAdmin admin = ClientAdmin.of(kafka);
           // A preview is useful while members run, and scripts get the plan also with a refusal.
           if (!options.isDryRun() && !connection.json()) {
-            connection.await(GroupTools.of(kafka.admin()).requireNoMembers(group));
+            connection.await(admin.requireNoMembers(group));
           }
-          List<OffsetReset> plans =
-              shift ? shifted(kafka.admin(), Long.parseLong(to)) : moved(kafka.admin(), position);
+          List<ResetTarget> targets = shift ? shifted(admin, Long.parseLong(to)) : moved(position);
+          List<PlannedReset> plans =
+              targets.stream().map(each -> connection.await(admin.planReset(group, each))).toList();
           return options.carryOut(connection, plans, this::print);
         });
   }
 
-  private List<OffsetReset> moved(Admin admin, Position position) {
+  private List<ResetTarget> moved(Position position) {
     if (partitions.isEmpty()) {
-      return List.of(connection.await(admin.planReset(group, topic, position)));
+      return List.of(new ResetTarget(topic, OptionalInt.empty(), position));
     }
     return partitions.stream()
-        .map(number -> connection.await(admin.planReset(group, topic, number, position)))
+        .map(number -> new ResetTarget(topic, OptionalInt.of(number), position))
         .toList();
   }
 
-  /** From where the group is in each partition. */
-  private List<OffsetReset> shifted(Admin admin, long records) {
-    List<OffsetReset> plans = new ArrayList<>();
-    for (PartitionLag lag : connection.await(admin.lag(group)).partitions()) {
-      int number = lag.partition().partition();
-      if (lag.partition().topic().equals(topic)
-          && (partitions.isEmpty() || partitions.contains(number))) {
-        Position position = Position.offset(Math.max(0, lag.committedOffset() + records));
-        plans.add(connection.await(admin.planReset(group, topic, number, position)));
-      }
-    }
-    if (plans.isEmpty()) {
+  private List<ResetTarget> shifted(Admin admin, long records) {
+    List<ResetTarget> targets =
+        ResetTarget.shifted(
+            connection.await(admin.lag(group)).partitions(), this::isChosen, records);
+    if (targets.isEmpty()) {
       throw connection.mistake(
           "Group '%s' has no offsets there that could be shifted; --to earliest gives it some"
               .formatted(group));
     }
-    return plans;
+    return targets;
   }
 
-  private void print(List<OffsetReset> plans, PrintWriter out) {
-    List<Change> changes = plans.stream().flatMap(plan -> plan.changes().stream()).toList();
-    long again = changes.stream().mapToLong(ResetGroup::again).sum();
-    long skipped = changes.stream().mapToLong(ResetGroup::skipped).sum();
+  private boolean isChosen(TopicPartition partition) {
+    return partition.topic().equals(topic)
+        && (partitions.isEmpty() || partitions.contains(partition.partition()));
+  }
+
+  private void print(List<PlannedReset> plans, PrintWriter out) {
+    List<PartitionReset> changes = PlannedReset.partitionsOf(plans);
+    long again = changes.stream().mapToLong(PartitionReset::readAgain).sum();
+    long skipped = changes.stream().mapToLong(PartitionReset::skipped).sum();
     out.println(
         plans.size() == 1
             ? Sentences.begin(plans.get(0) + ".")
@@ -125,22 +126,14 @@ final class ResetGroup implements Callable<Integer> {
     TextTable table =
         new TextTable("PARTITION", "FROM", "TO", "AGAIN", "SKIPPED")
             .numbers("PARTITION", "FROM", "TO", "AGAIN", "SKIPPED");
-    for (Change change : changes) {
+    for (PartitionReset change : changes) {
       table.add(
           change.partition().partition(),
           Counts.text(change.from()),
           Counts.text(change.to()),
-          Counts.text(again(change)),
-          Counts.text(skipped(change)));
+          Counts.text(change.readAgain()),
+          Counts.text(change.skipped()));
     }
     table.print(out);
-  }
-
-  private static long again(Change change) {
-    return Math.max(0, change.from() - change.to());
-  }
-
-  private static long skipped(Change change) {
-    return Math.max(0, change.to() - change.from());
   }
 }

@@ -3,6 +3,8 @@ package io.gofka.client.admin;
 import io.gofka.client.Admin;
 import io.gofka.client.BrokerDescription;
 import io.gofka.client.ConfigResource;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDescription;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.GroupLag;
@@ -17,10 +19,13 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.Clock;
+import io.gofka.protocol.GroupHistoryField;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 
@@ -39,7 +44,7 @@ public final class ClientAdmin implements Admin {
   private final LagReader lags;
   private final OffsetResets resets;
   private final GroupDeletions groupDeletions;
-  private final GroupTools groupTools;
+  private final GroupMembers members;
   private final TransactionReader transactions;
   private final TransactionEnding ending;
 
@@ -62,14 +67,15 @@ public final class ClientAdmin implements Admin {
     this.lags = new LagReader(calls, groups, progress);
     this.resets = new OffsetResets(calls, groups, progress, offsets, shares);
     this.groupDeletions = new GroupDeletions(calls, coordinators, groups, progress, shares);
-    this.groupTools = new GroupTools(loop, coordinators, groups);
+    this.members = new GroupMembers(loop, coordinators, groups);
     TransactionCalls requests = new TransactionRequests(calls);
     this.transactions = new TransactionReader(requests, Clock.SYSTEM::timestampMs);
     this.ending = new TransactionEnding(requests);
   }
 
-  GroupTools groupTools() {
-    return groupTools;
+  /** The administration of a client that {@link Gofka#connect} or its builder has made. */
+  public static ClientAdmin of(Gofka client) {
+    return (ClientAdmin) client.admin();
   }
 
   @Override
@@ -150,12 +156,13 @@ public final class ClientAdmin implements Admin {
 
   @Override
   public Uni<OffsetReset> planReset(String group, String topic, Position to) {
-    return loop.uni(() -> resets.plan(group, topic, OptionalInt.empty(), to));
+    return planReset(group, new ResetTarget(topic, OptionalInt.empty(), to)).map(plan -> plan);
   }
 
   @Override
   public Uni<OffsetReset> planReset(String group, String topic, int partition, Position to) {
-    return loop.uni(() -> resets.plan(group, topic, OptionalInt.of(partition), to));
+    return planReset(group, new ResetTarget(topic, OptionalInt.of(partition), to))
+        .map(plan -> plan);
   }
 
   @Override
@@ -195,6 +202,38 @@ public final class ClientAdmin implements Admin {
   /** Ends requests without an answer. */
   public Future<Void> close() {
     return calls.close();
+  }
+
+  // ---- Groups, beyond Admin
+
+  /** As {@link #planReset(String, String, Position)}, with the numbers of records. */
+  public Uni<PlannedReset> planReset(String group, ResetTarget target) {
+    return loop.uni(() -> resets.plan(group, target));
+  }
+
+  /** Fails with {@link GofkaException.Refused} if the group exists and has members. */
+  public Uni<Void> requireNoMembers(String group) {
+    return loop.uni(() -> groups.requireNoMembers(group));
+  }
+
+  /**
+   * The last rebalances of a group of any type, as {@link GroupHistoryField} carries them. Empty if
+   * the coordinator doesn't send any: it is another product or an earlier release, or there is no
+   * such group.
+   */
+  public Uni<Optional<JsonObject>> history(String group) {
+    return loop.uni(() -> members.history(group));
+  }
+
+  /**
+   * Removes a member without waiting for the end of its session. Fails with {@link
+   * GofkaException.Refused} if there is no such member, and for share and streams groups, which
+   * have no request for this.
+   *
+   * @param member its member id or its instance id
+   */
+  public Uni<Plan> planRemoveMember(String group, String member) {
+    return loop.uni(() -> members.planRemoval(group, member));
   }
 
   /** As {@link AclAdmin#create}. This and the next two are for the dashboard. */

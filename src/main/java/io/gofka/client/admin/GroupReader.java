@@ -105,6 +105,16 @@ final class GroupReader {
     return findOfAnyType(name, EnumSet.noneOf(GroupDetails.Type.class));
   }
 
+  /** Fails with a {@link io.gofka.client.GofkaException.Refused} when the group has members. */
+  Future<Void> requireNoMembers(String name) {
+    return find(name)
+        .compose(
+            found ->
+                found.isPresent() && !found.get().members().isEmpty()
+                    ? Future.failedFuture(CommittedOffsets.hasMembers(name))
+                    : Future.succeededFuture());
+  }
+
   /**
    * @param unsupported gets the types that the coordinator doesn't describe
    */

@@ -1,9 +1,6 @@
 package io.gofka.client.admin;
 
 import io.gofka.client.GofkaException;
-import io.gofka.client.GroupDetails;
-import io.gofka.client.OffsetReset;
-import io.gofka.client.Position;
 import io.gofka.client.admin.FirstRecords.Range;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
@@ -11,7 +8,6 @@ import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.time.Instant;
 import java.util.HashMap;
@@ -45,16 +41,14 @@ final class OffsetResets {
     this.lookup = new OffsetLookup(calls.cluster(), true);
   }
 
-  /**
-   * @param partition empty for all
-   */
-  Future<OffsetReset> plan(String group, String topic, OptionalInt partition, Position to) {
-    Place place = Place.of(to);
+  Future<PlannedReset> plan(String group, ResetTarget target) {
+    String topic = target.topic();
+    Place place = Place.of(target.to());
     return calls
         .topic(topic)
         .compose(
             layout -> {
-              List<TopicPartition> chosen = partitions(layout, partition);
+              List<TopicPartition> chosen = partitions(layout, target.partition());
               return Future.all(
                       progress.of(group, true),
                       lookup.earliest(chosen),
@@ -74,9 +68,7 @@ final class OffsetResets {
                                 numbered(found.resultAt(1)),
                                 numbered(found.resultAt(2)));
                         return next(preview, numbered(found.resultAt(3)))
-                            .map(
-                                time ->
-                                    new Reset(layout, planned, preview, preview.sentence(time)));
+                            .map(time -> reset(layout, planned, preview, time));
                       });
             });
   }
@@ -130,20 +122,23 @@ final class OffsetResets {
                 found.timesMs().values().stream().min(Long::compare).map(Instant::ofEpochMilli));
   }
 
+  private PlannedReset reset(
+      TopicLayout topic, GroupProgress planned, ResetPreview preview, Optional<Instant> next) {
+    return new PlannedReset(
+        preview.changes().toList(),
+        preview.sentence(next),
+        calls.cluster().loop().uni(() -> apply(topic, planned, preview)));
+  }
+
   private Future<Void> apply(TopicLayout topic, GroupProgress planned, ResetPreview preview) {
     String group = preview.group();
-    return Future.all(calls.topic(topic.name()), groups.find(group), progress.of(group, true))
+    Future<Void> stopped = groups.requireNoMembers(group);
+    return Future.all(calls.topic(topic.name()), progress.of(group, true))
         .compose(
             now -> {
               TopicLayout layout = now.resultAt(0);
               AdminCalls.requireSame(topic, layout);
-              now.<Optional<GroupDetails>>resultAt(1)
-                  .filter(there -> !there.members().isEmpty())
-                  .ifPresent(
-                      busy -> {
-                        throw CommittedOffsets.hasMembers(group);
-                      });
-              return commit(layout, planned, preview, now.resultAt(2));
+              return stopped.compose(empty -> commit(layout, planned, preview, now.resultAt(1)));
             });
   }
 
@@ -178,34 +173,5 @@ final class OffsetResets {
     return current.isShareGroup()
         ? shares.alter(preview.group(), topic.name(), changed)
         : offsets.commit(preview.group(), topic, changed);
-  }
-
-  /** A reset that can be applied. */
-  private final class Reset implements OffsetReset {
-    private final List<Change> changes;
-    private final String sentence;
-    private final Uni<Void> action;
-
-    Reset(TopicLayout topic, GroupProgress planned, ResetPreview preview, String sentence) {
-      this.changes = preview.changes().toList();
-      this.sentence = sentence;
-      this.action =
-          calls.cluster().loop().uni(() -> OffsetResets.this.apply(topic, planned, preview));
-    }
-
-    @Override
-    public List<Change> changes() {
-      return changes;
-    }
-
-    @Override
-    public Uni<Void> apply() {
-      return action;
-    }
-
-    @Override
-    public String toString() {
-      return sentence;
-    }
   }
 }

@@ -1,8 +1,7 @@
 package io.gofka.client.admin;
 
-import io.gofka.client.OffsetReset.Change;
-import io.gofka.client.TopicPartition;
 import io.gofka.client.value.Place;
+import io.gofka.common.TopicPartition;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -27,32 +26,28 @@ record ResetPreview(
     Map<Integer, Long> targets) {
 
   /** By partition, those included that stay as they are. */
-  Stream<Change> all() {
+  Stream<PartitionReset> all() {
     return new TreeMap<>(targets)
         .entrySet().stream()
             .map(
                 target ->
-                    new Change(
+                    new PartitionReset(
                         new TopicPartition(topic, target.getKey()),
                         committed.getOrDefault(target.getKey(), starts.get(target.getKey())),
-                        target.getValue()));
+                        target.getValue(),
+                        starts.get(target.getKey())));
   }
 
-  Stream<Change> changes() {
+  Stream<PartitionReset> changes() {
     return all().filter(change -> change.from() != change.to());
   }
 
-  /** Records that the log no longer has are neither read again nor skipped. */
-  private long distance(Change change) {
-    return change.to() - Math.max(change.from(), starts.get(change.partition().partition()));
-  }
-
   long readAgain() {
-    return changes().mapToLong(change -> Math.max(0, -distance(change))).sum();
+    return changes().mapToLong(PartitionReset::readAgain).sum();
   }
 
   long skipped() {
-    return changes().mapToLong(change -> Math.max(0, distance(change))).sum();
+    return changes().mapToLong(PartitionReset::skipped).sum();
   }
 
   /**

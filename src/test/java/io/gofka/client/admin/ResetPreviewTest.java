@@ -57,6 +57,9 @@ class ResetPreviewTest {
   void partitionWithoutAnOffsetChangesFromItsBeginning() {
     assertEquals(
         List.of(new Change(new TopicPartition("orders", 1), 100, 150)),
-        preview(Map.of(0, 200L), Map.of(0, 200L, 1, 150L)).changes().toList());
+        preview(Map.of(0, 200L), Map.of(0, 200L, 1, 150L))
+            .changes()
+            .map(PartitionReset::change)
+            .toList());
   }
 }

@@ -1,6 +1,6 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.client.admin.GroupTools;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -70,7 +70,7 @@ final class GroupCommands {
         .ask(
             wanted.caller(),
             "The history of " + group + " can’t be shown.",
-            gofka -> GroupTools.of(gofka.admin()).history(group))
+            gofka -> ClientAdmin.of(gofka).history(group))
         .map(
             found ->
                 found.orElseThrow(
@@ -89,9 +89,7 @@ final class GroupCommands {
             wanted.caller(),
             "The member was not removed.",
             gofka ->
-                GroupTools.of(gofka.admin())
-                    .planRemoveMember(group, member)
-                    .flatMap(plan -> plan.apply()))
+                ClientAdmin.of(gofka).planRemoveMember(group, member).flatMap(plan -> plan.apply()))
         .map(done -> new JsonObject().put("group", group).put("member", member));
   }
 

@@ -1,11 +1,14 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.OffsetReset;
+import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.Position;
-import io.gofka.common.TopicPartition;
+import io.gofka.client.TopicPartition;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.PartitionReset;
+import io.gofka.client.admin.PlannedReset;
+import io.gofka.client.admin.ResetTarget;
 import io.gofka.dashboard.DashboardContext;
-import io.gofka.dashboard.area.group.GroupMove.Place;
 import io.gofka.dashboard.area.group.LeaderReports.LogState;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
@@ -26,10 +29,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Moves the positions of groups; says before what that would change. */
 final class GroupMoves {
@@ -83,42 +88,41 @@ final class GroupMoves {
 
   // ---- what is to be done
 
-  private record Step(String topic, Optional<Integer> partition, Position to) {
-    Function<Gofka, io.smallrye.mutiny.Uni<OffsetReset>> planFor(String group) {
-      return gofka ->
-          partition.isPresent()
-              ? gofka.admin().planReset(group, topic, partition.get(), to)
-              : gofka.admin().planReset(group, topic, to);
+  /** Where a group goes on. */
+  private enum Place {
+    START,
+    END,
+    /** The first record of a time. */
+    TIME,
+    /** The same offset in each partition. */
+    OFFSET,
+    /** So many records further, or back. */
+    SHIFT;
+
+    static final Map<String, Place> BY_NAME =
+        Map.of("start", START, "end", END, "time", TIME, "offset", OFFSET, "shift", SHIFT);
+
+    boolean needsValue() {
+      return this == TIME || this == OFFSET || this == SHIFT;
     }
   }
 
   /** Where the group is now; asked for only if the steps depend on it. */
-  private Future<SortedMap<TopicPartition, Long>> positions(Arguments wanted) {
+  private Future<List<PartitionLag>> positions(Arguments wanted) {
     boolean needed =
         Place.BY_NAME.get(wanted.text("to")) == Place.SHIFT
             || wanted.optionalText("topic").filter(name -> !name.isEmpty()).isEmpty();
-    SortedMap<TopicPartition, Long> positions = new TreeMap<>();
     return !needed
-        ? Future.succeededFuture(positions)
+        ? Future.succeededFuture(List.of())
         : context
             .client()
             .apply(wanted.caller())
             .compose(gofka -> Gofka.toFuture(gofka.admin().lag(wanted.text("group"))))
-            .map(
-                lag -> {
-                  lag.partitions()
-                      .forEach(
-                          one ->
-                              positions.put(
-                                  new TopicPartition(
-                                      one.partition().topic(), one.partition().partition()),
-                                  one.committedOffset()));
-                  return positions;
-                });
+            .map(lag -> lag.partitions());
   }
 
-  private static List<Step> steps(
-      Arguments wanted, String undone, SortedMap<TopicPartition, Long> positions) {
+  private static List<ResetTarget> steps(
+      Arguments wanted, String undone, List<PartitionLag> positions) {
     Place place = Place.BY_NAME.get(wanted.text("to"));
     OptionalLong value = wanted.optionalWhole("value");
     if (place == null) {
@@ -135,28 +139,21 @@ final class GroupMoves {
       throw new Refused(undone + " " + value.getAsLong() + " is before the begin of all records.");
     }
     Optional<String> topic = wanted.optionalText("topic").filter(name -> !name.isEmpty());
-    Optional<Integer> partition =
-        wanted.optionalWhole("partition").stream().mapToObj(Math::toIntExact).findFirst();
+    OptionalInt partition =
+        wanted.optionalWhole("partition").stream().mapToInt(Math::toIntExact).findFirst();
     if (partition.isPresent() && topic.isEmpty()) {
       throw new Refused(undone + " A partition was chosen, but no topic.");
     }
-    List<Step> steps = new ArrayList<>();
-    if (place == Place.SHIFT) {
-      positions.forEach(
-          (one, offset) -> {
-            if (topic.map(one.topic()::equals).orElse(true)
-                && partition.map(number -> number == one.partition()).orElse(true)) {
-              Position to = Position.offset(Math.max(0, offset + value.getAsLong()));
-              steps.add(new Step(one.topic(), Optional.of(one.partition()), to));
-            }
-          });
-    } else {
-      Position to = position(place, value);
-      topic
-          .map(List::of)
-          .orElseGet(() -> topics(positions))
-          .forEach(name -> steps.add(new Step(name, partition, to)));
-    }
+    Predicate<TopicPartition> chosen =
+        one ->
+            topic.map(one.topic()::equals).orElse(true)
+                && (partition.isEmpty() || partition.getAsInt() == one.partition());
+    List<ResetTarget> steps =
+        place == Place.SHIFT
+            ? ResetTarget.shifted(positions, chosen, value.getAsLong())
+            : topic.map(List::of).orElseGet(() -> topics(positions)).stream()
+                .map(name -> new ResetTarget(name, partition, position(place, value)))
+                .toList();
     if (steps.isEmpty()) {
       throw new Refused(undone + " It has read nothing there yet. Choose a topic and a place.");
     }
@@ -172,8 +169,8 @@ final class GroupMoves {
     return steps;
   }
 
-  private static List<String> topics(SortedMap<TopicPartition, Long> positions) {
-    return positions.keySet().stream().map(TopicPartition::topic).distinct().toList();
+  private static List<String> topics(List<PartitionLag> positions) {
+    return positions.stream().map(one -> one.partition().topic()).distinct().toList();
   }
 
   private static Position position(Place place, OptionalLong value) {
@@ -185,7 +182,7 @@ final class GroupMoves {
     };
   }
 
-  private Future<List<OffsetReset>> plans(Caller caller, String group, List<Step> steps) {
+  private Future<List<PlannedReset>> plans(Caller caller, String group, List<ResetTarget> steps) {
     return context
         .client()
         .apply(caller)
@@ -193,7 +190,7 @@ final class GroupMoves {
             gofka ->
                 each(
                     steps,
-                    step -> Gofka.toFuture(step.planFor(group).apply(gofka)),
+                    step -> Gofka.toFuture(ClientAdmin.of(gofka).planReset(group, step)),
                     new ArrayList<>()));
   }
 
@@ -219,29 +216,41 @@ final class GroupMoves {
     Optional<GroupLag> known = context.lags().of(group);
     return positions(wanted)
         .compose(positions -> plans(wanted.caller(), group, steps(wanted, undone, positions)))
-        .compose(plans -> show(GroupMove.of(plans, new LeaderReports(context.cluster())), known))
+        .compose(plans -> show(largestFirst(PlannedReset.partitionsOf(plans)), known))
         .recover(cause -> Future.failedFuture(ClientAnswers.refusal(undone, cause)));
   }
 
-  private Future<JsonObject> show(List<GroupMove> moves, Optional<GroupLag> known) {
-    List<GroupMove> drawn =
-        moves.stream().limit(MAX_DRAWN).sorted(Comparator.comparing(GroupMove::partition)).toList();
+  static List<PartitionReset> largestFirst(List<PartitionReset> moves) {
+    return moves.stream()
+        .sorted(
+            Comparator.comparingLong((PartitionReset move) -> move.readAgain() + move.skipped())
+                .reversed()
+                .thenComparing(PartitionReset::partition))
+        .toList();
+  }
+
+  private Future<JsonObject> show(List<PartitionReset> moves, Optional<GroupLag> known) {
+    List<PartitionReset> drawn =
+        moves.stream()
+            .limit(MAX_DRAWN)
+            .sorted(Comparator.comparing(PartitionReset::partition))
+            .toList();
     return agesOf(drawn)
         .map(
             ages -> {
               JsonArray rows = new JsonArray();
-              for (GroupMove move : drawn) {
+              for (PartitionReset move : drawn) {
                 rows.add(
                     new JsonObject()
                         .put("topic", move.partition().topic())
                         .put("partition", move.partition().partition())
-                        .put("again", move.again())
-                        .put("was", ages.getOrDefault(text(move, move.from()), 0.0))
+                        .put("again", move.readAgain() - move.skipped())
+                        .put("was", ages.getOrDefault(text(move, move.nextOffset()), 0.0))
                         .put("then", ages.getOrDefault(text(move, move.to()), 0.0)));
               }
               return new JsonObject()
-                  .put("again", moves.stream().mapToLong(m -> Math.max(0, m.again())).sum())
-                  .put("skipped", moves.stream().mapToLong(m -> Math.max(0, -m.again())).sum())
+                  .put("again", moves.stream().mapToLong(PartitionReset::readAgain).sum())
+                  .put("skipped", moves.stream().mapToLong(PartitionReset::skipped).sum())
                   .put("partitions", moves.size())
                   .put("rows", rows)
                   .put("members", known.map(GroupLag::members).orElse(0))
@@ -251,7 +260,7 @@ final class GroupMoves {
   }
 
   /** Records a second that are written to these partitions. */
-  private double arriving(List<GroupMove> moves) {
+  private double arriving(List<PartitionReset> moves) {
     LeaderReports leaders = new LeaderReports(context.cluster());
     return moves.stream()
         .flatMap(move -> leaders.log(move.partition()).stream())
@@ -259,22 +268,22 @@ final class GroupMoves {
         .sum();
   }
 
-  private static String text(GroupMove move, long offset) {
+  private static String text(PartitionReset move, long offset) {
     return move.partition().topic() + "/" + move.partition().partition() + "/" + offset;
   }
 
   /** How many seconds ago the records were written between which the group moves. */
-  private Future<Map<String, Double>> agesOf(List<GroupMove> moves) {
+  private Future<Map<String, Double>> agesOf(List<PartitionReset> moves) {
     LeaderReports leaders = new LeaderReports(context.cluster());
     SortedMap<String, List<String>> questions = new TreeMap<>();
-    for (GroupMove move : moves) {
+    for (PartitionReset move : moves) {
       leaders
           .log(move.partition())
           .ifPresent(
               log -> {
                 List<String> records =
                     questions.computeIfAbsent(log.leader(), first -> new ArrayList<>());
-                records.add(text(move, move.from()));
+                records.add(text(move, move.nextOffset()));
                 records.add(text(move, move.to()));
               });
     }

@@ -131,7 +131,7 @@ public final class SecurityArea implements Area {
   private Future<JsonObject> change(
       Arguments asked, String undone, Function<ClientAdmin, Uni<Void>> command) {
     return client
-        .ask(asked.caller(), undone, gofka -> command.apply((ClientAdmin) gofka.admin()))
+        .ask(asked.caller(), undone, gofka -> command.apply(ClientAdmin.of(gofka)))
         .map(done -> new JsonObject());
   }
 

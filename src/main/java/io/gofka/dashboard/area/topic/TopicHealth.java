@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.topic;
 
+import io.gofka.client.admin.PartitionHealth;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 
@@ -14,12 +15,14 @@ record TopicHealth(int partitions, int leaderless, int behind) {
     int leaderless = 0;
     int behind = 0;
     for (PartitionImage partition : topic.partitions()) {
-      if (!partition.hasLeader()) {
-        leaderless++;
-      } else if (partition.isr().size() < partition.replicas().size()
-          && !partition.isReassigning()) {
-        behind++;
-      }
+      PartitionHealth health =
+          PartitionHealth.of(
+              partition.hasLeader(),
+              partition.replicas(),
+              partition.isr(),
+              partition.isReassigning());
+      leaderless += health == PartitionHealth.LEADERLESS ? 1 : 0;
+      behind += health == PartitionHealth.BEHIND ? 1 : 0;
     }
     return new TopicHealth(topic.partitions().size(), leaderless, behind);
   }

@@ -1,6 +1,5 @@
 package io.gofka.client.admin;
 
-import io.gofka.client.Admin;
 import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
@@ -14,7 +13,6 @@ import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.LeaveGroupRequest;
 import io.gofka.protocol.message.LeaveGroupRequest.MemberIdentity;
 import io.gofka.protocol.message.LeaveGroupResponse;
-import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -22,33 +20,21 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What the command line and the dashboard do with groups beyond the public {@link Admin}. */
-public final class GroupTools {
+/** Tells how the members of a group have changed, and removes them. */
+final class GroupMembers {
   private static final short FIRST_WITH_MEMBERS = 3;
 
   private final ClientLoop loop;
   private final GroupCalls coordinators;
   private final GroupReader groups;
 
-  GroupTools(ClientLoop loop, GroupCalls coordinators, GroupReader groups) {
+  GroupMembers(ClientLoop loop, GroupCalls coordinators, GroupReader groups) {
     this.loop = loop;
     this.coordinators = coordinators;
     this.groups = groups;
   }
 
-  /**
-   * @param admin of a connected client
-   */
-  public static GroupTools of(Admin admin) {
-    return ((ClientAdmin) admin).groupTools();
-  }
-
-  /**
-   * The last rebalances of a group of any type, as {@link GroupHistoryField} carries them. Empty if
-   * the coordinator doesn't send any: it is another product or an earlier release, or there is no
-   * such group.
-   */
-  public Uni<Optional<JsonObject>> history(String group) {
+  Future<Optional<JsonObject>> history(String group) {
     Call<DescribeGroupsResponse> call =
         new Call<>(
             ApiKey.DESCRIBE_GROUPS,
@@ -60,7 +46,7 @@ public final class GroupTools {
               return request;
             },
             DescribeGroupsResponse.class);
-    return loop.uni(() -> coordinators.ask(group, call, response -> history(group, response)));
+    return coordinators.ask(group, call, response -> history(group, response));
   }
 
   private static Optional<JsonObject> history(String group, DescribeGroupsResponse response) {
@@ -75,30 +61,8 @@ public final class GroupTools {
     }
   }
 
-  /** Fails with {@link GofkaException.Refused} if the group exists and has members. */
-  public Uni<Void> requireNoMembers(String group) {
-    return loop.uni(
-        () ->
-            groups
-                .find(group)
-                .map(
-                    found -> {
-                      if (found.isPresent() && !found.get().members().isEmpty()) {
-                        throw CommittedOffsets.hasMembers(group);
-                      }
-                      return null;
-                    }));
-  }
-
-  /**
-   * Removes a member without waiting for the end of its session. Fails with {@link
-   * GofkaException.Refused} if there is no such member, and for share and streams groups, which
-   * have no request for this.
-   *
-   * @param member its member id or its instance id
-   */
-  public Uni<Plan> planRemoveMember(String group, String member) {
-    return loop.uni(() -> groups.group(group).map(details -> plan(details, member)));
+  Future<Plan> planRemoval(String group, String member) {
+    return groups.group(group).map(details -> plan(details, member));
   }
 
   private Plan plan(GroupDetails group, String name) {

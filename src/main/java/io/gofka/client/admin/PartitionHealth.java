@@ -1,0 +1,23 @@
+package io.gofka.client.admin;
+
+import java.util.List;
+
+/** Whether a partition is in trouble, as the command line and the dashboard tell it of a topic. */
+public enum PartitionHealth {
+  /** Can't be written or read. */
+  LEADERLESS,
+  /** Has fewer in-sync replicas than it should have. */
+  BEHIND,
+  HEALTHY;
+
+  /**
+   * @param isReassigning if so, its new replicas are expected to be out of sync
+   */
+  public static PartitionHealth of(
+      boolean hasLeader, List<Integer> replicas, List<Integer> isr, boolean isReassigning) {
+    if (!hasLeader) {
+      return LEADERLESS;
+    }
+    return isr.size() < replicas.size() && !isReassigning ? BEHIND : HEALTHY;
+  }
+}

@@ -5,10 +5,10 @@
  * io.gofka.metadata.node.ForwardingVerticle} to the {@link
  * io.gofka.metadata.controller.ControllerVerticle} that is active, on this node or another. {@link
  * io.gofka.metadata.decision.MetadataDecisions} and the {@code …Decisions} behind it check it
- * against the image that includes all proposed records, and return {@link
- * io.gofka.metadata.record.MetadataRecord records} and a reply. The records of one command are one
- * entry of the replicated log, or several ({@link io.gofka.metadata.decision.Steps}) when there are
- * too many. {@link io.gofka.metadata.record.ImageUpdate} applies them to the {@link
+ * against the image that includes all proposed records, and return {@link io.gofka.metadata.record
+ * records} and a reply. The records of one command are one entry of the replicated log, or several
+ * ({@link io.gofka.metadata.decision.Steps}) when there are too many. {@link
+ * io.gofka.metadata.record.ImageUpdate} applies them to the {@link
  * io.gofka.metadata.image.ClusterImage}. When the entry is committed, {@link
  * io.gofka.metadata.node.MetadataVerticle} announces the new image to the node, and only then the
  * reply is sent.

@@ -1,14 +1,14 @@
 package io.gofka.simulation;
 
 import io.gofka.metadata.raft.LogEntry;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.NodeIdAssigned;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
-import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
-import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
 import io.gofka.metadata.record.MetadataRecordCodec;
+import io.gofka.protocol.message.ConfigRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -74,7 +74,7 @@ final class MetadataHistory {
   }
 
   private void onRecord(long index, MetadataRecord record) {
-    if (record instanceof TopicCreated created) {
+    if (record instanceof TopicRecord created) {
       if (states(created.name()).get(last(created.name())).id().isPresent()) {
         throw new Violation("one topic of a name", created + " at " + index);
       }
@@ -82,7 +82,7 @@ final class MetadataHistory {
         throw new Violation("topic ids are given once", created + " at " + index);
       }
       states(created.name()).add(new TopicState(index, Optional.of(created.topicId()), 0));
-    } else if (record instanceof PartitionCreated created) {
+    } else if (record instanceof PartitionRecord created) {
       String name = names.get(created.topicId());
       TopicState now = name == null ? null : states(name).get(last(name));
       if (now == null
@@ -91,20 +91,20 @@ final class MetadataHistory {
         throw new Violation("partitions in order", created + " at " + index + ": " + now);
       }
       states(name).add(new TopicState(index, now.id(), now.partitions() + 1));
-    } else if (record instanceof TopicRemoved removed) {
+    } else if (record instanceof TopicRemovalRecord removed) {
       String name = names.get(removed.topicId());
       if (name == null || removedAt.putIfAbsent(removed.topicId(), index) != null) {
         throw new Violation("a topic is removed once", removed + " at " + index);
       }
       states(name).add(new TopicState(index, Optional.empty(), 0));
-    } else if (record instanceof ConfigSet set && set.value().isPresent()) {
+    } else if (record instanceof ConfigRecord set && set.value() != null) {
       onMark(index, set);
-    } else if (record instanceof ProducerIdsAllocated allocated) {
+    } else if (record instanceof ProducerIdsRecord allocated) {
       if (allocated.nextProducerId() <= nextProducerId) {
         throw new Violation("producer ids are given once", allocated + " at " + index);
       }
       nextProducerId = allocated.nextProducerId();
-    } else if (record instanceof NodeIdAssigned assigned) {
+    } else if (record instanceof NodeIdRecord assigned) {
       boolean taken = nodeIds.containsValue(assigned.numericId());
       if (taken || nodeIds.putIfAbsent(assigned.nodeId(), assigned.numericId()) != null) {
         throw new Violation("a numeric id is given once", assigned + " at " + index);
@@ -112,11 +112,11 @@ final class MetadataHistory {
     }
   }
 
-  private void onMark(long index, ConfigSet set) {
+  private void onMark(long index, ConfigRecord set) {
     if (!set.key().equals(MARK) && !set.key().equals(CLUSTER_MARK)) {
       return;
     }
-    String number = set.value().orElseThrow();
+    String number = set.value();
     if (markedAt.putIfAbsent(number, index) != null) {
       throw new Violation("command at most once", set + " at " + index);
     }

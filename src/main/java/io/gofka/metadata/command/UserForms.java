@@ -2,7 +2,8 @@ package io.gofka.metadata.command;
 
 import io.gofka.metadata.command.Command.Form;
 import io.gofka.metadata.image.DelegationTokenImage;
-import io.gofka.metadata.record.TokenRecords;
+import io.gofka.metadata.record.ToImage;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.DelegationTokenRecord;
 import io.gofka.protocol.message.TokenExpiryCommand;
@@ -13,7 +14,7 @@ final class UserForms {
       new Form<>(AlterUserScramCredentialsRequest::read, FirstUsers::credentials, FirstUsers::new);
 
   static final Form<DelegationTokenImage, DelegationTokenRecord> TOKEN =
-      new Form<>(DelegationTokenRecord::read, TokenRecords::message, TokenRecords::token);
+      new Form<>(DelegationTokenRecord::read, ToRecord::token, ToImage::token);
 
   static final Form<TokenExpiry, TokenExpiryCommand> EXPIRY =
       new Form<>(

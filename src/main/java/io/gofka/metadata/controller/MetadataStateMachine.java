@@ -4,7 +4,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.record.ImageUpdate;
-import io.gofka.metadata.record.MetadataRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;

@@ -5,9 +5,10 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.AclMessages;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.record.MetadataRecord;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.platform.security.acl.AclFilter;
+import io.gofka.protocol.message.AclRemovalRecord;
 import io.gofka.protocol.message.CreateAclsRequest;
 import io.gofka.protocol.message.CreateAclsRequest.AclCreation;
 import io.gofka.protocol.message.CreateAclsResponse;
@@ -17,6 +18,7 @@ import io.gofka.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import io.gofka.protocol.message.DeleteAclsResponse;
 import io.gofka.protocol.message.DeleteAclsResponse.DeleteAclsFilterResult;
 import io.gofka.protocol.message.DeleteAclsResponse.DeleteAclsMatchingAcl;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -44,7 +46,7 @@ final class AclDecisions {
       try {
         AclImage acl = AclImage.of(AclMessages.acl(wanted));
         if (!image.acls().containsKey(acl.id())) {
-          records.put(acl.id(), new MetadataRecord.AclAdded(acl));
+          records.put(acl.id(), ToRecord.acl(acl));
         }
       } catch (ApiException invalid) {
         result.errorCode(invalid.errorCode().code()).errorMessage(invalid.getMessage());
@@ -96,7 +98,7 @@ final class AclDecisions {
           if (selection.filter().selects(acl)) {
             selected++;
             selection.result().matchingAcls().add(deleted(stored));
-            records.add(new MetadataRecord.AclRemoved(stored.id()));
+            records.add(new AclRemovalRecord().id(stored.id()));
           }
         }
       }

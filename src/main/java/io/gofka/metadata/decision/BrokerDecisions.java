@@ -7,17 +7,15 @@ import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.BrokerUnregistered;
-import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.ControllerRegistered;
-import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
 import java.util.ArrayList;
@@ -42,10 +40,10 @@ public final class BrokerDecisions {
       return Decision.unchanged(image.clusterId());
     }
     List<MetadataRecord> records = new ArrayList<>();
-    records.add(new ClusterCreated(clusterId));
+    records.add(new ClusterRecord().clusterId(clusterId));
     records.addAll(FeatureDecisions.firstLevels());
     records.add(
-        new ConfigSet(
+        ToRecord.config(
             ConfigResource.ALL_BROKERS,
             TopicRules.MIN_INSYNC_REPLICAS,
             Optional.of(Integer.toString(config.minInsyncReplicas()))));
@@ -68,7 +66,7 @@ public final class BrokerDecisions {
             command.features());
     return controller.equals(image.controllers().get(id))
         ? Decision.unchanged(id)
-        : new Decision<>(List.of(new ControllerRegistered(controller)), id);
+        : new Decision<>(List.of(ToRecord.controller(controller)), id);
   }
 
   /**
@@ -78,7 +76,7 @@ public final class BrokerDecisions {
       ClusterImage image, UnregisterBrokerRequest request) {
     BrokerImage broker = registered(image, request.brokerId());
     return new Decision<>(
-        List.of(new BrokerUnregistered(broker.id(), broker.epoch())),
+        List.of(new BrokerRemovalRecord().brokerId(broker.id()).brokerEpoch(broker.epoch())),
         new UnregisterBrokerResponse().errorMessage(null));
   }
 
@@ -93,7 +91,7 @@ public final class BrokerDecisions {
     return isSo
         ? Decision.unchanged(null)
         : new Decision<>(
-            List.of(new BrokerChanged(brokerId, epoch, fenced, inControlledShutdown)), null);
+            List.of(ToRecord.brokerChange(broker, fenced, inControlledShutdown)), null);
   }
 
   /**
@@ -109,7 +107,10 @@ public final class BrokerDecisions {
           ErrorCode.UNKNOWN_SERVER_ERROR, "there are no producer ids left after " + first);
     }
     return new Decision<>(
-        List.of(new ProducerIdsAllocated(request.brokerId(), first + ProducerIdBlock.SIZE)),
+        List.of(
+            new ProducerIdsRecord()
+                .brokerId(request.brokerId())
+                .nextProducerId(first + ProducerIdBlock.SIZE)),
         new AllocateProducerIdsResponse()
             .producerIdStart(first)
             .producerIdLen(ProducerIdBlock.SIZE));

@@ -8,10 +8,9 @@ import io.gofka.metadata.decision.PartitionSweep.Wish;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
-import io.gofka.metadata.record.MetadataRecord.NodeIdAssigned;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +59,7 @@ public final class BrokerRegistration implements Steps<Registration> {
       }
       BrokerImage known = image.brokers().get(id);
       if (known != null && !known.fenced()) {
-        records.add(new BrokerChanged(id, known.epoch(), true, known.inControlledShutdown()));
+        records.add(ToRecord.brokerChange(known, true, known.inControlledShutdown()));
       }
       sweep = Optional.of(new PartitionSweep(topicRules, wish(known, id)));
       return Step.more(records);
@@ -129,21 +128,22 @@ public final class BrokerRegistration implements Steps<Registration> {
     boolean keepsEpoch =
         sameProcess && command.previousBrokerEpoch().equals(OptionalLong.of(known.epoch()));
     if (!image.nodeIds().containsKey(command.nodeId())) {
-      records.add(new NodeIdAssigned(command.nodeId(), id));
+      records.add(new NodeIdRecord().nodeId(command.nodeId()).numericId(id));
     }
     records.add(
-        new BrokerRegistered(
-            id,
-            command.nodeId(),
-            keepsEpoch ? known.epoch() : BrokerRegistered.OF_ENTRY,
-            command.incarnationId().orElse(Uuids.ZERO),
-            command.endpoints(),
-            command.address(),
-            command.rack(),
-            sameProcess ? known.fenced() : command.incarnationId().isPresent(),
-            sameProcess && known.inControlledShutdown(),
-            command.logDirs(),
-            new TreeMap<>(command.features())));
+        ToRecord.broker(
+            new BrokerImage(
+                id,
+                command.nodeId(),
+                keepsEpoch ? known.epoch() : ToRecord.EPOCH_OF_ENTRY,
+                command.incarnationId().orElse(Uuids.ZERO),
+                command.endpoints(),
+                command.address(),
+                command.rack(),
+                sameProcess ? known.fenced() : command.incarnationId().isPresent(),
+                sameProcess && known.inControlledShutdown(),
+                command.logDirs(),
+                new TreeMap<>(command.features()))));
     return Step.last(
         records, new Registration(id, image.clusterId(), keepsEpoch ? known.epoch() : index));
   }

@@ -9,16 +9,17 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToImage;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AlterConfigsRequest;
 import io.gofka.protocol.message.AlterConfigsResponse;
+import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -134,8 +135,8 @@ public final class ConfigDecisions {
   private List<MetadataRecord> fewerEligible(ClusterImage image, List<MetadataRecord> records) {
     Set<ConfigResource> changed = new HashSet<>();
     for (MetadataRecord record : records) {
-      if (record instanceof ConfigSet set && set.key().equals(MIN_ISR)) {
-        changed.add(set.resource());
+      if (record instanceof ConfigRecord set && set.key().equals(MIN_ISR)) {
+        changed.add(ToImage.resource(set));
       }
     }
     if (changed.isEmpty() || !TopicRules.isElrEnabled(image)) {
@@ -155,7 +156,8 @@ public final class ConfigDecisions {
         if (!state.elr().isEmpty() || !state.lastKnownElr().isEmpty()) {
           new PartitionChange(state, rules)
               .result()
-              .ifPresent(next -> changes.add(new PartitionChanged(topic.id(), partition, next)));
+              .ifPresent(
+                  next -> changes.add(ToRecord.partitionChange(topic.id(), partition, next)));
         }
       }
     }
@@ -174,7 +176,7 @@ public final class ConfigDecisions {
     for (String key : keys) {
       Optional<String> value = Optional.ofNullable(after.get(key));
       if (!value.equals(Optional.ofNullable(before.get(key)))) {
-        records.add(new ConfigSet(resource, key, value));
+        records.add(ToRecord.config(resource, key, value));
       }
     }
     return records;

@@ -1,6 +1,6 @@
 package io.gofka.metadata.decision;
 
-import io.gofka.metadata.record.MetadataRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.List;
 
 /**

@@ -10,9 +10,9 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.protocol.message.UpdateFeaturesResponse;
@@ -40,7 +40,7 @@ final class FeatureDecisions {
         .forEach(
             (feature, range) -> {
               if (!feature.equals(Features.GOFKA_VERSION)) {
-                records.add(new FeatureLevelSet(feature, range.max()));
+                records.add(new FeatureLevelRecord().feature(feature).level(range.max()));
               }
             });
     return records;
@@ -89,7 +89,7 @@ final class FeatureDecisions {
       }
       check(image, update);
       if (level(image, update.feature()) != update.level()) {
-        records.add(new FeatureLevelSet(update.feature(), update.level()));
+        records.add(new FeatureLevelRecord().feature(update.feature()).level(update.level()));
       }
     }
     // Dependencies are checked between the new levels, independent of their order in the request.
@@ -208,7 +208,7 @@ final class FeatureDecisions {
           (short) 0,
           "the cluster has used transactions, whose data earlier releases can't read");
     }
-    return new FeatureLevelSet(Features.GOFKA_VERSION, (short) 1);
+    return new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 1);
   }
 
   /**
@@ -227,7 +227,7 @@ final class FeatureDecisions {
       throw new ApiException(
           ErrorCode.UNSUPPORTED_VERSION, "upgrade all nodes first: " + earlierRelease.getMessage());
     }
-    return List.of(new FeatureLevelSet(Features.GOFKA_VERSION, (short) 1));
+    return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 1));
   }
 
   private static void checkDependencies(ClusterImage image) {
@@ -265,7 +265,7 @@ final class FeatureDecisions {
         if (!state.elr().isEmpty() || !state.lastKnownElr().isEmpty()) {
           int index = i;
           Optional<PartitionImage> changed = new PartitionChange(state, rules).result();
-          changed.ifPresent(next -> records.add(new PartitionChanged(topic.id(), index, next)));
+          changed.ifPresent(next -> records.add(ToRecord.partitionChange(topic.id(), index, next)));
         }
       }
     }

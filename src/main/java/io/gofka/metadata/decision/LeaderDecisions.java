@@ -13,13 +13,13 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.ElectLeadersRequest.TopicPartitions;
 import io.gofka.protocol.message.ElectLeadersResponse;
 import io.gofka.protocol.message.ElectLeadersResponse.PartitionResult;
 import io.gofka.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -68,7 +68,7 @@ final class LeaderDecisions {
                   change.leaderRecoveryState())
               .result()
               .orElseGet(() -> PartitionChange.withNextPartitionEpoch(state));
-      records.add(new PartitionChanged(topic.id(), change.partition(), now));
+      records.add(ToRecord.partitionChange(topic.id(), change.partition(), now));
       results.add(
           now.leader() == command.brokerId()
               ? AlterPartition.Result.of(change, now)
@@ -98,7 +98,8 @@ final class LeaderDecisions {
             .withUnusable(command.brokerId())
             .result()
             .ifPresent(
-                next -> records.add(new PartitionChanged(topic.id(), replica.partition(), next)));
+                next ->
+                    records.add(ToRecord.partitionChange(topic.id(), replica.partition(), next)));
       }
     }
     return new Decision<>(records, null);
@@ -210,7 +211,7 @@ final class LeaderDecisions {
         TopicImage topic = TopicRules.topicOf(image, partition);
         ElectionRules rules = topicRules.of(image, topic.name());
         PartitionImage state = elect(topic, partition.partition(), type, rules);
-        records.add(new PartitionChanged(topic.id(), partition.partition(), state));
+        records.add(ToRecord.partitionChange(topic.id(), partition.partition(), state));
         results.elected(partition);
       } catch (ApiException refused) {
         results.refused(partition, refused);

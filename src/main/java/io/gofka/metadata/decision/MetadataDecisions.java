@@ -9,22 +9,25 @@ import io.gofka.metadata.command.TokenExpiry;
 import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterConfigsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
+import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.CreateAclsRequest;
 import io.gofka.protocol.message.CreatePartitionsRequest;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
+import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
+import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import java.util.List;
@@ -157,11 +160,11 @@ public final class MetadataDecisions {
   /** Whether these records may require an update of partitions. */
   public static boolean touchPartitions(List<MetadataRecord> records) {
     for (MetadataRecord record : records) {
-      if (record instanceof MetadataRecord.BrokerChanged
-          || record instanceof MetadataRecord.BrokerUnregistered
-          || (record instanceof MetadataRecord.BrokerRegistered registered && !registered.fenced())
-          || record instanceof FeatureLevelSet
-          || (record instanceof ConfigSet set
+      if (record instanceof BrokerChangeRecord
+          || record instanceof BrokerRemovalRecord
+          || (record instanceof BrokerRecord registered && !registered.fenced())
+          || record instanceof FeatureLevelRecord
+          || (record instanceof ConfigRecord set
               && (set.key().equals(TopicRules.MIN_INSYNC_REPLICAS)
                   || set.key().equals(TopicRules.UNCLEAN_ELECTION)))) {
         return true;

@@ -5,13 +5,13 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.CreatePartitionsRequest;
 import io.gofka.protocol.message.CreatePartitionsRequest.CreatePartitionsAssignment;
 import io.gofka.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
 import io.gofka.protocol.message.CreatePartitionsResponse;
 import io.gofka.protocol.message.CreatePartitionsResponse.CreatePartitionsTopicResult;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -158,7 +158,7 @@ public final class PartitionDecisions {
     for (int i = 0; i < more; i++) {
       int partition = present + i;
       PartitionImage state = firstState(image, partition, placed.get(i));
-      records.add(new PartitionCreated(topic.id(), partition, state));
+      records.add(ToRecord.partition(topic.id(), partition, state));
     }
     return records;
   }

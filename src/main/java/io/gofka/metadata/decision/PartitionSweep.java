@@ -3,8 +3,8 @@ package io.gofka.metadata.decision;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +77,7 @@ public final class PartitionSweep {
         lookedAt++;
         int index = partition;
         wish.next(topic, index, rules)
-            .ifPresent(state -> changes.add(new PartitionChanged(topic.id(), index, state)));
+            .ifPresent(state -> changes.add(ToRecord.partitionChange(topic.id(), index, state)));
       }
       at = image.topicsByName().higherEntry(topicName);
     }

@@ -5,8 +5,7 @@ import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.QuotaEntity;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ClientQuotaSet;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.quota.QuotaKind;
 import io.gofka.platform.quota.QuotaRules;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
@@ -14,6 +13,7 @@ import io.gofka.protocol.message.AlterClientQuotasRequest.EntityData;
 import io.gofka.protocol.message.AlterClientQuotasRequest.EntryData;
 import io.gofka.protocol.message.AlterClientQuotasRequest.OpData;
 import io.gofka.protocol.message.AlterClientQuotasResponse;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -112,7 +112,7 @@ public final class QuotaDecisions {
       Optional<Double> value =
           operation.remove() ? Optional.empty() : Optional.of(checked(entity, operation));
       if (!value.equals(Optional.ofNullable(stored.get(key)))) {
-        records.add(new ClientQuotaSet(entity, key, value));
+        records.add(ToRecord.quota(entity, key, value));
       }
     }
     return records;

@@ -6,14 +6,14 @@ import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignableTopicResponse;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -92,7 +92,7 @@ final class ReassignmentDecisions {
         target == null
             ? cancel(partition, state, change)
             : begin(image, partition, state, change, target, allowReplicationFactorChange);
-    return next.map(after -> new PartitionChanged(topic.id(), partition.partition(), after));
+    return next.map(after -> ToRecord.partitionChange(topic.id(), partition.partition(), after));
   }
 
   private static Optional<PartitionImage> begin(

@@ -1,7 +1,7 @@
 package io.gofka.metadata.decision;
 
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.record.MetadataRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.List;
 
 /**

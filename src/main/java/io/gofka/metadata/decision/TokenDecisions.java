@@ -5,9 +5,9 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.TokenExpiry;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.DelegationTokenRemoved;
-import io.gofka.metadata.record.MetadataRecord.DelegationTokenSet;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.protocol.message.DelegationTokenRemovalRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -31,7 +31,7 @@ final class TokenDecisions {
         all++;
         ofRequester += other.requester().equals(token.requester()) ? 1 : 0;
       } else if (records.size() < RequestLimits.MAX_CHANGES_PER_REQUEST) {
-        records.add(new DelegationTokenRemoved(other.id()));
+        records.add(new DelegationTokenRemovalRecord().id(other.id()));
       }
     }
     if (all >= MAX_TOKENS || ofRequester >= MAX_TOKENS_OF_REQUESTER) {
@@ -39,7 +39,7 @@ final class TokenDecisions {
           ErrorCode.POLICY_VIOLATION,
           "there are " + all + " delegation tokens, " + ofRequester + " of " + token.requester());
     }
-    records.add(new DelegationTokenSet(token));
+    records.add(ToRecord.token(token));
     return new Decision<>(records, null);
   }
 
@@ -59,7 +59,7 @@ final class TokenDecisions {
     long timestampMs = asked.timestampMs();
     if (asked.periodMs() < 0) {
       return new Decision<>(
-          List.of(new DelegationTokenRemoved(token.id())), token.until(timestampMs));
+          List.of(new DelegationTokenRemovalRecord().id(token.id())), token.until(timestampMs));
     }
     if (token.hasExpired(timestampMs)) {
       throw new ApiException(
@@ -67,6 +67,6 @@ final class TokenDecisions {
     }
     DelegationTokenImage changed =
         token.until(timestampMs + Math.min(asked.periodMs(), token.maxMs() - timestampMs));
-    return new Decision<>(List.of(new DelegationTokenSet(changed)), changed);
+    return new Decision<>(List.of(ToRecord.token(changed)), changed);
   }
 }

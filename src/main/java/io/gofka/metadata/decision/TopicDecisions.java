@@ -6,11 +6,7 @@ import io.gofka.common.Uuids;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
-import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.CreateTopicsRequest;
@@ -21,6 +17,9 @@ import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.DeleteTopicsResponse;
 import io.gofka.protocol.message.DeleteTopicsResponse.DeletableTopicResult;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -134,7 +133,7 @@ public final class TopicDecisions {
               ErrorCode.INVALID_REQUEST, "the topic occurs twice in the request");
         }
         TopicImage topic = resolve(image, given);
-        if (records.putIfAbsent(topic.id(), new TopicRemoved(topic.id())) != null) {
+        if (records.putIfAbsent(topic.id(), new TopicRemovalRecord().topicId(topic.id())) != null) {
           throw new ApiException(
               ErrorCode.INVALID_REQUEST,
               "topic '" + topic.name() + "' occurs in the request by its name and by its id");
@@ -190,14 +189,14 @@ public final class TopicDecisions {
     Map<String, String> overrides = overrides(image, topic);
     UUID id = topicIds.get();
     List<MetadataRecord> records = new ArrayList<>();
-    records.add(new TopicCreated(id, topic.name()));
+    records.add(new TopicRecord().topicId(id).name(topic.name()));
     List<List<Integer>> placed = place(image, topic);
     for (int i = 0; i < placed.size(); i++) {
-      records.add(new PartitionCreated(id, i, partitions.firstState(image, i, placed.get(i))));
+      records.add(ToRecord.partition(id, i, partitions.firstState(image, i, placed.get(i))));
     }
     ConfigResource resource = ConfigResource.topic(topic.name());
     overrides.forEach(
-        (key, value) -> records.add(new ConfigSet(resource, key, Optional.of(value))));
+        (key, value) -> records.add(ToRecord.config(resource, key, Optional.of(value))));
     return records;
   }
 

@@ -10,14 +10,14 @@ import io.gofka.common.Uuids;
 import io.gofka.metadata.command.FirstUsers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialRemoved;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.gofka.protocol.message.AlterUserScramCredentialsResponse;
 import io.gofka.protocol.message.AlterUserScramCredentialsResponse.AlterUserScramCredentialsResult;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ScramCredentialRemovalRecord;
 import io.netty.buffer.ByteBufUtil;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -91,7 +91,7 @@ final class UserDecisions {
                 if (ScramCredentialImage.of(image, user).isEmpty()) {
                   records.addAll(changes(image, List.of(), credentials));
                 }
-                records.add(new ScramCredentialSet(ScramCredentialImage.firstUser(user)));
+                records.add(ToRecord.credential(ScramCredentialImage.firstUser(user)));
               }
             });
     return new Decision<>(withSecret(image, records), null);
@@ -107,7 +107,7 @@ final class UserDecisions {
     if (!records.isEmpty()
         && !image.scramCredentials().containsKey(ScramCredentialImage.Key.SECRET)) {
       String secret = Uuids.toBase64(randomIds.get());
-      records.add(new ScramCredentialSet(ScramCredentialImage.secret(secret)));
+      records.add(ToRecord.credential(ScramCredentialImage.secret(secret)));
     }
     return records;
   }
@@ -129,11 +129,11 @@ final class UserDecisions {
         throw new ApiException(
             ErrorCode.RESOURCE_NOT_FOUND, "the user has no credential for " + scram.mechanism());
       }
-      records.add(new ScramCredentialRemoved(key));
+      records.add(new ScramCredentialRemovalRecord().user(key.user()).mechanism(key.mechanism()));
     }
     for (ScramCredentialUpsertion upsertion : upsertions) {
       Scram scram = mechanism(upsertion.name(), upsertion.mechanism(), seen);
-      records.add(new ScramCredentialSet(credential(scram, upsertion)));
+      records.add(ToRecord.credential(credential(scram, upsertion)));
     }
     return records;
   }

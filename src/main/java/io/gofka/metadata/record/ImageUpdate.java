@@ -11,27 +11,28 @@ import io.gofka.metadata.image.PersistentList;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord.AclAdded;
-import io.gofka.metadata.record.MetadataRecord.AclRemoved;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
-import io.gofka.metadata.record.MetadataRecord.BrokerUnregistered;
-import io.gofka.metadata.record.MetadataRecord.ClientQuotaSet;
-import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.ControllerRegistered;
-import io.gofka.metadata.record.MetadataRecord.DelegationTokenRemoved;
-import io.gofka.metadata.record.MetadataRecord.DelegationTokenSet;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.NodeIdAssigned;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
-import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialRemoved;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
-import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.AclRecord;
+import io.gofka.protocol.message.AclRemovalRecord;
+import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.ClientQuotaRecord;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.ConfigRecord;
+import io.gofka.protocol.message.ControllerRecord;
+import io.gofka.protocol.message.DelegationTokenRecord;
+import io.gofka.protocol.message.DelegationTokenRemovalRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.PartitionChangeRecord;
+import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
+import io.gofka.protocol.message.ScramCredentialRecord;
+import io.gofka.protocol.message.ScramCredentialRemovalRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -118,52 +119,58 @@ public final class ImageUpdate {
 
   /**
    * @param index of the entry with the records
-   * @throws IllegalStateException when a record doesn't fit the image
+   * @throws IllegalStateException when a record doesn't fit the image or has an impossible value
    */
   public static ImageChange apply(ClusterImage image, long index, List<MetadataRecord> records) {
     ImageUpdate update = new ImageUpdate(image, index);
-    records.forEach(update::apply);
+    for (MetadataRecord record : records) {
+      try {
+        update.apply(record);
+      } catch (IllegalArgumentException impossibleValue) {
+        throw update.unfit(record, impossibleValue.getMessage());
+      }
+    }
     return update.finish();
   }
 
   private void apply(MetadataRecord record) {
-    if (record instanceof PartitionCreated created) {
-      onPartitionCreated(created);
-    } else if (record instanceof PartitionChanged changed) {
-      onPartitionChanged(changed);
-    } else if (record instanceof TopicCreated created) {
-      onTopicCreated(created);
-    } else if (record instanceof TopicRemoved gone) {
-      onTopicRemoved(gone);
-    } else if (record instanceof ConfigSet set) {
-      onConfigSet(set);
+    if (record instanceof PartitionRecord created) {
+      onPartition(created);
+    } else if (record instanceof PartitionChangeRecord changed) {
+      onPartitionChange(changed);
+    } else if (record instanceof TopicRecord created) {
+      onTopic(created);
+    } else if (record instanceof TopicRemovalRecord gone) {
+      onTopicRemoval(gone);
+    } else if (record instanceof ConfigRecord set) {
+      onConfig(set);
     } else {
       applyToCluster(record);
     }
   }
 
   private void applyToCluster(MetadataRecord record) {
-    if (record instanceof BrokerRegistered broker) {
-      onBrokerRegistered(broker);
-    } else if (record instanceof BrokerChanged broker) {
-      onBrokerChanged(broker);
-    } else if (record instanceof BrokerUnregistered broker) {
-      onBrokerUnregistered(broker);
-    } else if (record instanceof NodeIdAssigned node) {
+    if (record instanceof BrokerRecord broker) {
+      onBroker(broker);
+    } else if (record instanceof BrokerChangeRecord broker) {
+      onBrokerChange(broker);
+    } else if (record instanceof BrokerRemovalRecord broker) {
+      onBrokerRemoval(broker);
+    } else if (record instanceof NodeIdRecord node) {
       assignId(node.nodeId(), node.numericId(), node);
-    } else if (record instanceof ControllerRegistered registered) {
-      ControllerImage controller = registered.controller();
+    } else if (record instanceof ControllerRecord registered) {
+      ControllerImage controller = ToImage.controller(registered);
       assignId(controller.nodeId(), controller.id(), registered);
       controllers = controllers.plus(controller.id(), controller);
-    } else if (record instanceof ProducerIdsAllocated ids) {
+    } else if (record instanceof ProducerIdsRecord ids) {
       require(ids.nextProducerId() > nextProducerId, record, "producer ids go back");
       nextProducerId = ids.nextProducerId();
-    } else if (record instanceof FeatureLevelSet feature) {
+    } else if (record instanceof FeatureLevelRecord feature) {
       featureLevels =
           feature.level() == 0
               ? featureLevels.minus(feature.feature())
               : featureLevels.plus(feature.feature(), feature.level());
-    } else if (record instanceof ClusterCreated cluster) {
+    } else if (record instanceof ClusterRecord cluster) {
       require(clusterId.isEmpty(), record, "the cluster has the id " + clusterId);
       clusterId = cluster.clusterId();
     } else {
@@ -172,20 +179,22 @@ public final class ImageUpdate {
   }
 
   private void applyToSecurity(MetadataRecord record) {
-    if (record instanceof ClientQuotaSet set) {
-      onClientQuotaSet(set);
-    } else if (record instanceof ScramCredentialSet set) {
-      scramCredentials = scramCredentials.plus(set.credential().key(), set.credential());
-    } else if (record instanceof ScramCredentialRemoved gone) {
-      scramCredentials = scramCredentials.minus(gone.key());
-    } else if (record instanceof DelegationTokenSet set) {
-      delegationTokens = delegationTokens.plus(set.token().id(), set.token());
-    } else if (record instanceof DelegationTokenRemoved gone) {
+    if (record instanceof ClientQuotaRecord set) {
+      onClientQuota(set);
+    } else if (record instanceof ScramCredentialRecord set) {
+      ScramCredentialImage credential = ToImage.credential(set);
+      scramCredentials = scramCredentials.plus(credential.key(), credential);
+    } else if (record instanceof ScramCredentialRemovalRecord gone) {
+      scramCredentials =
+          scramCredentials.minus(new ScramCredentialImage.Key(gone.user(), gone.mechanism()));
+    } else if (record instanceof DelegationTokenRecord set) {
+      delegationTokens = delegationTokens.plus(set.id(), ToImage.token(set));
+    } else if (record instanceof DelegationTokenRemovalRecord gone) {
       delegationTokens = delegationTokens.minus(gone.id());
-    } else if (record instanceof AclAdded added) {
-      acls = acls.plus(added.acl().id(), added.acl());
-      changedAcls.add(added.acl().id());
-    } else if (record instanceof AclRemoved gone) {
+    } else if (record instanceof AclRecord added) {
+      acls = acls.plus(added.id(), ToImage.acl(added));
+      changedAcls.add(added.id());
+    } else if (record instanceof AclRemovalRecord gone) {
       changedAcls.add(gone.id());
       acls = acls.minus(gone.id());
     } else {
@@ -193,37 +202,24 @@ public final class ImageUpdate {
     }
   }
 
-  private void onBrokerRegistered(BrokerRegistered broker) {
+  private void onBroker(BrokerRecord broker) {
     BrokerImage known = brokers.get(broker.brokerId());
     require(
         known == null || known.nodeId().equals(broker.nodeId()),
         broker,
         "the broker id belongs to another node");
     assignId(broker.nodeId(), broker.brokerId(), broker);
-    BrokerImage image =
-        new BrokerImage(
-            broker.brokerId(),
-            broker.nodeId(),
-            broker.epoch() == BrokerRegistered.OF_ENTRY ? index : broker.epoch(),
-            broker.incarnationId(),
-            broker.endpoints(),
-            broker.address(),
-            broker.rack(),
-            broker.fenced(),
-            broker.inControlledShutdown(),
-            broker.logDirs(),
-            broker.features());
-    put(image);
+    put(ToImage.broker(broker, index));
   }
 
-  private void onBrokerChanged(BrokerChanged changed) {
+  private void onBrokerChange(BrokerChangeRecord changed) {
     BrokerImage broker = brokers.get(changed.brokerId());
     require(
         broker != null && broker.epoch() == changed.brokerEpoch(), changed, "there is " + broker);
     put(broker.with(changed.fenced(), changed.inControlledShutdown()));
   }
 
-  private void onBrokerUnregistered(BrokerUnregistered gone) {
+  private void onBrokerRemoval(BrokerRemovalRecord gone) {
     BrokerImage broker = brokers.get(gone.brokerId());
     require(broker != null && broker.epoch() == gone.brokerEpoch(), gone, "there is " + broker);
     brokers = brokers.minus(gone.brokerId());
@@ -244,22 +240,18 @@ public final class ImageUpdate {
     }
   }
 
-  private void onClientQuotaSet(ClientQuotaSet set) {
-    PMap<String, Double> quotas = clientQuotas.get(set.entity());
+  private void onClientQuota(ClientQuotaRecord set) {
+    QuotaEntity entity = ToImage.entity(set);
+    PMap<String, Double> quotas = clientQuotas.get(entity);
     if (quotas == null) {
       quotas = HashTreePMap.empty();
     }
-    quotas =
-        set.value().isPresent()
-            ? quotas.plus(set.key(), set.value().get())
-            : quotas.minus(set.key());
+    quotas = set.removed() ? quotas.minus(set.key()) : quotas.plus(set.key(), set.value());
     clientQuotas =
-        quotas.isEmpty()
-            ? clientQuotas.minus(set.entity())
-            : clientQuotas.plus(set.entity(), quotas);
+        quotas.isEmpty() ? clientQuotas.minus(entity) : clientQuotas.plus(entity, quotas);
   }
 
-  private void onTopicCreated(TopicCreated created) {
+  private void onTopic(TopicRecord created) {
     boolean isNew =
         !topicsByName.containsKey(created.name()) && !topicsById.containsKey(created.topicId());
     require(isNew, created, "the topic exists");
@@ -268,25 +260,26 @@ public final class ImageUpdate {
     topics.put(created.topicId(), new TopicUpdate(topic));
   }
 
-  private void onPartitionCreated(PartitionCreated created) {
+  private void onPartition(PartitionRecord created) {
+    PartitionImage state = ToImage.partition(created);
     TopicUpdate topic = topic(created.topicId(), created);
     require(created.partition() == topic.size(), created, "there are " + topic.size());
-    topic.added.add(created.state());
+    topic.added.add(state);
   }
 
-  private void onPartitionChanged(PartitionChanged changed) {
+  private void onPartitionChange(PartitionChangeRecord changed) {
+    PartitionImage state = ToImage.partition(changed);
     TopicUpdate topic = topic(changed.topicId(), changed);
     require(changed.partition() < topic.size(), changed, "there are " + topic.size());
-    PartitionImage old = topic.replace(changed.partition(), changed.state());
+    PartitionImage old = topic.replace(changed.partition(), state);
     boolean forward =
-        changed.state().leaderEpoch() >= old.leaderEpoch()
-            && changed.state().partitionEpoch() > old.partitionEpoch();
+        state.leaderEpoch() >= old.leaderEpoch() && state.partitionEpoch() > old.partitionEpoch();
     if (!forward) {
       throw unfit(changed, "epochs go back from " + old);
     }
   }
 
-  private void onTopicRemoved(TopicRemoved gone) {
+  private void onTopicRemoval(TopicRemovalRecord gone) {
     TopicImage topic = topicsById.get(gone.topicId());
     require(topic != null, gone, "there is no such topic");
     topics.remove(gone.topicId());
@@ -300,20 +293,16 @@ public final class ImageUpdate {
     }
   }
 
-  private void onConfigSet(ConfigSet set) {
-    PMap<String, String> overrides = configs.get(set.resource());
+  private void onConfig(ConfigRecord set) {
+    ConfigResource resource = ToImage.resource(set);
+    PMap<String, String> overrides = configs.get(resource);
     if (overrides == null) {
       overrides = HashTreePMap.empty();
     }
     overrides =
-        set.value().isPresent()
-            ? overrides.plus(set.key(), set.value().get())
-            : overrides.minus(set.key());
-    configs =
-        overrides.isEmpty()
-            ? configs.minus(set.resource())
-            : configs.plus(set.resource(), overrides);
-    changedConfigs.add(set.resource());
+        set.value() == null ? overrides.minus(set.key()) : overrides.plus(set.key(), set.value());
+    configs = overrides.isEmpty() ? configs.minus(resource) : configs.plus(resource, overrides);
+    changedConfigs.add(resource);
   }
 
   private TopicUpdate topic(UUID topicId, MetadataRecord record) {

@@ -1,21 +1,13 @@
 package io.gofka.metadata.record;
 
-import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord.AclAdded;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
-import io.gofka.metadata.record.MetadataRecord.ClientQuotaSet;
-import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.ControllerRegistered;
-import io.gofka.metadata.record.MetadataRecord.DelegationTokenSet;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.NodeIdAssigned;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
-import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
+import io.gofka.protocol.message.TopicRecord;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
@@ -50,18 +42,22 @@ public final class MetadataSnapshot {
   private static List<MetadataRecord> records(ClusterImage image) {
     List<MetadataRecord> records = new ArrayList<>();
     if (!image.clusterId().isEmpty()) {
-      records.add(new ClusterCreated(image.clusterId()));
+      records.add(new ClusterRecord().clusterId(image.clusterId()));
     }
     image
         .featureLevels()
-        .forEach((feature, level) -> records.add(new FeatureLevelSet(feature, level)));
-    image.nodeIds().forEach((nodeId, id) -> records.add(new NodeIdAssigned(nodeId, id)));
-    image.controllers().values().forEach(one -> records.add(new ControllerRegistered(one)));
-    image.brokers().values().forEach(broker -> records.add(registration(broker)));
+        .forEach(
+            (feature, level) ->
+                records.add(new FeatureLevelRecord().feature(feature).level(level)));
+    image
+        .nodeIds()
+        .forEach((nodeId, id) -> records.add(new NodeIdRecord().nodeId(nodeId).numericId(id)));
+    image.controllers().values().forEach(one -> records.add(ToRecord.controller(one)));
+    image.brokers().values().forEach(broker -> records.add(ToRecord.broker(broker)));
     for (TopicImage topic : image.topicsByName().values()) {
-      records.add(new TopicCreated(topic.id(), topic.name()));
+      records.add(new TopicRecord().topicId(topic.id()).name(topic.name()));
       for (int i = 0; i < topic.partitions().size(); i++) {
-        records.add(new PartitionCreated(topic.id(), i, topic.partitions().get(i)));
+        records.add(ToRecord.partition(topic.id(), i, topic.partitions().get(i)));
       }
     }
     image
@@ -69,35 +65,20 @@ public final class MetadataSnapshot {
         .forEach(
             (resource, overrides) ->
                 overrides.forEach(
-                    (key, value) -> records.add(new ConfigSet(resource, key, Optional.of(value)))));
+                    (key, value) ->
+                        records.add(ToRecord.config(resource, key, Optional.of(value)))));
     if (image.nextProducerId() > 0) {
-      records.add(new ProducerIdsAllocated(-1, image.nextProducerId()));
+      records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(image.nextProducerId()));
     }
     image
         .clientQuotas()
         .forEach(
             (entity, quotas) ->
                 quotas.forEach(
-                    (key, value) ->
-                        records.add(new ClientQuotaSet(entity, key, Optional.of(value)))));
-    image.scramCredentials().values().forEach(one -> records.add(new ScramCredentialSet(one)));
-    image.delegationTokens().values().forEach(one -> records.add(new DelegationTokenSet(one)));
-    image.acls().values().forEach(acl -> records.add(new AclAdded(acl)));
+                    (key, value) -> records.add(ToRecord.quota(entity, key, Optional.of(value)))));
+    image.scramCredentials().values().forEach(one -> records.add(ToRecord.credential(one)));
+    image.delegationTokens().values().forEach(one -> records.add(ToRecord.token(one)));
+    image.acls().values().forEach(acl -> records.add(ToRecord.acl(acl)));
     return records;
-  }
-
-  private static BrokerRegistered registration(BrokerImage broker) {
-    return new BrokerRegistered(
-        broker.id(),
-        broker.nodeId(),
-        broker.epoch(),
-        broker.incarnationId(),
-        broker.endpoints(),
-        broker.address(),
-        broker.rack(),
-        broker.fenced(),
-        broker.inControlledShutdown(),
-        broker.logDirs(),
-        broker.features());
   }
 }

@@ -1,21 +1,21 @@
 /**
  * The records of the metadata log.
  *
- * <p>{@link MetadataRecord} lists all of them; start there. {@link MetadataRecordCodec} reads and
- * writes them by the schemas in {@code src/main/resources/schemas}, {@link ImageUpdate} applies
- * them to an image, {@link MetadataSnapshot} stores a whole image as records.
+ * <p>They are generated from the schemas of the type {@code metadata} in {@code
+ * src/main/resources/schemas}; start there. Decisions return them, {@link MetadataRecordCodec}
+ * reads and writes them, {@link ImageUpdate} applies them to an image, {@link MetadataSnapshot}
+ * stores a whole image as records. They are mutable, but nothing may change one after it is
+ * proposed, and the image keeps none of them ({@link ToImage}).
  *
  * <p><b>To add a record:</b>
  *
  * <ol>
- *   <li>Write its schema in {@code src/main/resources/schemas}, with an {@code apiKey} that no
- *       other record has.
- *   <li>Add it to {@link MetadataRecord}, its class to {@code MetadataRecordCodec.TYPES}, and the
- *       conversion to {@link TopicRecords}, {@link BrokerRecords} or {@link ClusterRecords}.
- *   <li>Apply it in {@link ImageUpdate}, and write it in {@link MetadataSnapshot}. The state that
- *       it changes is a field of {@code ClusterImage}.
- *   <li>Add it to {@code RandomImages} in the tests, which check that a snapshot restores the
- *       image.
+ *   <li>Write its schema, with {@code "type": "metadata"} and an {@code apiKey} that no other
+ *       record has.
+ *   <li>Apply it in {@link ImageUpdate}. If it adds state to {@code ClusterImage}, write that in
+ *       {@link MetadataSnapshot}.
+ *   <li>In the tests, add an example to {@code RecordBytesTest}, and new state to {@code
+ *       RandomImages}.
  * </ol>
  *
  * <p>Earlier releases can't read a log with a new kind of record. If they may still be running,

@@ -47,6 +47,12 @@ public final class GenerateProtocol {
     }
     files.put(
         javaFile(ApiKeyGenerator.PACKAGE, "ApiKey"), new ApiKeyGenerator(messages).generate());
+    List<MessageSpec> records = messages.stream().filter(MessageSpec::isMetadataRecord).toList();
+    if (!records.isEmpty()) {
+      files.put(
+          javaFile(MessageGenerator.PACKAGE, MetadataRecordGenerator.NAME),
+          new MetadataRecordGenerator(records).generate());
+    }
     return files;
   }
 

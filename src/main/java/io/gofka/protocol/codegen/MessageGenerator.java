@@ -66,7 +66,10 @@ final class MessageGenerator {
         .toString();
   }
 
-  private static String kind(StructSpec root) {
+  private String kind(StructSpec root) {
+    if (message.isMetadataRecord()) {
+      return MetadataRecordGenerator.NAME;
+    }
     return root.fields().stream().anyMatch(field -> field.name().equals("throttleTimeMs"))
         ? "ThrottledResponse"
         : "ApiMessage";

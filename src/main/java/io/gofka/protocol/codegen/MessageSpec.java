@@ -9,7 +9,7 @@ import java.util.Set;
 /**
  * A message as one schema file describes it.
  *
- * @param type request, response, header, data, coordinator-key, coordinator-value
+ * @param type request, response, header, data, metadata, coordinator-key, coordinator-value
  * @param apiKey -1 where there is none
  * @param listeners broker, controller; requests only
  * @param root the message's own fields
@@ -24,6 +24,10 @@ record MessageSpec(
     Map<String, StructSpec> structs) {
   String name() {
     return root.name();
+  }
+
+  boolean isMetadataRecord() {
+    return type.equals("metadata");
   }
 
   List<StructSpec> nested() {

@@ -46,7 +46,14 @@ final class SchemaReader {
           "entityType",
           "zeroCopy");
   private static final Set<String> TYPES =
-      Set.of("request", "response", "header", "data", "coordinator-key", "coordinator-value");
+      Set.of(
+          "request",
+          "response",
+          "header",
+          "data",
+          "metadata",
+          "coordinator-key",
+          "coordinator-value");
 
   /** Names that Java gives a meaning of its own when they are methods without parameters. */
   private static final Set<String> TAKEN =

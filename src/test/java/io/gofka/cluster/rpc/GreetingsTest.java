@@ -20,7 +20,7 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.record.ImageUpdate;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
+import io.gofka.protocol.message.FeatureLevelRecord;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
@@ -137,7 +137,7 @@ class GreetingsTest {
     assertFalse(reply(before).hasRefusal());
     onReply(answer);
 
-    var raised = new FeatureLevelSet(Features.GOFKA_VERSION, (short) 1);
+    var raised = new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 1);
     ClusterImage image = ImageUpdate.apply(ClusterImage.EMPTY, 1, List.of(raised)).image();
     node.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
     String sentence =

@@ -6,16 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Principal;
 import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.protocol.message.MetadataRecord;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +30,11 @@ import org.junit.jupiter.api.Test;
 /** The page of a visualizer or a controller, whose file lacks the brokers' security settings. */
 class LoginRuleOfOtherNodesTest {
   private static final MetadataRecord USER =
-      new MetadataRecord.ScramCredentialSet(
+      ToRecord.credential(
           new ScramCredentialImage(
               new ScramCredentialImage.Key("ann", (byte) 1), "c2FsdA", "a2V5", "a2V5", 4096));
   private static final MetadataRecord ACL =
-      new MetadataRecord.AclAdded(
+      ToRecord.acl(
           new AclImage(
               new UUID(1, 1), (byte) 2, "t", (byte) 3, "User:ann", "*", (byte) 3, (byte) 3));
 
@@ -43,18 +45,19 @@ class LoginRuleOfOtherNodesTest {
 
   /** Its listener's name says nothing about its protocol. */
   private static MetadataRecord broker(BrokerSecurity security) {
-    return new MetadataRecord.BrokerRegistered(
-        1,
-        "broker",
-        1,
-        new UUID(1, 1),
-        List.of(new Endpoint("PLAINTEXT", Optional.of("host"), 9092)),
-        Optional.empty(),
-        Optional.empty(),
-        false,
-        false,
-        List.of(),
-        new TreeMap<>(security.addedTo(Map.of())));
+    return ToRecord.broker(
+        new BrokerImage(
+            1,
+            "broker",
+            1,
+            new UUID(1, 1),
+            List.of(new Endpoint("PLAINTEXT", Optional.of("host"), 9092)),
+            Optional.empty(),
+            Optional.empty(),
+            false,
+            false,
+            List.of(),
+            new TreeMap<>(security.addedTo(Map.of()))));
   }
 
   private static LoginRule rule(

@@ -29,18 +29,20 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.NodeNames;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
+import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.DeleteTopicsResponse;
 import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.DescribeQuorumResponse.PartitionData;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import io.gofka.support.Requests;
 import io.gofka.support.TestLoop;
 import io.netty.buffer.ByteBuf;
@@ -283,7 +285,7 @@ class ActiveControllerTest {
   @Test
   void followerAnnouncesWhatOthersHaveDecided() throws Exception {
     log.lead("n2");
-    log.deliver(List.of(new MetadataRecord.ClusterCreated("theirs")));
+    log.deliver(List.of(new ClusterRecord().clusterId("theirs")));
     assertEquals("theirs", awaitImage(now -> !now.clusterId().isEmpty()).clusterId());
   }
 
@@ -504,8 +506,8 @@ class ActiveControllerTest {
     log.atOnce(
         () -> {
           log.install(7, snapshot);
-          log.deliver(List.of(new MetadataRecord.TopicRemoved(Images.id("none"))));
-          log.deliver(List.of(new MetadataRecord.TopicCreated(Images.id("later"), "later")));
+          log.deliver(List.of(new TopicRemovalRecord().topicId(Images.id("none"))));
+          log.deliver(List.of(new TopicRecord().topicId(Images.id("later")).name("later")));
         });
     awaitFailure();
     assertEquals(7, awaitImage(now -> now.metadataOffset() == 7).metadataOffset());
@@ -626,7 +628,7 @@ class ActiveControllerTest {
     assertTrue(then.topic("big0").isPresent());
     log.lead("n2");
     log.install(index + 500, content);
-    log.deliver(List.of(new MetadataRecord.TopicCreated(Images.id("later"), "later")));
+    log.deliver(List.of(new TopicRecord().topicId(Images.id("later")).name("later")));
     ClusterImage image = awaitImage(now -> now.topic("later").isPresent());
     assertEquals(index + 501, image.metadataOffset());
     assertEquals(

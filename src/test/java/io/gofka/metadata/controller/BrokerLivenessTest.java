@@ -20,8 +20,8 @@ import io.gofka.metadata.controller.BrokerLiveness.StateWanted;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.protocol.message.BrokerChangeRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -50,18 +50,19 @@ class BrokerLivenessTest {
     image =
         Images.apply(
             image,
-            new BrokerRegistered(
-                id,
-                "n" + id,
-                BrokerRegistered.OF_ENTRY,
-                process(id),
-                List.of(),
-                Optional.of(new HostPort("h" + id, 42069)),
-                Optional.empty(),
-                !List.of(active).contains(id),
-                false,
-                List.of(),
-                new TreeMap<>()));
+            ToRecord.broker(
+                new BrokerImage(
+                    id,
+                    "n" + id,
+                    ToRecord.EPOCH_OF_ENTRY,
+                    process(id),
+                    List.of(),
+                    Optional.of(new HostPort("h" + id, 42069)),
+                    Optional.empty(),
+                    !List.of(active).contains(id),
+                    false,
+                    List.of(),
+                    new TreeMap<>())));
   }
 
   private BrokerImage broker(int id) {
@@ -74,11 +75,11 @@ class BrokerLivenessTest {
         image =
             Images.apply(
                 image,
-                new BrokerChanged(
-                    wanted.brokerId(),
-                    wanted.epoch(),
-                    wanted.fenced(),
-                    wanted.inControlledShutdown()));
+                new BrokerChangeRecord()
+                    .brokerId(wanted.brokerId())
+                    .brokerEpoch(wanted.epoch())
+                    .fenced(wanted.fenced())
+                    .inControlledShutdown(wanted.inControlledShutdown()));
       }
     }
   }

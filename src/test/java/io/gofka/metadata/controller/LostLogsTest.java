@@ -11,8 +11,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,18 +28,19 @@ class LostLogsTest {
   private static ClusterImage clusterWith(List<UUID> logDirs) {
     return Images.apply(
         cluster(1, 3),
-        new BrokerRegistered(
-            2,
-            "n2",
-            BrokerRegistered.OF_ENTRY,
-            Uuids.ZERO,
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false,
-            logDirs,
-            new TreeMap<>()));
+        ToRecord.broker(
+            new BrokerImage(
+                2,
+                "n2",
+                ToRecord.EPOCH_OF_ENTRY,
+                Uuids.ZERO,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                logDirs,
+                new TreeMap<>())));
   }
 
   private static Optional<LostLogs> lost(ClusterImage image, UUID... logDirs) {
@@ -73,7 +73,7 @@ class LostLogsTest {
   }
 
   private static ClusterImage withState(ClusterImage image, int index, PartitionImage state) {
-    return Images.apply(image, new PartitionChanged(Images.id("t"), index, state));
+    return Images.apply(image, ToRecord.partitionChange(Images.id("t"), index, state));
   }
 
   @Test

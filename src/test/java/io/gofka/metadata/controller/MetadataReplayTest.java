@@ -18,27 +18,33 @@ import io.gofka.metadata.decision.Decision;
 import io.gofka.metadata.decision.PartitionDecisions;
 import io.gofka.metadata.decision.TopicDecisions;
 import io.gofka.metadata.decision.TopicRules;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
-import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
-import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
-import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
 import io.gofka.metadata.record.MetadataRecordCodec;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigOp;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.AclRemovalRecord;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
+import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
+import io.gofka.protocol.message.ScramCredentialRemovalRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import io.gofka.support.Requests;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -202,7 +208,8 @@ class MetadataReplayTest {
               old.replicas().get(0),
               old.leaderEpoch() + 1,
               old.partitionEpoch() + 1);
-      return new Decision<>(List.of(new PartitionChanged(topic.id(), index, changed)), "changed");
+      return new Decision<>(
+          List.of(ToRecord.partitionChange(topic.id(), index, changed)), "changed");
     }
   }
 
@@ -267,29 +274,32 @@ class MetadataReplayTest {
     List<MetadataRecord> records =
         new ArrayList<>(
             List.of(
-                new MetadataRecord.ClusterCreated("c"),
-                new FeatureLevelSet("metadata.version", (short) 3),
+                new ClusterRecord().clusterId("c"),
+                new FeatureLevelRecord().feature("metadata.version").level((short) 3),
                 Images.broker(4, Optional.of("r"), true),
-                new MetadataRecord.TopicCreated(Images.id("t"), "t"),
-                new TopicRemoved(Images.id("t")),
-                new ConfigSet(ConfigResource.topic("t"), "k", Optional.empty()),
-                new ConfigSet(ConfigResource.ALL_BROKERS, "k", Optional.of("v")),
-                new ProducerIdsAllocated(3, Long.MAX_VALUE),
-                new MetadataRecord.NodeIdAssigned("n", 5),
-                new MetadataRecord.BrokerChanged(4, 77, true, true),
-                new MetadataRecord.BrokerUnregistered(4, 77),
-                new MetadataRecord.ClientQuotaSet(
+                new TopicRecord().topicId(Images.id("t")).name("t"),
+                new TopicRemovalRecord().topicId(Images.id("t")),
+                ToRecord.config(ConfigResource.topic("t"), "k", Optional.empty()),
+                ToRecord.config(ConfigResource.ALL_BROKERS, "k", Optional.of("v")),
+                new ProducerIdsRecord().brokerId(3).nextProducerId(Long.MAX_VALUE),
+                new NodeIdRecord().nodeId("n").numericId(5),
+                new BrokerChangeRecord()
+                    .brokerId(4)
+                    .brokerEpoch(77)
+                    .fenced(true)
+                    .inControlledShutdown(true),
+                new BrokerRemovalRecord().brokerId(4).brokerEpoch(77),
+                ToRecord.quota(
                     new QuotaEntity(new TreeMap<>(Map.of("user", Optional.empty()))),
                     "request_percentage",
                     Optional.empty()),
-                new MetadataRecord.ScramCredentialRemoved(
-                    new ScramCredentialImage.Key("u", (byte) 2)),
-                new MetadataRecord.AclRemoved(Images.id("acl"))));
+                new ScramCredentialRemovalRecord().user("u").mechanism((byte) 2),
+                new AclRemovalRecord().id(Images.id("acl"))));
     PartitionImage state =
         new PartitionImage(List.of(1, 2), List.of(2), PartitionImage.NO_LEADER, 3, 4);
     for (int i = 0; i < 3_000; i++) {
-      records.add(new MetadataRecord.PartitionCreated(Images.id("t"), i, state));
-      records.add(new PartitionChanged(Images.id("t"), i, state));
+      records.add(ToRecord.partition(Images.id("t"), i, state));
+      records.add(ToRecord.partitionChange(Images.id("t"), i, state));
     }
     assertEquals(records, MetadataRecordCodec.decode(MetadataRecordCodec.encode(records)));
   }
@@ -319,20 +329,23 @@ class MetadataReplayTest {
     ByteBuf old = Unpooled.wrappedBuffer(ByteBufUtil.decodeHexDump(broker + partition));
     assertEquals(
         List.of(
-            new MetadataRecord.BrokerRegistered(
-                4,
-                "n4",
-                List.of(new Endpoint("PLAINTEXT", Optional.of("h"), 9092)),
-                Optional.empty(),
-                false),
-            new MetadataRecord.PartitionCreated(
+            ToRecord.broker(
+                new BrokerImage(
+                    4,
+                    "n4",
+                    ToRecord.EPOCH_OF_ENTRY,
+                    List.of(new Endpoint("PLAINTEXT", Optional.of("h"), 9092)),
+                    Optional.empty(),
+                    false)),
+            ToRecord.partition(
                 Images.id("t"), 5, new PartitionImage(List.of(1, 2), List.of(2), 2, 3, 4))),
         MetadataRecordCodec.decode(old));
   }
 
   @Test
   void unreadableRecordsAreRefusedRatherThanSkipped() {
-    ByteBuf good = MetadataRecordCodec.encode(List.of(new TopicRemoved(Images.id("t"))));
+    ByteBuf good =
+        MetadataRecordCodec.encode(List.of(new TopicRemovalRecord().topicId(Images.id("t"))));
     ByteBuf newerType = good.copy().setShort(0, 999);
     ByteBuf newerVersion = good.copy().setShort(2, 1);
     ByteBuf tooShort = good.copy(0, good.readableBytes() - 1);
@@ -344,7 +357,7 @@ class MetadataReplayTest {
   @Test
   void recordThatDoesNotFitIsFoundBeforeItIsProposed() {
     MetadataStateMachine machine = new MetadataStateMachine();
-    List<MetadataRecord> unfit = List.of(new TopicRemoved(Images.id("none")));
+    List<MetadataRecord> unfit = List.of(new TopicRemovalRecord().topicId(Images.id("none")));
     assertThrows(IllegalStateException.class, () -> machine.prepare(0, unfit));
     assertEquals(ClusterImage.EMPTY, machine.decided());
   }
@@ -363,17 +376,22 @@ class MetadataReplayTest {
   void entryOfTheLogItselfBetweenProposalsChangesNothing() {
     MetadataStateMachine machine = new MetadataStateMachine();
     machine.onLeadershipChanged("n1");
-    machine.onProposed(machine.prepare(0, List.of(new ProducerIdsAllocated(-1, 10))));
-    machine.onProposed(machine.prepare(2, List.of(new ProducerIdsAllocated(-1, 20))));
+    machine.onProposed(
+        machine.prepare(0, List.of(new ProducerIdsRecord().brokerId(-1).nextProducerId(10))));
+    machine.onProposed(
+        machine.prepare(2, List.of(new ProducerIdsRecord().brokerId(-1).nextProducerId(20))));
     machine.onCommitted(0, List::of);
     ImageChange configuration = machine.onCommitted(1, List::of);
     assertEquals(10, configuration.image().nextProducerId());
     assertEquals(1, configuration.image().metadataOffset());
     assertEquals(20, machine.decided().nextProducerId());
     assertEquals(20, machine.onCommitted(2, List::of).image().nextProducerId());
-    machine.onProposed(machine.prepare(4, List.of(new ProducerIdsAllocated(-1, 30))));
+    machine.onProposed(
+        machine.prepare(4, List.of(new ProducerIdsRecord().brokerId(-1).nextProducerId(30))));
     assertThrows(
         IllegalStateException.class,
-        () -> machine.onCommitted(3, () -> List.of(new ProducerIdsAllocated(-1, 25))));
+        () ->
+            machine.onCommitted(
+                3, () -> List.of(new ProducerIdsRecord().brokerId(-1).nextProducerId(25))));
   }
 }

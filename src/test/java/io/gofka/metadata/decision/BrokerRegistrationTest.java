@@ -19,11 +19,11 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.BrokerUnregistered;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -84,12 +84,15 @@ class BrokerRegistrationTest {
 
   private void activate(int... ids) {
     for (int id : ids) {
-      image = Images.apply(image, new BrokerChanged(id, broker(id).epoch(), false, false));
+      image = Images.apply(image, ToRecord.brokerChange(broker(id), false, false));
     }
   }
 
   private void withElr() {
-    image = Images.apply(image, new FeatureLevelSet(Features.ELIGIBLE_LEADER_REPLICAS, (short) 1));
+    image =
+        Images.apply(
+            image,
+            new FeatureLevelRecord().feature(Features.ELIGIBLE_LEADER_REPLICAS).level((short) 1));
   }
 
   @Test
@@ -101,7 +104,8 @@ class BrokerRegistrationTest {
     assertEquals(1, again.brokerId());
     assertEquals(broker(1).epoch(), again.brokerEpoch());
     assertTrue(again.brokerEpoch() > epoch);
-    image = Images.apply(image, new BrokerUnregistered(1, broker(1).epoch()));
+    image =
+        Images.apply(image, new BrokerRemovalRecord().brokerId(1).brokerEpoch(broker(1).epoch()));
     assertEquals(1, register(first("a", OptionalInt.empty())).brokerId(), "for ever");
     assertEquals(3, register(first("c", OptionalInt.empty())).brokerId());
   }
@@ -176,8 +180,8 @@ class BrokerRegistrationTest {
     image =
         Images.apply(
             image,
-            new BrokerChanged(2, broker(2).epoch(), true, false),
-            new BrokerChanged(3, broker(3).epoch(), true, false));
+            ToRecord.brokerChange(broker(2), true, false),
+            ToRecord.brokerChange(broker(3), true, false));
     sweep();
   }
 
@@ -230,9 +234,9 @@ class BrokerRegistrationTest {
     image =
         Images.apply(
             image,
-            new BrokerChanged(2, broker(2).epoch(), true, false),
-            new BrokerChanged(3, broker(3).epoch(), true, false),
-            new BrokerUnregistered(1, broker(1).epoch()));
+            ToRecord.brokerChange(broker(2), true, false),
+            ToRecord.brokerChange(broker(3), true, false),
+            new BrokerRemovalRecord().brokerId(1).brokerEpoch(broker(1).epoch()));
     register(command("a", OptionalInt.empty(), 2, OptionalLong.of(1)));
     assertEquals(List.of(2, 3), partition("t").elr());
     assertFalse(partition("t").isr().contains(1));

@@ -14,13 +14,12 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.ControllerRegistered;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigOp;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.PartitionChangeRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,8 +35,8 @@ class ConfigDecisionsTest {
   private static final ClusterImage CLUSTER =
       Images.apply(
           withTopic(cluster(1, 2), "t", 1, 1),
-          new ConfigSet(TOPIC, "retention.ms", Optional.of("5")),
-          new ConfigSet(TOPIC, "cleanup.policy", Optional.of("compact")));
+          ToRecord.config(TOPIC, "retention.ms", Optional.of("5")),
+          ToRecord.config(TOPIC, "cleanup.policy", Optional.of("compact")));
 
   private final ConfigDecisions decisions =
       new ConfigDecisions(new ClusterConfig(BrokerConfig.DEFAULTS));
@@ -116,7 +115,7 @@ class ConfigDecisionsTest {
     ControllerImage controller =
         new ControllerImage(
             7, "gofka-7", Images.id("process"), List.of(), Optional.empty(), new TreeMap<>());
-    ClusterImage image = Images.apply(CLUSTER, new ControllerRegistered(controller));
+    ClusterImage image = Images.apply(CLUSTER, ToRecord.controller(controller));
     List<Alteration> wanted =
         List.of(
             change(ConfigResource.broker(7), set("leader.replication.throttled.rate", "5")),
@@ -200,8 +199,8 @@ class ConfigDecisionsTest {
     ClusterImage image =
         Images.apply(
             withTopic(cluster(1, 2, 3), "t", 1, 1, 2, 3),
-            new FeatureLevelSet(Features.ELIGIBLE_LEADER_REPLICAS, (short) 1),
-            new ConfigSet(
+            new FeatureLevelRecord().feature(Features.ELIGIBLE_LEADER_REPLICAS).level((short) 1),
+            ToRecord.config(
                 ConfigResource.ALL_BROKERS,
                 "min.insync.replicas",
                 Optional.of(Integer.toString(minIsr))));
@@ -217,7 +216,7 @@ class ConfigDecisionsTest {
             List.of(),
             List.of(),
             LeaderRecoveryState.RECOVERED);
-    return Images.apply(image, new PartitionChanged(Images.id("t"), 0, state));
+    return Images.apply(image, ToRecord.partitionChange(Images.id("t"), 0, state));
   }
 
   /** From then on the leader commits without those that were eligible. */
@@ -228,8 +227,8 @@ class ConfigDecisionsTest {
       var decision =
           decisions.alter(image, List.of(change(resource, set("min.insync.replicas", "2"))), false);
       assertEquals(2, decision.records().size(), resource.toString());
-      PartitionChanged changed = (PartitionChanged) decision.records().get(0);
-      assertEquals(List.of(), changed.state().elr());
+      PartitionChangeRecord changed = (PartitionChangeRecord) decision.records().get(0);
+      assertEquals(List.of(), changed.elr());
     }
     List<Alteration> elsewhere =
         List.of(change(ConfigResource.ALL_BROKERS, set("min.insync.replicas", "4")));

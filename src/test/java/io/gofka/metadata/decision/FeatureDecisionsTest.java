@@ -14,9 +14,10 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.protocol.message.UpdateFeaturesResponse;
@@ -148,7 +149,14 @@ class FeatureDecisionsTest {
     ClusterImage image = Images.withTopic(cluster(), "t", 1, 1, 2);
     image = Images.apply(image, changed(List.of(1), List.of(2), 1));
     long epoch = image.broker(2).orElseThrow().epoch();
-    image = Images.apply(image, new BrokerChanged(2, epoch, true, false));
+    image =
+        Images.apply(
+            image,
+            new BrokerChangeRecord()
+                .brokerId(2)
+                .brokerEpoch(epoch)
+                .fenced(true)
+                .inControlledShutdown(false));
     var decision = update(image, false, update(ELR, 0, UpgradeType.SAFE_DOWNGRADE));
     ClusterImage after =
         ImageUpdate.apply(image, image.metadataOffset() + 1, decision.records()).image();
@@ -170,8 +178,8 @@ class FeatureDecisionsTest {
     assertEquals(ErrorCode.FEATURE_UPDATE_FAILED, refused.errorCode());
   }
 
-  private static PartitionChanged changed(List<Integer> isr, List<Integer> elr, int leader) {
-    return new PartitionChanged(
+  private static PartitionChangeRecord changed(List<Integer> isr, List<Integer> elr, int leader) {
+    return ToRecord.partitionChange(
         Images.id("t"),
         0,
         new PartitionImage(

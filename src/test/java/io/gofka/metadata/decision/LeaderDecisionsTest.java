@@ -16,14 +16,14 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.ElectLeadersResponse;
 import io.gofka.protocol.message.ElectLeadersResponse.PartitionResult;
 import io.gofka.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.support.Requests;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,13 +43,13 @@ class LeaderDecisionsTest {
   /** Brokers 1 to 4, of which 4 is fenced; topic t on 1, 2, 3, led by 1 in epoch 3. */
   private static ClusterImage image() {
     ClusterImage image = withTopic(cluster(1, 2, 3, 4), "t", 2, 1, 2, 3);
-    image = Images.apply(image, new BrokerChanged(4, epoch(image, 4), true, false));
+    image = Images.apply(image, ToRecord.brokerChange(image.brokers().get(4), true, false));
     return Images.apply(
         image, change(0, new PartitionImage(List.of(1, 2, 3), List.of(1, 2), 1, 3, 5)));
   }
 
-  private static PartitionChanged change(int partition, PartitionImage state) {
-    return new PartitionChanged(Images.id("t"), partition, state);
+  private static PartitionChangeRecord change(int partition, PartitionImage state) {
+    return ToRecord.partitionChange(Images.id("t"), partition, state);
   }
 
   private static long epoch(ClusterImage image, int broker) {
@@ -137,7 +137,7 @@ class LeaderDecisionsTest {
   @Test
   void fencedBrokerIsNotTakenIntoAnIsr() {
     ClusterImage image =
-        Images.apply(image(), new BrokerChanged(3, epoch(image(), 3), true, false));
+        Images.apply(image(), ToRecord.brokerChange(image().brokers().get(3), true, false));
     var decision =
         decisions.alter(
             image,
@@ -188,7 +188,7 @@ class LeaderDecisionsTest {
     assertEquals(List.of(), fail(alone, 1, 0).records());
     assertEquals(List.of(), fail(alone, 2, 0).records(), "it isn't in sync");
     ClusterImage image =
-        Images.apply(image(), new BrokerChanged(2, epoch(image(), 2), true, false));
+        Images.apply(image(), ToRecord.brokerChange(image().brokers().get(2), true, false));
     assertEquals(List.of(), fail(image, 1, 0).records(), "the other one is fenced");
   }
 
@@ -210,7 +210,7 @@ class LeaderDecisionsTest {
     ClusterImage alone =
         Images.apply(
             image(),
-            new FeatureLevelSet(Features.ELIGIBLE_LEADER_REPLICAS, (short) 1),
+            new FeatureLevelRecord().feature(Features.ELIGIBLE_LEADER_REPLICAS).level((short) 1),
             change(0, state));
     PartitionImage next =
         new PartitionChange(state, new ElectionRules(id -> true, id -> true, true, 2, false))
@@ -221,7 +221,8 @@ class LeaderDecisionsTest {
     assertEquals(List.of(1), next.isr());
     assertEquals(List.of(2), next.elr(), "it still has all that is committed");
     assertEquals(1, fail(alone, 2, 0).records().size());
-    ClusterImage gone = Images.apply(alone, new BrokerChanged(1, epoch(alone, 1), true, false));
+    ClusterImage gone =
+        Images.apply(alone, ToRecord.brokerChange(alone.brokers().get(1), true, false));
     assertEquals(List.of(), fail(gone, 2, 0).records(), "there is nobody else");
   }
 
@@ -253,7 +254,7 @@ class LeaderDecisionsTest {
     TopicPartition zero = new TopicPartition("t", 0);
     var elected = elect(ledBy(2, 2, 1), ElectionType.PREFERRED, zero);
     assertEquals(ErrorCode.NONE, errorOf(elected));
-    assertEquals(1, ((PartitionChanged) elected.records().get(0)).state().leader());
+    assertEquals(1, ((PartitionChangeRecord) elected.records().get(0)).leader());
     assertEquals(
         ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE,
         errorOf(elect(ledBy(2, 2, 3), ElectionType.PREFERRED, zero)));
@@ -273,15 +274,15 @@ class LeaderDecisionsTest {
     assertEquals(
         ErrorCode.ELECTION_NOT_NEEDED, errorOf(elect(image(), ElectionType.UNCLEAN, zero)));
     ClusterImage image = ledBy(PartitionImage.NO_LEADER, 1);
-    image = Images.apply(image, new BrokerChanged(1, epoch(image, 1), true, false));
+    image = Images.apply(image, ToRecord.brokerChange(image.brokers().get(1), true, false));
     var elected = elect(image, ElectionType.UNCLEAN, zero);
     assertEquals(ErrorCode.NONE, errorOf(elected));
-    PartitionImage state = ((PartitionChanged) elected.records().get(0)).state();
+    var state = (PartitionChangeRecord) elected.records().get(0);
     assertEquals(2, state.leader());
     assertEquals(List.of(2), state.isr());
-    assertEquals(RECOVERING, state.leaderRecoveryState());
+    assertEquals(RECOVERING.code(), state.leaderRecoveryState());
     for (int id = 2; id <= 3; id++) {
-      image = Images.apply(image, new BrokerChanged(id, epoch(image, id), true, false));
+      image = Images.apply(image, ToRecord.brokerChange(image.brokers().get(id), true, false));
     }
     assertEquals(
         ErrorCode.ELIGIBLE_LEADERS_NOT_AVAILABLE,
@@ -301,7 +302,7 @@ class LeaderDecisionsTest {
   void leadIsGivenBackToPreferredLeadersThatAreInSync() {
     PartitionSweep sweep = decisions.preferredLeaders();
     List<MetadataRecord> records = sweep.next(ledBy(2, 2, 1));
-    assertEquals(1, ((PartitionChanged) records.get(0)).state().leader());
+    assertEquals(1, ((PartitionChangeRecord) records.get(0)).leader());
     assertEquals(List.of(), decisions.preferredLeaders().next(ledBy(2, 2, 3)));
   }
 }

@@ -13,12 +13,11 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import io.gofka.support.Requests;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +59,7 @@ class ReassignmentDecisionsTest {
             .withIsr(List.of(isr), LeaderRecoveryState.RECOVERED)
             .result()
             .orElseThrow();
-    image = Images.apply(image, new PartitionChanged(Images.id("t"), 0, next));
+    image = Images.apply(image, ToRecord.partitionChange(Images.id("t"), 0, next));
   }
 
   @Test
@@ -107,7 +106,7 @@ class ReassignmentDecisionsTest {
             partition().addingReplicas(),
             partition().removingReplicas(),
             LeaderRecoveryState.RECOVERED);
-    image = Images.apply(image, new PartitionChanged(Images.id("t"), 0, onlyNew));
+    image = Images.apply(image, ToRecord.partitionChange(Images.id("t"), 0, onlyNew));
     assertEquals(ErrorCode.INVALID_REPLICA_ASSIGNMENT, alter(true, cancel()));
     assertEquals(onlyNew, partition());
   }
@@ -117,7 +116,7 @@ class ReassignmentDecisionsTest {
     image =
         Images.apply(
             image,
-            new ConfigSet(ConfigResource.topic("t"), "min.insync.replicas", Optional.of("2")));
+            ToRecord.config(ConfigResource.topic("t"), "min.insync.replicas", Optional.of("2")));
     alter(true, to(4, 5, 1));
     inSync(1, 4);
     assertEquals(ErrorCode.NONE, alter(true, cancel()));
@@ -176,7 +175,7 @@ class ReassignmentDecisionsTest {
   @Test
   void deletedTopicTakesItsMovesWithIt() {
     alter(true, to(4, 5, 1));
-    image = Images.apply(image, new MetadataRecord.TopicRemoved(Images.id("t")));
+    image = Images.apply(image, new TopicRemovalRecord().topicId(Images.id("t")));
     assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, alter(true, cancel()));
   }
 }

@@ -18,13 +18,13 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsResponse;
 import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import io.gofka.support.Requests;
 import java.util.Collections;
 import java.util.List;
@@ -276,7 +276,10 @@ class TopicDecisionsTest {
     UUID byId = Images.id("a.b_c");
     var decision = decisions.delete(CLUSTER, Requests.delete(named("old"), identified(byId)));
     assertEquals(
-        List.of(new TopicRemoved(Images.id("old")), new TopicRemoved(byId)), decision.records());
+        List.of(
+            new TopicRemovalRecord().topicId(Images.id("old")),
+            new TopicRemovalRecord().topicId(byId)),
+        decision.records());
     decision
         .reply()
         .responses()

@@ -10,14 +10,15 @@ import io.gofka.common.Uuids;
 import io.gofka.metadata.command.FirstUsers;
 import io.gofka.metadata.command.TokenExpiry;
 import io.gofka.metadata.command.UpgradeType;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.ImageUpdate;
-import io.gofka.metadata.record.MetadataRecord;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
@@ -190,18 +191,19 @@ class UserDecisionsTest {
     SortedMap<String, VersionRange> earlier = new TreeMap<>(Features.supported());
     earlier.remove(Features.GOFKA_VERSION);
     var broker =
-        new MetadataRecord.BrokerRegistered(
-            1,
-            "n1",
-            1,
-            Uuids.ZERO,
-            List.of(),
-            Optional.empty(),
-            Optional.empty(),
-            false,
-            false,
-            List.of(),
-            earlier);
+        ToRecord.broker(
+            new BrokerImage(
+                1,
+                "n1",
+                1,
+                Uuids.ZERO,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                false,
+                false,
+                List.of(),
+                earlier));
     apply(new Decision<>(List.of(broker), ""));
 
     assertEquals(ErrorCode.UNSUPPORTED_VERSION, error(() -> createToken("t", 0)));

@@ -11,12 +11,12 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
-import io.gofka.metadata.record.MetadataRecord;
-import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
 import io.gofka.metadata.record.MetadataRecordCodec;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.TopicRecord;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -47,7 +47,8 @@ class MetadataFollowerVerticleTest {
   @Test
   void entriesBecomeTheImageOfThisNode() throws Exception {
     assertEquals(0, feed());
-    assertEquals(3, feed(start(0), data(1, new ClusterCreated("c")), data(2, topic("t"))));
+    assertEquals(
+        3, feed(start(0), data(1, new ClusterRecord().clusterId("c")), data(2, topic("t"))));
     ClusterImage image = image();
     assertEquals(2, image.metadataOffset());
     assertEquals("c", image.clusterId());
@@ -56,9 +57,10 @@ class MetadataFollowerVerticleTest {
 
   @Test
   void entriesThatAreKnownArePassedOver() throws Exception {
-    feed(start(0), data(1, new ClusterCreated("c")));
-    assertEquals(3, feed(start(0), data(1, new ClusterCreated("c")), data(2, topic("t"))));
-    assertEquals(3, feed(data(1, new ClusterCreated("c"))));
+    feed(start(0), data(1, new ClusterRecord().clusterId("c")));
+    assertEquals(
+        3, feed(start(0), data(1, new ClusterRecord().clusterId("c")), data(2, topic("t"))));
+    assertEquals(3, feed(data(1, new ClusterRecord().clusterId("c"))));
     assertEquals(2, image().metadataOffset());
   }
 
@@ -67,14 +69,15 @@ class MetadataFollowerVerticleTest {
     feed(start(0));
     assertThrows(ApiException.class, () -> feed(data(2, topic("t"))));
     assertEquals(0, image().metadataOffset());
-    assertEquals(2, feed(data(1, new ClusterCreated("c"))));
+    assertEquals(2, feed(data(1, new ClusterRecord().clusterId("c"))));
   }
 
   @Test
   void theWholeStateTakesThePlaceOfAllBefore() throws Exception {
-    feed(start(0), data(1, new ClusterCreated("c")), data(2, topic("gone")));
+    feed(start(0), data(1, new ClusterRecord().clusterId("c")), data(2, topic("gone")));
     ClusterImage later =
-        ImageUpdate.apply(ClusterImage.EMPTY, 40, List.of(new ClusterCreated("c"), topic("there")))
+        ImageUpdate.apply(
+                ClusterImage.EMPTY, 40, List.of(new ClusterRecord().clusterId("c"), topic("there")))
             .image();
     MetadataFeed.WholeState state = new MetadataFeed.WholeState(40, MetadataSnapshot.encode(later));
     assertEquals(41, await(bus.request(CommandAddresses.METADATA_FEED, state)));
@@ -102,8 +105,8 @@ class MetadataFollowerVerticleTest {
     return new LogEntry(1, index, LogEntry.Kind.DATA, MetadataRecordCodec.encode(List.of(record)));
   }
 
-  private static TopicCreated topic(String name) {
-    return new TopicCreated(Images.id(name), name);
+  private static TopicRecord topic(String name) {
+    return new TopicRecord().topicId(Images.id(name)).name(name);
   }
 
   private long feed(LogEntry... entries) throws Exception {

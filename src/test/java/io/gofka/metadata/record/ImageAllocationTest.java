@@ -6,7 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
+import io.gofka.protocol.message.MetadataRecord;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class ImageAllocationTest {
       PartitionImage state =
           new PartitionImage(
               old.replicas(), List.of(2), 2, old.leaderEpoch() + 1, old.partitionEpoch() + 1);
-      List<MetadataRecord> records = List.of(new PartitionChanged(topic.id(), index, state));
+      List<MetadataRecord> records = List.of(ToRecord.partitionChange(topic.id(), index, state));
       long before = THREADS.getCurrentThreadAllocatedBytes();
       image = ImageUpdate.apply(image, image.metadataOffset() + 1, records).image();
       best = Math.min(best, THREADS.getCurrentThreadAllocatedBytes() - before);

@@ -1,12 +1,13 @@
 package io.gofka.metadata.record;
 
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
-import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
+import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.TopicRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -19,16 +20,17 @@ public final class Images {
 
   /** A cluster of these brokers, none of them fenced. */
   public static ClusterImage cluster(int... brokerIds) {
-    ClusterImage image = apply(ClusterImage.EMPTY, new ClusterCreated("a-cluster"));
+    ClusterImage image = apply(ClusterImage.EMPTY, new ClusterRecord().clusterId("a-cluster"));
     for (int id : brokerIds) {
       image = apply(image, broker(id, Optional.empty(), false));
     }
     return image;
   }
 
-  public static BrokerRegistered broker(int id, Optional<String> rack, boolean fenced) {
+  public static BrokerRecord broker(int id, Optional<String> rack, boolean fenced) {
     List<Endpoint> endpoints = List.of(new Endpoint("PLAINTEXT", Optional.of("host" + id), 9092));
-    return new BrokerRegistered(id, "n" + id, endpoints, rack, fenced);
+    return ToRecord.broker(
+        new BrokerImage(id, "n" + id, ToRecord.EPOCH_OF_ENTRY, endpoints, rack, fenced));
   }
 
   /** The image with one more topic, whose partitions all have these replicas. */
@@ -36,11 +38,11 @@ public final class Images {
       ClusterImage image, String name, int partitions, Integer... replicas) {
     UUID id = id(name);
     List<MetadataRecord> records = new ArrayList<>();
-    records.add(new TopicCreated(id, name));
+    records.add(new TopicRecord().topicId(id).name(name));
     List<Integer> all = Arrays.asList(replicas);
     for (int i = 0; i < partitions; i++) {
       PartitionImage state = new PartitionImage(all, all, all.get(0), 0, 0);
-      records.add(new PartitionCreated(id, i, state));
+      records.add(ToRecord.partition(id, i, state));
     }
     return apply(image, records.toArray(MetadataRecord[]::new));
   }

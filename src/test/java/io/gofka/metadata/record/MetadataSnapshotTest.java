@@ -7,6 +7,7 @@ import io.gofka.metadata.controller.MetadataStateMachine;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Set;
@@ -63,8 +64,8 @@ class MetadataSnapshotTest {
             created.image(),
             created.image().metadataOffset() + 1,
             List.of(
-                new MetadataRecord.TopicRemoved(Images.id("brief")),
-                new MetadataRecord.TopicRemoved(Images.id("old"))));
+                new TopicRemovalRecord().topicId(Images.id("brief")),
+                new TopicRemovalRecord().topicId(Images.id("old"))));
     ImageChange sum = ImageDifference.sum(before, List.of(created, removed));
     assertEquals(List.of(), sum.changedTopics());
     assertEquals(List.of(Images.id("old")), sum.deletedTopics().stream().map(t -> t.id()).toList());

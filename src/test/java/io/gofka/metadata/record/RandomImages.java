@@ -2,6 +2,7 @@ package io.gofka.metadata.record;
 
 import io.gofka.common.HostPort;
 import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
@@ -11,21 +12,14 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.VersionRange;
-import io.gofka.metadata.record.MetadataRecord.AclAdded;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
-import io.gofka.metadata.record.MetadataRecord.BrokerUnregistered;
-import io.gofka.metadata.record.MetadataRecord.ClientQuotaSet;
-import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.ControllerRegistered;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.NodeIdAssigned;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
-import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
+import io.gofka.protocol.message.TopicRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -90,26 +84,27 @@ final class RandomImages {
     ClusterImage image = ClusterImage.EMPTY;
     List<MetadataRecord> records = new ArrayList<>();
     if (random.nextInt(5) > 0) {
-      records.add(new ClusterCreated("c" + random.nextInt()));
+      records.add(new ClusterRecord().clusterId("c" + random.nextInt()));
     }
-    records.add(new FeatureLevelSet("f0", (short) random.nextInt(3)));
-    records.add(new NodeIdAssigned("gone", 99));
+    records.add(new FeatureLevelRecord().feature("f0").level((short) random.nextInt(3)));
+    records.add(new NodeIdRecord().nodeId("gone").numericId(99));
     for (int id = 1; id <= random.nextInt(4); id++) {
       records.add(
-          new BrokerRegistered(
-              id,
-              "n" + id,
-              random.nextBoolean() ? BrokerRegistered.OF_ENTRY : random.nextInt(50),
-              uuid(),
-              endpoints(),
-              maybe(new HostPort("h" + id, 42069)),
-              maybe("r"),
-              random.nextBoolean(),
-              random.nextBoolean(),
-              List.of(uuid()),
-              features()));
+          ToRecord.broker(
+              new BrokerImage(
+                  id,
+                  "n" + id,
+                  random.nextBoolean() ? ToRecord.EPOCH_OF_ENTRY : random.nextInt(50),
+                  uuid(),
+                  endpoints(),
+                  maybe(new HostPort("h" + id, 42069)),
+                  maybe("r"),
+                  random.nextBoolean(),
+                  random.nextBoolean(),
+                  List.of(uuid()),
+                  features())));
       records.add(
-          new ControllerRegistered(
+          ToRecord.controller(
               new ControllerImage(
                   id,
                   "n" + id,
@@ -120,29 +115,29 @@ final class RandomImages {
     }
     for (int i = 0; i < random.nextInt(5); i++) {
       UUID topic = uuid();
-      records.add(new TopicCreated(topic, "t" + i));
+      records.add(new TopicRecord().topicId(topic).name("t" + i));
       for (int p = 0; p < random.nextInt(70); p++) {
-        records.add(new PartitionCreated(topic, p, partition()));
+        records.add(ToRecord.partition(topic, p, partition()));
       }
-      records.add(new ConfigSet(ConfigResource.topic("t" + i), "k", Optional.of("v")));
+      records.add(ToRecord.config(ConfigResource.topic("t" + i), "k", Optional.of("v")));
     }
     if (random.nextBoolean()) {
-      records.add(new ProducerIdsAllocated(1, 1 + random.nextInt(9_000)));
+      records.add(new ProducerIdsRecord().brokerId(1).nextProducerId(1 + random.nextInt(9_000)));
     }
     TreeMap<String, Optional<String>> names = new TreeMap<>();
     names.put("user", maybe("u"));
     records.add(
-        new ClientQuotaSet(
+        ToRecord.quota(
             new QuotaEntity(names), "producer_byte_rate", Optional.of(random.nextDouble())));
     records.add(
-        new ScramCredentialSet(
+        ToRecord.credential(
             new ScramCredentialImage(
                 new ScramCredentialImage.Key("u", (byte) 1), "c2FsdA", "a2V5", "a2V5", 4096)));
     records.add(
-        new MetadataRecord.DelegationTokenSet(
+        ToRecord.token(
             new DelegationTokenImage("t", "f", "User:o", "User:q", List.of("User:r"), 1, 2, 3)));
     records.add(
-        new AclAdded(
+        ToRecord.acl(
             new AclImage(uuid(), (byte) 2, "t", (byte) 3, "User:u", "*", (byte) 3, (byte) 3)));
     image = ImageUpdate.apply(image, 5 + random.nextInt(50), records).image();
     return changed(image);
@@ -156,10 +151,12 @@ final class RandomImages {
         .forEach(
             broker -> {
               switch (random.nextInt(4)) {
-                case 0 -> records.add(new BrokerUnregistered(broker.id(), broker.epoch()));
-                case 1 ->
+                case 0 ->
                     records.add(
-                        new BrokerChanged(broker.id(), broker.epoch(), random.nextBoolean(), true));
+                        new BrokerRemovalRecord()
+                            .brokerId(broker.id())
+                            .brokerEpoch(broker.epoch()));
+                case 1 -> records.add(ToRecord.brokerChange(broker, random.nextBoolean(), true));
                 default -> {
                   // As it is.
                 }

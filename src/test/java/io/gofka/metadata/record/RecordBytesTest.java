@@ -18,36 +18,32 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.metadata.image.VersionRange;
-import io.gofka.metadata.record.MetadataRecord.AclAdded;
-import io.gofka.metadata.record.MetadataRecord.AclRemoved;
-import io.gofka.metadata.record.MetadataRecord.BrokerChanged;
-import io.gofka.metadata.record.MetadataRecord.BrokerRegistered;
-import io.gofka.metadata.record.MetadataRecord.BrokerUnregistered;
-import io.gofka.metadata.record.MetadataRecord.ClientQuotaSet;
-import io.gofka.metadata.record.MetadataRecord.ClusterCreated;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
-import io.gofka.metadata.record.MetadataRecord.ControllerRegistered;
-import io.gofka.metadata.record.MetadataRecord.DelegationTokenRemoved;
-import io.gofka.metadata.record.MetadataRecord.DelegationTokenSet;
-import io.gofka.metadata.record.MetadataRecord.FeatureLevelSet;
-import io.gofka.metadata.record.MetadataRecord.NodeIdAssigned;
-import io.gofka.metadata.record.MetadataRecord.PartitionChanged;
-import io.gofka.metadata.record.MetadataRecord.PartitionCreated;
-import io.gofka.metadata.record.MetadataRecord.ProducerIdsAllocated;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialRemoved;
-import io.gofka.metadata.record.MetadataRecord.ScramCredentialSet;
-import io.gofka.metadata.record.MetadataRecord.TopicCreated;
-import io.gofka.metadata.record.MetadataRecord.TopicRemoved;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.AclRemovalRecord;
+import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.DelegationTokenRemovalRecord;
+import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.NodeIdRecord;
+import io.gofka.protocol.message.ProducerIdsRecord;
+import io.gofka.protocol.message.ScramCredentialRemovalRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -115,52 +111,54 @@ class RecordBytesTest {
   /** Records that add to an empty image, in an order in which they fit. */
   private static List<Arguments> additions() {
     return List.of(
-        arguments("cluster", new ClusterCreated("c")),
-        arguments("feature", new FeatureLevelSet("a", (short) 2)),
-        arguments("node-id", new NodeIdAssigned("n9", 9)),
-        arguments(
-            "broker",
-            new BrokerRegistered(
-                1,
-                "n1",
-                77,
-                BROKER.incarnationId(),
-                ENDPOINTS,
-                ADDRESS,
-                Optional.of("r"),
-                false,
-                true,
-                BROKER.logDirs(),
-                FEATURES)),
+        arguments("cluster", new ClusterRecord().clusterId("c")),
+        arguments("feature", new FeatureLevelRecord().feature("a").level((short) 2)),
+        arguments("node-id", new NodeIdRecord().nodeId("n9").numericId(9)),
+        arguments("broker", ToRecord.broker(BROKER)),
         arguments("broker.plain", Images.broker(2, Optional.empty(), true)),
-        arguments("controller", new ControllerRegistered(CONTROLLER)),
-        arguments("controller.plain", new ControllerRegistered(PLAIN_CONTROLLER)),
-        arguments("topic", new TopicCreated(TOPIC, "t")),
-        arguments("partition", new PartitionCreated(TOPIC, 0, PARTITION)),
-        arguments("partition.plain", new PartitionCreated(TOPIC, 1, PLAIN_PARTITION)),
-        arguments("config", new ConfigSet(ConfigResource.topic("t"), "k", Optional.of("v"))),
-        arguments("config.empty", new ConfigSet(ConfigResource.ALL_BROKERS, "k", Optional.of(""))),
-        arguments("producer-ids", new ProducerIdsAllocated(1, 2_000)),
-        arguments("quota", new ClientQuotaSet(ENTITY, "k", Optional.of(1.5))),
-        arguments("credential", new ScramCredentialSet(CREDENTIAL)),
-        arguments("token", new DelegationTokenSet(TOKEN)),
-        arguments("acl", new AclAdded(ACL)));
+        arguments("controller", ToRecord.controller(CONTROLLER)),
+        arguments("controller.plain", ToRecord.controller(PLAIN_CONTROLLER)),
+        arguments("topic", new TopicRecord().topicId(TOPIC).name("t")),
+        arguments("partition", ToRecord.partition(TOPIC, 0, PARTITION)),
+        arguments("partition.plain", ToRecord.partition(TOPIC, 1, PLAIN_PARTITION)),
+        arguments("config", ToRecord.config(ConfigResource.topic("t"), "k", Optional.of("v"))),
+        arguments(
+            "config.empty", ToRecord.config(ConfigResource.ALL_BROKERS, "k", Optional.of(""))),
+        arguments("producer-ids", new ProducerIdsRecord().brokerId(1).nextProducerId(2_000)),
+        arguments("quota", ToRecord.quota(ENTITY, "k", Optional.of(1.5))),
+        arguments("credential", ToRecord.credential(CREDENTIAL)),
+        arguments("token", ToRecord.token(TOKEN)),
+        arguments("acl", ToRecord.acl(ACL)));
   }
 
   private static List<Arguments> changes() {
     return List.of(
-        arguments("feature.removed", new FeatureLevelSet("a", (short) 0)),
-        arguments("broker.fenced", new BrokerChanged(1, 77, true, false)),
-        arguments("broker.stopping", new BrokerChanged(1, 77, false, true)),
-        arguments("broker.removed", new BrokerUnregistered(1, 77)),
-        arguments("partition.changed", new PartitionChanged(TOPIC, 1, PARTITION)),
-        arguments("partition.changed.plain", new PartitionChanged(TOPIC, 1, PLAIN_PARTITION)),
-        arguments("topic.removed", new TopicRemoved(TOPIC)),
-        arguments("config.removed", new ConfigSet(ConfigResource.broker(1), "k", Optional.empty())),
-        arguments("quota.removed", new ClientQuotaSet(ENTITY, "k", Optional.empty())),
-        arguments("credential.removed", new ScramCredentialRemoved(CREDENTIAL.key())),
-        arguments("token.removed", new DelegationTokenRemoved("t")),
-        arguments("acl.removed", new AclRemoved(ACL.id())));
+        arguments("feature.removed", new FeatureLevelRecord().feature("a").level((short) 0)),
+        arguments(
+            "broker.fenced",
+            new BrokerChangeRecord()
+                .brokerId(1)
+                .brokerEpoch(77)
+                .fenced(true)
+                .inControlledShutdown(false)),
+        arguments(
+            "broker.stopping",
+            new BrokerChangeRecord()
+                .brokerId(1)
+                .brokerEpoch(77)
+                .fenced(false)
+                .inControlledShutdown(true)),
+        arguments("broker.removed", new BrokerRemovalRecord().brokerId(1).brokerEpoch(77)),
+        arguments("partition.changed", ToRecord.partitionChange(TOPIC, 1, PARTITION)),
+        arguments("partition.changed.plain", ToRecord.partitionChange(TOPIC, 1, PLAIN_PARTITION)),
+        arguments("topic.removed", new TopicRemovalRecord().topicId(TOPIC)),
+        arguments(
+            "config.removed", ToRecord.config(ConfigResource.broker(1), "k", Optional.empty())),
+        arguments("quota.removed", ToRecord.quota(ENTITY, "k", Optional.empty())),
+        arguments(
+            "credential.removed", new ScramCredentialRemovalRecord().user("u").mechanism((byte) 2)),
+        arguments("token.removed", new DelegationTokenRemovalRecord().id("t")),
+        arguments("acl.removed", new AclRemovalRecord().id(ACL.id())));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -169,6 +167,15 @@ class RecordBytesTest {
     ByteBuf written = MetadataRecordCodec.encode(List.of(record));
     assertEquals(ReleasedBytes.hex("record." + name), ByteBufUtil.hexDump(written));
     assertEquals(List.of(record), MetadataRecordCodec.decode(ReleasedBytes.of("record." + name)));
+  }
+
+  @Test
+  void everyKindOfRecordHasAnExample() {
+    assertEquals(
+        Set.of(MetadataRecord.class.getPermittedSubclasses()),
+        Stream.concat(additions().stream(), changes().stream())
+            .map(example -> example.get()[1].getClass())
+            .collect(Collectors.toSet()));
   }
 
   @Test
@@ -198,6 +205,24 @@ class RecordBytesTest {
     assertEquals(Map.of(CREDENTIAL.key(), CREDENTIAL), image.scramCredentials());
     assertEquals(Map.of("t", TOKEN), image.delegationTokens());
     assertEquals(Map.of(ACL.id(), ACL), image.acls());
+  }
+
+  @Test
+  void imageSharesNoListWithItsRecords() throws ReflectiveOperationException {
+    List<MetadataRecord> records = MetadataRecordCodec.decode(ReleasedBytes.of("snapshot"));
+    records.addAll(MetadataRecordCodec.decode(ReleasedBytes.of("record.partition.changed")));
+    ClusterImage image = ImageUpdate.apply(ClusterImage.EMPTY, INDEX, records).image();
+    ByteBuf before = MetadataSnapshot.encode(image);
+    for (MetadataRecord record : records) {
+      for (Method getter : record.getClass().getMethods()) {
+        if (getter.getReturnType() == List.class
+            && getter.invoke(record) instanceof List<?> list
+            && !list.isEmpty()) {
+          list.clear();
+        }
+      }
+    }
+    assertEquals(before, MetadataSnapshot.encode(image));
   }
 
   @ParameterizedTest

@@ -2,7 +2,7 @@ package io.gofka.node.config;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.gofka.metadata.record.MetadataRecord;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.AbsentSettings;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerConfigs;
@@ -70,6 +70,6 @@ class SecretsTest {
     if (BrokerConfigs.check(name, SECRET).isEmpty()) {
       assertHidden(ConfigDescriptions.describe(broker, Map.of(), BrokerConfig.of(secret)));
     }
-    assertHidden(new MetadataRecord.ConfigSet(broker, name, Optional.of(SECRET)));
+    assertHidden(ToRecord.config(broker, name, Optional.of(SECRET)));
   }
 }

@@ -9,7 +9,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.record.ImageUpdate;
-import io.gofka.metadata.record.MetadataRecord.ConfigSet;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.node.EventLoops;
 import io.gofka.node.Stages;
 import io.gofka.node.login.SaslListeners;
@@ -59,7 +59,7 @@ class BrokerListenersTest {
         ImageUpdate.apply(
             ClusterImage.EMPTY,
             1,
-            List.of(new ConfigSet(broker, "listeners", Optional.of("PLAINTEXT://127.0.0.2:0"))));
+            List.of(ToRecord.config(broker, "listeners", Optional.of("PLAINTEXT://127.0.0.2:0"))));
     new TestLoop(vertx)
         .run(
             () ->

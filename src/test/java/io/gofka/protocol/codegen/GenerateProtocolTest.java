@@ -176,6 +176,25 @@ class GenerateProtocolTest {
     assertEquals("two schemas describe Tree", e.getMessage());
   }
 
+  @Test
+  void metadataRecordNeedsAnApiKeyOfItsOwn() throws Exception {
+    Path schemas = Files.createDirectories(folder.resolve("schemas"));
+    String record =
+        """
+        { "type": "metadata", "name": "OneRecord", "apiKey": 3,
+          "validVersions": "0", "flexibleVersions": "0+", "fields": [] }
+        """;
+    Files.writeString(schemas.resolve("OneRecord.json"), record);
+    Path file = schemas.resolve("OtherRecord.json");
+    String other = record.replace("One", "Other");
+    Files.writeString(file, other);
+    SchemaException e = assertThrows(SchemaException.class, () -> generate(schemas));
+    assertEquals("two metadata records with API key 3", e.getMessage());
+    Files.writeString(file, other.replace("\"apiKey\": 3,", ""));
+    e = assertThrows(SchemaException.class, () -> generate(schemas));
+    assertEquals("OtherRecord is a metadata record without an API key", e.getMessage());
+  }
+
   private Path generate(Path schemas) throws Exception {
     Path output = folder.resolve("generated");
     GenerateProtocol.main(new String[] {schemas.toString(), output.toString()});

@@ -1,0 +1,151 @@
+package io.gofka.metadata.record;
+
+import io.gofka.common.HostPort;
+import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.ControllerImage;
+import io.gofka.metadata.image.DelegationTokenImage;
+import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.QuotaEntity;
+import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.metadata.image.VersionRange;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.AclRecord;
+import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.BrokerRecord.BrokerRecordFeature;
+import io.gofka.protocol.message.ClientQuotaRecord;
+import io.gofka.protocol.message.ConfigRecord;
+import io.gofka.protocol.message.ControllerRecord;
+import io.gofka.protocol.message.ControllerRecord.ControllerRecordFeature;
+import io.gofka.protocol.message.DelegationTokenRecord;
+import io.gofka.protocol.message.PartitionChangeRecord;
+import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.ScramCredentialRecord;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * Builds parts of the image from records. Their constructors copy every list, so the image shares
+ * nothing mutable with a record, and throw {@link IllegalArgumentException} for impossible values.
+ */
+public final class ToImage {
+  private ToImage() {}
+
+  static PartitionImage partition(PartitionRecord record) {
+    return new PartitionImage(
+        record.replicas(),
+        record.isr(),
+        record.elr(),
+        record.lastKnownElr(),
+        record.leader(),
+        record.leaderEpoch(),
+        record.partitionEpoch(),
+        record.addingReplicas(),
+        record.removingReplicas(),
+        LeaderRecoveryState.of(record.leaderRecoveryState()));
+  }
+
+  static PartitionImage partition(PartitionChangeRecord record) {
+    return new PartitionImage(
+        record.replicas(),
+        record.isr(),
+        record.elr(),
+        record.lastKnownElr(),
+        record.leader(),
+        record.leaderEpoch(),
+        record.partitionEpoch(),
+        record.addingReplicas(),
+        record.removingReplicas(),
+        LeaderRecoveryState.of(record.leaderRecoveryState()));
+  }
+
+  /**
+   * @param index of the entry with the record
+   */
+  static BrokerImage broker(BrokerRecord record, long index) {
+    SortedMap<String, VersionRange> features = new TreeMap<>();
+    for (BrokerRecordFeature feature : record.features()) {
+      features.put(feature.name(), new VersionRange(feature.minLevel(), feature.maxLevel()));
+    }
+    return new BrokerImage(
+        record.brokerId(),
+        record.nodeId(),
+        record.epoch() == ToRecord.EPOCH_OF_ENTRY ? index : record.epoch(),
+        record.incarnationId(),
+        record.endpoints().stream()
+            .map(at -> new Endpoint(at.listener(), Optional.ofNullable(at.host()), at.port()))
+            .toList(),
+        address(record.host(), record.port()),
+        Optional.ofNullable(record.rack()),
+        record.fenced(),
+        record.inControlledShutdown(),
+        record.logDirs(),
+        features);
+  }
+
+  static ControllerImage controller(ControllerRecord record) {
+    SortedMap<String, VersionRange> features = new TreeMap<>();
+    for (ControllerRecordFeature feature : record.features()) {
+      features.put(feature.name(), new VersionRange(feature.minLevel(), feature.maxLevel()));
+    }
+    return new ControllerImage(
+        record.controllerId(),
+        record.nodeId(),
+        record.incarnationId(),
+        record.endpoints().stream()
+            .map(at -> new Endpoint(at.listener(), Optional.ofNullable(at.host()), at.port()))
+            .toList(),
+        address(record.host(), record.port()),
+        features);
+  }
+
+  private static Optional<HostPort> address(String host, int port) {
+    return host == null ? Optional.empty() : Optional.of(new HostPort(host, port));
+  }
+
+  public static ConfigResource resource(ConfigRecord record) {
+    return new ConfigResource(ConfigResource.Type.of(record.resourceType()), record.resourceName());
+  }
+
+  static QuotaEntity entity(ClientQuotaRecord record) {
+    SortedMap<String, Optional<String>> names = new TreeMap<>();
+    record.entity().forEach(name -> names.put(name.kind(), Optional.ofNullable(name.name())));
+    return new QuotaEntity(names);
+  }
+
+  static ScramCredentialImage credential(ScramCredentialRecord record) {
+    return new ScramCredentialImage(
+        new ScramCredentialImage.Key(record.user(), record.mechanism()),
+        record.salt(),
+        record.storedKey(),
+        record.serverKey(),
+        record.iterations());
+  }
+
+  public static DelegationTokenImage token(DelegationTokenRecord record) {
+    return new DelegationTokenImage(
+        record.id(),
+        record.fingerprint(),
+        record.owner(),
+        record.requester(),
+        record.renewers(),
+        record.issuedMs(),
+        record.expiresMs(),
+        record.maxMs());
+  }
+
+  static AclImage acl(AclRecord record) {
+    return new AclImage(
+        record.id(),
+        record.resourceType(),
+        record.resourceName(),
+        record.patternType(),
+        record.principal(),
+        record.host(),
+        record.operation(),
+        record.permissionType());
+  }
+}

@@ -1,0 +1,206 @@
+package io.gofka.metadata.record;
+
+import io.gofka.common.HostPort;
+import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.ControllerImage;
+import io.gofka.metadata.image.DelegationTokenImage;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.QuotaEntity;
+import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.AclRecord;
+import io.gofka.protocol.message.BrokerChangeRecord;
+import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.BrokerRecord.BrokerRecordEndpoint;
+import io.gofka.protocol.message.BrokerRecord.BrokerRecordFeature;
+import io.gofka.protocol.message.ClientQuotaRecord;
+import io.gofka.protocol.message.ClientQuotaRecord.ClientQuotaRecordName;
+import io.gofka.protocol.message.ConfigRecord;
+import io.gofka.protocol.message.ControllerRecord;
+import io.gofka.protocol.message.ControllerRecord.ControllerRecordEndpoint;
+import io.gofka.protocol.message.ControllerRecord.ControllerRecordFeature;
+import io.gofka.protocol.message.DelegationTokenRecord;
+import io.gofka.protocol.message.PartitionChangeRecord;
+import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.ScramCredentialRecord;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * Builds the records that hold a part of the image, for decisions and snapshots. Records with only
+ * plain fields are built where they are needed.
+ */
+public final class ToRecord {
+  /** As the epoch of a broker: the index of the entry with its record. Never in snapshots. */
+  public static final long EPOCH_OF_ENTRY = -1;
+
+  private ToRecord() {}
+
+  public static PartitionRecord partition(UUID topicId, int partition, PartitionImage state) {
+    return new PartitionRecord()
+        .topicId(topicId)
+        .partition(partition)
+        .replicas(state.replicas())
+        .isr(state.isr())
+        .elr(state.elr())
+        .lastKnownElr(state.lastKnownElr())
+        .leader(state.leader())
+        .leaderEpoch(state.leaderEpoch())
+        .partitionEpoch(state.partitionEpoch())
+        .addingReplicas(state.addingReplicas())
+        .removingReplicas(state.removingReplicas())
+        .leaderRecoveryState(state.leaderRecoveryState().code());
+  }
+
+  public static PartitionChangeRecord partitionChange(
+      UUID topicId, int partition, PartitionImage state) {
+    return new PartitionChangeRecord()
+        .topicId(topicId)
+        .partition(partition)
+        .replicas(state.replicas())
+        .isr(state.isr())
+        .elr(state.elr())
+        .lastKnownElr(state.lastKnownElr())
+        .leader(state.leader())
+        .leaderEpoch(state.leaderEpoch())
+        .partitionEpoch(state.partitionEpoch())
+        .addingReplicas(state.addingReplicas())
+        .removingReplicas(state.removingReplicas())
+        .leaderRecoveryState(state.leaderRecoveryState().code());
+  }
+
+  public static BrokerRecord broker(BrokerImage broker) {
+    List<BrokerRecordEndpoint> endpoints = new ArrayList<>();
+    for (Endpoint at : broker.endpoints()) {
+      endpoints.add(
+          new BrokerRecordEndpoint()
+              .listener(at.listener())
+              .host(at.host().orElse(null))
+              .port(at.port()));
+    }
+    List<BrokerRecordFeature> features = new ArrayList<>();
+    for (var feature : broker.features().entrySet()) {
+      features.add(
+          new BrokerRecordFeature()
+              .name(feature.getKey())
+              .minLevel(feature.getValue().min())
+              .maxLevel(feature.getValue().max()));
+    }
+    return new BrokerRecord()
+        .brokerId(broker.id())
+        .nodeId(broker.nodeId())
+        .epoch(broker.epoch())
+        .incarnationId(broker.incarnationId())
+        .endpoints(endpoints)
+        .host(broker.address().map(HostPort::host).orElse(null))
+        .port(broker.address().map(HostPort::port).orElse(0))
+        .rack(broker.rack().orElse(null))
+        .fenced(broker.fenced())
+        .inControlledShutdown(broker.inControlledShutdown())
+        .logDirs(broker.logDirs())
+        .features(features);
+  }
+
+  /** The record that gives this registration of a broker another state. */
+  public static BrokerChangeRecord brokerChange(
+      BrokerImage broker, boolean fenced, boolean inControlledShutdown) {
+    return new BrokerChangeRecord()
+        .brokerId(broker.id())
+        .brokerEpoch(broker.epoch())
+        .fenced(fenced)
+        .inControlledShutdown(inControlledShutdown);
+  }
+
+  public static ControllerRecord controller(ControllerImage controller) {
+    List<ControllerRecordEndpoint> endpoints = new ArrayList<>();
+    for (Endpoint at : controller.endpoints()) {
+      endpoints.add(
+          new ControllerRecordEndpoint()
+              .listener(at.listener())
+              .host(at.host().orElse(null))
+              .port(at.port()));
+    }
+    List<ControllerRecordFeature> features = new ArrayList<>();
+    for (var feature : controller.features().entrySet()) {
+      features.add(
+          new ControllerRecordFeature()
+              .name(feature.getKey())
+              .minLevel(feature.getValue().min())
+              .maxLevel(feature.getValue().max()));
+    }
+    return new ControllerRecord()
+        .controllerId(controller.id())
+        .nodeId(controller.nodeId())
+        .incarnationId(controller.incarnationId())
+        .endpoints(endpoints)
+        .host(controller.address().map(HostPort::host).orElse(null))
+        .port(controller.address().map(HostPort::port).orElse(0))
+        .features(features);
+  }
+
+  /**
+   * @param value empty to remove the override
+   */
+  public static ConfigRecord config(ConfigResource resource, String key, Optional<String> value) {
+    return new ConfigRecord()
+        .resourceType(resource.type().code())
+        .resourceName(resource.name())
+        .key(key)
+        .value(value.orElse(null));
+  }
+
+  /**
+   * @param value empty to remove the quota
+   */
+  public static ClientQuotaRecord quota(QuotaEntity entity, String key, Optional<Double> value) {
+    List<ClientQuotaRecordName> names = new ArrayList<>();
+    entity
+        .names()
+        .forEach(
+            (kind, name) ->
+                names.add(new ClientQuotaRecordName().kind(kind).name(name.orElse(null))));
+    return new ClientQuotaRecord()
+        .entity(names)
+        .key(key)
+        .value(value.orElse(0.0))
+        .removed(value.isEmpty());
+  }
+
+  public static ScramCredentialRecord credential(ScramCredentialImage credential) {
+    return new ScramCredentialRecord()
+        .user(credential.key().user())
+        .mechanism(credential.key().mechanism())
+        .salt(credential.salt())
+        .storedKey(credential.storedKey())
+        .serverKey(credential.serverKey())
+        .iterations(credential.iterations());
+  }
+
+  public static DelegationTokenRecord token(DelegationTokenImage token) {
+    return new DelegationTokenRecord()
+        .id(token.id())
+        .fingerprint(token.fingerprint())
+        .owner(token.owner())
+        .requester(token.requester())
+        .renewers(token.renewers())
+        .issuedMs(token.issuedMs())
+        .expiresMs(token.expiresMs())
+        .maxMs(token.maxMs());
+  }
+
+  public static AclRecord acl(AclImage acl) {
+    return new AclRecord()
+        .id(acl.id())
+        .resourceType(acl.resourceType())
+        .resourceName(acl.resourceName())
+        .patternType(acl.patternType())
+        .principal(acl.principal())
+        .host(acl.host())
+        .operation(acl.operation())
+        .permissionType(acl.permissionType());
+  }
+}

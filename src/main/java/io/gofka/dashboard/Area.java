@@ -21,7 +21,7 @@ public interface Area {
   }
 
   /** What each node tells the node whose page is open. */
-  default List<ReportSource> sources() {
+  default List<ReportSource<?>> sources() {
     return List.of();
   }
 

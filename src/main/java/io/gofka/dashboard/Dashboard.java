@@ -121,6 +121,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     if (loaded == null) {
       loaded =
           classes("io.vertx.core.json.jackson.DatabindCodec")
+              .compose(done -> classes("io.gofka.dashboard.cluster.RecordJson"))
               .map(
                   done ->
                       DashboardShell.start(

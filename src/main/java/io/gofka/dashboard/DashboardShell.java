@@ -7,7 +7,6 @@ import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.dashboard.cluster.NodeLinks;
-import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
@@ -71,8 +70,7 @@ final class DashboardShell {
       LoginsShell logins) {
     DashboardShell dashboard =
         new DashboardShell(vertx, bus, shards, settings, links, memory, extension, logins);
-    dashboard.cluster.start(
-        dashboard.all(Area::sources, ReportSource.class), dashboard.all(Area::calls, Call.class));
+    dashboard.cluster.start(dashboard.all(Area::sources), dashboard.all(Area::calls));
     return dashboard;
   }
 
@@ -88,15 +86,15 @@ final class DashboardShell {
         .onComplete(done -> clients.close());
   }
 
-  private <T> List<T> all(Function<Area, List<T>> kind, Class<T> type) {
-    return areas.stream().flatMap(area -> kind.apply(area).stream()).map(type::cast).toList();
+  private <T> List<T> all(Function<Area, List<T>> kind) {
+    return areas.stream().flatMap(area -> kind.apply(area).stream()).toList();
   }
 
   /** What answers the requests of browsers. */
   Router router() {
-    List<ViewType> views = all(Area::views, ViewType.class);
+    List<ViewType> views = all(Area::views);
     Rights rights = new Rights(settings.commands());
-    List<Call> calls = new ArrayList<>(all(Area::calls, Call.class));
+    List<Call> calls = new ArrayList<>(all(Area::calls));
     calls.add(Me.call(settings));
     return Site.router(
         vertx,

@@ -8,6 +8,7 @@ import io.gofka.broker.network.MeasureTraffic;
 import io.gofka.broker.network.MeasureTraffic.Latency;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.dashboard.area.figures.FiguresArea;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.metadata.image.ImageAddresses;
@@ -49,7 +50,7 @@ class ReportedFiguresTest {
   private static Vertx vertx;
   private static TestLoop page;
   private static TestCluster cluster;
-  private static List<ReportSource> sources;
+  private static List<ReportSource<?>> sources;
 
   @BeforeAll
   static void start() throws Exception {
@@ -102,9 +103,12 @@ class ReportedFiguresTest {
     if (!cluster.nodes.containsKey(self)) {
       cluster.node(self, cluster.image.nodeIds().get(self), Set.of(), new JsonObject());
     }
-    ReportSource source =
-        sources.stream().filter(each -> each.section().equals(section)).findFirst().orElseThrow();
-    return page.run(() -> source.read(interest));
+    ReportSource<?> source =
+        sources.stream()
+            .filter(each -> each.section().name().equals(section))
+            .findFirst()
+            .orElseThrow();
+    return page.run(() -> source.read(interest).map(RecordJson::of));
   }
 
   /** Reads the section until it is as expected. */

@@ -54,7 +54,7 @@ public final class ChaosArea implements Area {
   }
 
   @Override
-  public List<ReportSource> sources() {
+  public List<ReportSource<?>> sources() {
     return List.of(new FaultSource(faults), new ChaosSource(faults), new StorySource(stories));
   }
 

@@ -2,14 +2,15 @@ package io.gofka.chaos.area;
 
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /** The section {@code chaos} of this node's report: what may be broken from here. */
-final class ChaosSource implements ReportSource {
-  private static final String SECTION = "chaos";
+final class ChaosSource implements ReportSource<JsonObject> {
+  private static final Section<JsonObject> SECTION = new Section<>("chaos") {};
 
   private final JsonObject content;
 
@@ -21,7 +22,7 @@ final class ChaosSource implements ReportSource {
   }
 
   @Override
-  public String section() {
+  public Section<JsonObject> section() {
     return SECTION;
   }
 

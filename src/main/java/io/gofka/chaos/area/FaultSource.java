@@ -1,12 +1,13 @@
 package io.gofka.chaos.area;
 
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
 /** The section {@code faults} of this node's report. */
-final class FaultSource implements ReportSource {
-  static final String SECTION = "faults";
+final class FaultSource implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("faults") {};
 
   private final FaultsShell faults;
 
@@ -15,7 +16,7 @@ final class FaultSource implements ReportSource {
   }
 
   @Override
-  public String section() {
+  public Section<JsonObject> section() {
     return SECTION;
   }
 

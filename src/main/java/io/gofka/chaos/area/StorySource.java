@@ -2,6 +2,7 @@ package io.gofka.chaos.area;
 
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -10,8 +11,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /** The section {@code stories} of this node's report: the stories that it writes. */
-final class StorySource implements ReportSource {
-  private static final String SECTION = "stories";
+final class StorySource implements ReportSource<JsonObject> {
+  private static final Section<JsonObject> SECTION = new Section<>("stories") {};
 
   private final StoriesShell stories;
 
@@ -20,7 +21,7 @@ final class StorySource implements ReportSource {
   }
 
   @Override
-  public String section() {
+  public Section<JsonObject> section() {
     return SECTION;
   }
 

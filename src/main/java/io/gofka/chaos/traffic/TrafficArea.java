@@ -8,6 +8,7 @@ import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
@@ -20,7 +21,7 @@ import java.util.stream.Stream;
 
 /** Producers and consumers that this node runs for show and for tests. */
 public final class TrafficArea implements Area {
-  static final String SECTION = "clients";
+  static final Section<JsonObject> SECTION = new Section<>("clients") {};
 
   private static final long TICK_MS = 1_000;
 
@@ -95,11 +96,11 @@ public final class TrafficArea implements Area {
   }
 
   @Override
-  public List<ReportSource> sources() {
+  public List<ReportSource<?>> sources() {
     return List.of(
-        new ReportSource() {
+        new ReportSource<JsonObject>() {
           @Override
-          public String section() {
+          public Section<JsonObject> section() {
             return SECTION;
           }
 

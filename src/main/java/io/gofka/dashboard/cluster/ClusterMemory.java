@@ -7,6 +7,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -27,7 +28,7 @@ public final class ClusterMemory {
   private final EventLog log = new EventLog();
   private final MetadataEvents metadata = new MetadataEvents(log);
   private final Deque<Past> images = new ArrayDeque<>();
-  private final TreeMap<Long, ClusterEvent> told = new TreeMap<>();
+  private final TreeMap<Long, ReportedEvents.Event> told = new TreeMap<>();
   private int partitions;
   private long sinceMs;
 
@@ -101,24 +102,20 @@ public final class ClusterMemory {
   void tell(
       long atMs, ClusterEvent.Type type, ClusterEvent.Level level, String text, JsonObject about) {
     long number = log.add(atMs, type, level, text, about);
-    told.put(number, new ClusterEvent(number, atMs, type, level, text, about));
+    told.put(
+        number, ReportedEvents.Event.of(new ClusterEvent(number, atMs, type, level, text, about)));
     if (told.size() > MOST_TOLD) {
       told.pollFirstEntry();
     }
   }
 
-  /** The section {@code events} of this node's report: {@code {since, told: {number: event}}}. */
-  JsonObject report() {
-    JsonObject events = new JsonObject();
-    told.forEach((number, event) -> events.put(number.toString(), EventLog.write(event)));
-    return new JsonObject().put("since", sinceMs).put("told", events);
+  ReportedEvents report() {
+    return new ReportedEvents(Optional.of(sinceMs), new TreeMap<>(told));
   }
 
   /** Takes what only another node knows from its report. */
-  void hear(String nodeId, JsonObject section) {
-    section
-        .getJsonObject("told", new JsonObject())
-        .forEach(entry -> log.hear(nodeId, entry.getKey(), (JsonObject) entry.getValue()));
+  void hear(String nodeId, ReportedEvents events) {
+    events.told().forEach((number, event) -> log.hear(nodeId, number, event.asClusterEvent()));
   }
 
   /** Takes events from before this node's start from another node, the oldest first. */

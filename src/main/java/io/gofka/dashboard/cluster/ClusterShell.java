@@ -90,8 +90,8 @@ public final class ClusterShell implements Cluster {
    * @param reporting the sections of this node's report
    * @param answering what other nodes may ask this one
    */
-  public void start(List<ReportSource> reporting, List<Call> answering) {
-    List<ReportSource> all = new ArrayList<>(reporting);
+  public void start(List<ReportSource<?>> reporting, List<Call> answering) {
+    List<ReportSource<?>> all = new ArrayList<>(reporting);
     all.add(new VisualizerSource(bus));
     all.add(new EventSource(memory));
     own = new OwnReportShell(vertx, all);
@@ -180,10 +180,10 @@ public final class ClusterShell implements Cluster {
   }
 
   /** What only another node knows; and what happened before this one's start. */
-  private void hearEvents(String nodeId, JsonObject report) {
-    JsonObject section = report.getJsonObject(EventSource.SECTION, new JsonObject());
-    memory.hear(nodeId, section);
-    long since = section.getLong("since", Long.MAX_VALUE);
+  private void hearEvents(String nodeId, Report report) {
+    ReportedEvents events = report.section(EventSource.SECTION);
+    memory.hear(nodeId, events);
+    long since = events.since().orElse(Long.MAX_VALUE);
     if (since < memory.sinceMs() - SECOND_MS && !askingForEvents) {
       askingForEvents = true;
       ask(nodeId, "events", new JsonObject().put("before", memory.sinceMs()))
@@ -324,7 +324,7 @@ public final class ClusterShell implements Cluster {
         address.isEmpty()
             ? Optional.of("it accepts no connections from other nodes")
             : node.flatMap(followed -> followed.lost(Clock.SYSTEM.nowMs())),
-        node.map(FollowedNode::report).orElseGet(JsonObject::new));
+        node.map(FollowedNode::report).orElseGet(Report::new));
   }
 
   private Map<String, HostPort> otherAddresses() {

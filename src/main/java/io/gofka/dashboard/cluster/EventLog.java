@@ -44,12 +44,12 @@ final class EventLog {
   }
 
   /** Adds what another node has told, unless it is known. */
-  void hear(String nodeId, String number, JsonObject told) {
+  void hear(String nodeId, long number, ClusterEvent event) {
     if (heard.size() > 4 * MOST) {
       heard.clear(); // What is still in the log is recognised below.
     }
     if (heard.add(nodeId + '/' + number)) {
-      ClusterEvent event = read(0, told);
+
       boolean known =
           events.values().stream()
               .anyMatch(other -> other.atMs() == event.atMs() && other.text().equals(event.text()));
@@ -73,34 +73,5 @@ final class EventLog {
 
   List<ClusterEvent> all() {
     return List.copyOf(events.values());
-  }
-
-  static JsonObject write(ClusterEvent event) {
-    return new JsonObject()
-        .put("at", event.atMs())
-        .put("type", event.type().name())
-        .put("level", event.level().name())
-        .put("text", event.text())
-        .put("about", event.about());
-  }
-
-  /** Reads an event of another node, whose release may know more types than this one. */
-  static ClusterEvent read(long number, JsonObject event) {
-    return new ClusterEvent(
-        number,
-        event.getLong("at"),
-        constant(ClusterEvent.Type.values(), event.getString("type"), ClusterEvent.Type.OTHER),
-        constant(ClusterEvent.Level.values(), event.getString("level"), ClusterEvent.Level.INFO),
-        event.getString("text"),
-        event.getJsonObject("about", new JsonObject()));
-  }
-
-  private static <E extends Enum<E>> E constant(E[] all, String name, E otherwise) {
-    for (E one : all) {
-      if (one.name().equals(name)) {
-        return one;
-      }
-    }
-    return otherwise;
   }
 }

@@ -1,17 +1,15 @@
 package io.gofka.dashboard.cluster;
 
+import io.gofka.dashboard.cluster.ReportedEvents.Event;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.ArrayList;
 import java.util.List;
 
-/**
- * The section {@code events}: {@code {since, told: {number: event}}}, what only this node knows,
- * and since when it remembers events.
- */
-public final class EventSource implements ReportSource {
-  static final String SECTION = "events";
+/** Reports the events that only this node knows, and lists events for whoever asks. */
+public final class EventSource implements ReportSource<ReportedEvents> {
+  static final Section<ReportedEvents> SECTION = new Section<>("events") {};
+
+  private record Listed(List<Event> events) {}
 
   private final ClusterMemory memory;
 
@@ -20,27 +18,23 @@ public final class EventSource implements ReportSource {
   }
 
   @Override
-  public String section() {
+  public Section<ReportedEvents> section() {
     return SECTION;
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<ReportedEvents> read(JsonObject interest) {
     return Future.succeededFuture(memory.report());
   }
 
   /** Events as a list, for programs and other nodes. */
   public static JsonObject write(List<ClusterEvent> events) {
-    JsonArray list = new JsonArray();
-    events.forEach(event -> list.add(EventLog.write(event)));
-    return new JsonObject().put("events", list);
+    return RecordJson.of(new Listed(events.stream().map(Event::of).toList()));
   }
 
   static List<ClusterEvent> list(JsonObject answer) {
-    List<ClusterEvent> events = new ArrayList<>();
-    for (Object event : answer.getJsonArray("events", new JsonArray())) {
-      events.add(EventLog.read(0, (JsonObject) event));
-    }
-    return events;
+    return RecordJson.read(answer, Listed.class).events().stream()
+        .map(Event::asClusterEvent)
+        .toList();
   }
 }

@@ -16,7 +16,7 @@ final class FollowedNode {
   private static final long MOST_PAUSE_MS = 1_000;
 
   private final long followedSinceMs;
-  private JsonObject report = new JsonObject();
+  private Report report = new Report();
   private long number;
   private boolean asked;
   private long heardMs;
@@ -59,7 +59,11 @@ final class FollowedNode {
       number = 0; // A report is missing, so this change has nothing to be applied to.
       return;
     }
-    report = whole ? sections : sections.isEmpty() ? report : MergePatch.merged(report, sections);
+    if (whole) {
+      report = new Report(sections);
+    } else if (!sections.isEmpty()) {
+      report = report.next(MergePatch.merged(report.json(), sections));
+    }
     number = newNumber;
     heardMs = nowMs;
     heardAtMs = timestampMs;
@@ -95,7 +99,7 @@ final class FollowedNode {
     return heardAtMs;
   }
 
-  JsonObject report() {
+  Report report() {
     return report;
   }
 }

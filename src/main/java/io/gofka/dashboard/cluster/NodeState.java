@@ -15,7 +15,7 @@ import java.util.Set;
  * @param address where other nodes reach it
  * @param heardAtMs when its last report came, in milliseconds since 1970; 0 before the first
  * @param lost why there is no news from it; empty while its reports come in time
- * @param report by section, see {@link ReportSource}; the last one when the node is lost
+ * @param report the last one when the node is lost
  */
 public record NodeState(
     String nodeId,
@@ -24,7 +24,7 @@ public record NodeState(
     Optional<HostPort> address,
     long heardAtMs,
     Optional<String> lost,
-    JsonObject report) {
+    Report report) {
   public NodeState {
     roles = Set.copyOf(roles);
   }
@@ -34,8 +34,13 @@ public record NodeState(
     return lost.filter(ReportLinks.OLD_RELEASE::equals).isPresent();
   }
 
+  /** See {@link Report#section}. */
+  public <T> T section(Section<T> section) {
+    return report.section(section);
+  }
+
   /** A section of the report, empty when the node hasn't sent it. */
   public JsonObject section(String name) {
-    return report.getJsonObject(name, new JsonObject());
+    return report.json().getJsonObject(name, new JsonObject());
   }
 }

@@ -58,7 +58,7 @@ final class OtherNodesShell {
   }
 
   /** The last report of each node that isn't lost. */
-  Stream<JsonObject> reports() {
+  Stream<Report> reports() {
     long nowMs = nowMs();
     return followed.values().stream()
         .filter(node -> node.lost(nowMs).isEmpty())
@@ -66,8 +66,8 @@ final class OtherNodesShell {
   }
 
   /** The same by the name of the node. */
-  Map<String, JsonObject> reportsByNode() {
-    Map<String, JsonObject> reports = new HashMap<>();
+  Map<String, Report> reportsByNode() {
+    Map<String, Report> reports = new HashMap<>();
     long nowMs = nowMs();
     followed.forEach(
         (nodeId, node) -> {

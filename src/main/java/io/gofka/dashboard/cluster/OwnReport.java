@@ -1,13 +1,14 @@
 package io.gofka.dashboard.cluster;
 
 import io.gofka.common.Loggers;
-import io.gofka.dashboard.feed.SharedParts;
+import io.gofka.dashboard.cluster.Section.Mapped;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.slf4j.Logger;
 
 /**
@@ -20,96 +21,99 @@ final class OwnReport {
   /** A section that could not be read for so long is left out, beyond its usual interval. */
   static final long STALE_MS = 2_000;
 
-  private static final class Section {
-    private final ReportSource source;
-    private boolean reading;
+  private static final class Reading<T> {
+    private final ReportSource<T> source;
+    private boolean underWay;
     private long begunMs = Long.MIN_VALUE / 2;
     private long readMs;
-    private boolean present;
-    private JsonObject content = new JsonObject();
 
-    Section(ReportSource source) {
+    Reading(ReportSource<T> source) {
       this.source = source;
     }
 
     boolean isDue(long nowMs) {
-      return !reading && nowMs - begunMs >= source.everyMs() - ReportSource.FAST_MS / 2;
+      return !underWay && nowMs - begunMs >= source.everyMs() - ReportSource.FAST_MS / 2;
+    }
+
+    boolean isStale(long nowMs) {
+      return nowMs - readMs > source.everyMs() + STALE_MS;
     }
   }
 
-  private final List<Section> sections = new ArrayList<>();
-  private JsonObject report = new JsonObject();
+  private final List<Reading<?>> readings = new ArrayList<>();
+  private final Map<Section<?>, Mapped> written = new LinkedHashMap<>();
+  private Report report = new Report();
 
   /**
    * @throws IllegalArgumentException when two sources have the same section
    */
-  OwnReport(List<ReportSource> sources) {
-    Map<String, ReportSource> names = new HashMap<>();
-    for (ReportSource source : sources) {
-      if (names.put(source.section(), source) != null) {
-        throw new IllegalArgumentException("two sources of the section " + source.section());
+  OwnReport(List<ReportSource<?>> sources) {
+    Set<String> names = new HashSet<>();
+    for (ReportSource<?> source : sources) {
+      if (!names.add(source.section().name())) {
+        throw new IllegalArgumentException("two sources of the section " + source.section().name());
       }
-      sections.add(new Section(source));
+      readings.add(new Reading<>(source));
     }
   }
 
   /** Begins to read what is due; completes when that is done, and never fails. */
   Future<Void> read(Interests interests, long nowMs) {
     List<Future<?>> begun = new ArrayList<>();
-    for (Section section : sections) {
-      if (section.isDue(nowMs)) {
-        section.reading = true;
-        section.begunMs = nowMs;
-        begun.add(
-            read(section.source, interests)
-                .onComplete(
-                    content -> {
-                      section.reading = false;
-                      section.readMs = nowMs;
-                      section.present = true;
-                      section.content = SharedParts.of(section.content, content);
-                    },
-                    failed -> {
-                      section.reading = false;
-                      LOG.debug("No {} to report", section.source.section(), failed);
-                    }));
+    for (Reading<?> reading : readings) {
+      if (reading.isDue(nowMs)) {
+        begun.add(begin(reading, interests, nowMs));
       }
     }
     return Future.join(begun).<Void>mapEmpty().otherwiseEmpty();
   }
 
-  private static Future<JsonObject> read(ReportSource source, Interests interests) {
+  private <T> Future<?> begin(Reading<T> reading, Interests interests, long nowMs) {
+    Section<T> section = reading.source.section();
+    reading.underWay = true;
+    reading.begunMs = nowMs;
+    return read(reading.source, interests)
+        .map(content -> section.write(content, written.getOrDefault(section, Mapped.NONE)))
+        .onComplete(
+            content -> {
+              reading.underWay = false;
+              reading.readMs = nowMs;
+              Mapped before = written.put(section, content);
+              if (before == null || before.json() != content.json()) {
+                report = Report.of(written);
+              }
+            },
+            failed -> {
+              reading.underWay = false;
+              LOG.debug("No {} to report", section.name(), failed);
+            });
+  }
+
+  private static <T> Future<T> read(ReportSource<T> source, Interests interests) {
     try {
-      return source.read(interests.of(source.section()));
+      return source.read(interests.of(source.section().name()));
     } catch (RuntimeException bug) { // The other sections go on.
       return Future.failedFuture(bug);
     }
   }
 
   /** All sections as they were last read. The same object while nothing changes. */
-  JsonObject current(long nowMs) {
-    JsonObject next = new JsonObject();
-    for (Section section : sections) {
-      if (section.present && nowMs - section.readMs > section.source.everyMs() + STALE_MS) {
-        section.present = false;
-        section.content = new JsonObject();
-      }
-      if (section.present) {
-        next.put(section.source.section(), section.content);
+  Report current(long nowMs) {
+    for (Reading<?> reading : readings) {
+      if (reading.isStale(nowMs) && written.remove(reading.source.section()) != null) {
+        report = Report.of(written);
       }
     }
-    report = SharedParts.of(report, next);
     return report;
   }
 
   /** Nobody looks any more. */
   void rest() {
-    for (Section section : sections) {
-      section.source.rest();
-      section.present = false;
-      section.begunMs = Long.MIN_VALUE / 2;
-      section.content = new JsonObject();
+    for (Reading<?> reading : readings) {
+      reading.source.rest();
+      reading.begunMs = Long.MIN_VALUE / 2;
     }
-    report = new JsonObject();
+    written.clear();
+    report = new Report();
   }
 }

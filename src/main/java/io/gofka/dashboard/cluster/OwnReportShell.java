@@ -45,7 +45,7 @@ final class OwnReportShell {
   private boolean watchedHere;
   private long timer = -1;
 
-  OwnReportShell(Vertx vertx, List<ReportSource> sources) {
+  OwnReportShell(Vertx vertx, List<ReportSource<?>> sources) {
     this.vertx = vertx;
     this.report = new OwnReport(sources);
   }
@@ -61,7 +61,7 @@ final class OwnReportShell {
     }
   }
 
-  JsonObject current() {
+  Report current() {
     return report.current(nowMs());
   }
 
@@ -122,7 +122,7 @@ final class OwnReportShell {
     if (viewers.isEmpty()) {
       return;
     }
-    JsonObject current = current();
+    JsonObject current = current().json();
     for (Viewer viewer : List.copyOf(viewers.values())) {
       if (viewer.waiting != null) {
         Optional<ReportWriter.Numbered> next = viewer.writer.next(viewer.known, current, nowMs());

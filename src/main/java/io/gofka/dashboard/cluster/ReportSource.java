@@ -6,22 +6,23 @@ import io.vertx.core.json.JsonObject;
 /**
  * One section of the report that a node sends to those whose page is open. Nothing is read while
  * nobody looks.
+ *
+ * @param <T> the content of the section
  */
-public interface ReportSource {
+public interface ReportSource<T> {
   /** Time between two reports. */
   long FAST_MS = 250;
 
-  /** Name of the section. */
-  String section();
+  Section<T> section();
 
   /**
-   * The current content, without {@code null}. Only what has changed is sent, so objects with
-   * stable keys are better than lists.
+   * The current content, without {@code null}; it must not be changed later. Only what has changed
+   * is sent, so maps with stable keys are better than lists.
    *
    * @param interest what the viewers want to know beside the usual, by the name of the section;
    *     {@link Cluster#interest} sets it
    */
-  Future<JsonObject> read(JsonObject interest);
+  Future<T> read(JsonObject interest);
 
   /** Least time between two reads, for what need not be as fresh as {@link #FAST_MS}. */
   default long everyMs() {

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * The section {@code visualizers}: nodes outside the cluster that this node knows, by name, with
  * their address. So all nodes hear of a visualizer that only one of them is connected to.
  */
-final class VisualizerSource implements ReportSource {
-  private static final String SECTION = "visualizers";
+final class VisualizerSource implements ReportSource<Map<String, String>> {
+  private static final Section<Map<String, String>> SECTION = new Section<>("visualizers") {};
 
   private final Bus bus;
 
@@ -23,7 +23,7 @@ final class VisualizerSource implements ReportSource {
   }
 
   @Override
-  public String section() {
+  public Section<Map<String, String>> section() {
     return SECTION;
   }
 
@@ -33,28 +33,24 @@ final class VisualizerSource implements ReportSource {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<String, String>> read(JsonObject interest) {
     return bus.request(ReportAddresses.VISUALIZERS, new ReportAddresses.Visualizers())
         .map(
             known -> {
-              JsonObject section = new JsonObject();
-              new TreeMap<>(known)
-                  .forEach((nodeId, address) -> section.put(nodeId, address.toString()));
-              return section;
+              Map<String, String> addresses = new TreeMap<>();
+              known.forEach((nodeId, address) -> addresses.put(nodeId, address.toString()));
+              return addresses;
             });
   }
 
   /** All visualizers in the reports of several nodes. */
-  static Map<String, HostPort> in(Stream<JsonObject> reports) {
+  static Map<String, HostPort> in(Stream<Report> reports) {
     Map<String, HostPort> known = new TreeMap<>();
     reports.forEach(
         report ->
             report
-                .getJsonObject(SECTION, new JsonObject())
-                .forEach(
-                    entry ->
-                        known.put(
-                            entry.getKey(), HostPort.parse(String.valueOf(entry.getValue())))));
+                .section(SECTION)
+                .forEach((nodeId, address) -> known.put(nodeId, HostPort.parse(address))));
     return known;
   }
 }

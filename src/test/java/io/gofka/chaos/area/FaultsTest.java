@@ -14,6 +14,8 @@ import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
+import io.gofka.dashboard.cluster.Report;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.metadata.image.BrokerImage;
@@ -172,8 +174,9 @@ class FaultsTest {
   /** As if this node had just reported. */
   private JsonObject report(ChaosArea area) {
     JsonObject report = new JsonObject();
-    for (ReportSource source : area.sources()) {
-      report.put(source.section(), onLoop(() -> source.read(new JsonObject())));
+    for (ReportSource<?> source : area.sources()) {
+      report.put(
+          source.section().name(), RecordJson.of(onLoop(() -> source.read(new JsonObject()))));
     }
     cluster.node("broker-1", 1, Set.of(Role.BROKER), report);
     return report.getJsonObject("faults");
@@ -219,7 +222,7 @@ class FaultsTest {
             address,
             0,
             Optional.of("it doesn't answer"),
-            new JsonObject()));
+            new Report()));
   }
 
   private Future<JsonObject> killLeader(ChaosArea area) {

@@ -204,7 +204,9 @@ class ClusterMemoryTest {
         new JsonObject());
     ClusterMemory other = new ClusterMemory();
     other.begin(image, START_MS);
-    JsonObject report = new JsonObject(memory.report().toBuffer());
+    ReportedEvents report =
+        RecordJson.read(
+            new JsonObject(RecordJson.of(memory.report()).toBuffer()), ReportedEvents.class);
     other.hear("gofka-1", report);
     other.hear("gofka-1", report);
     assertEquals(

@@ -45,6 +45,7 @@ import org.pcollections.TreePMap;
 /** Two nodes whose dashboards talk to each other without a network. */
 class ClusterShellTest {
   private static final long LIMIT_MS = 20_000;
+  private static final Section<JsonObject> COUNT = new Section<>("count") {};
 
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
@@ -53,7 +54,7 @@ class ClusterShellTest {
   private final Node two = new Node("gofka-2");
 
   /** A node, and how the other one reaches it. */
-  private final class Node implements ReportSource, NodeLinks {
+  private final class Node implements ReportSource<JsonObject>, NodeLinks {
     private final ClusterShell shell;
     private final AtomicInteger reads = new AtomicInteger();
     private final AtomicInteger reports = new AtomicInteger();
@@ -72,8 +73,8 @@ class ClusterShellTest {
     }
 
     @Override
-    public String section() {
-      return "count";
+    public Section<JsonObject> section() {
+      return COUNT;
     }
 
     @Override
@@ -121,7 +122,7 @@ class ClusterShellTest {
     }
 
     private JsonObject seen(String nodeId) {
-      return on(() -> Future.succeededFuture(shell.nodes().get(nodeId).section("count")));
+      return on(() -> Future.succeededFuture(shell.nodes().get(nodeId).section(COUNT)));
     }
 
     private Optional<String> lost(String nodeId) {
@@ -300,11 +301,12 @@ class ClusterShellTest {
     memory.begin(image(), 1);
     ClusterShell large = new ClusterShell(vertx, bus, "gofka-3", one, memory);
     JsonObject content = new JsonObject().put("text", "x".repeat(ReportFrame.MAX_BYTES));
-    ReportSource source =
-        new ReportSource() {
+    Section<JsonObject> declared = new Section<>("large") {};
+    ReportSource<JsonObject> source =
+        new ReportSource<JsonObject>() {
           @Override
-          public String section() {
-            return "large";
+          public Section<JsonObject> section() {
+            return declared;
           }
 
           @Override

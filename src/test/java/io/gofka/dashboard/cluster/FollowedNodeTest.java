@@ -32,7 +32,7 @@ class FollowedNodeTest {
   void changeIsAppliedToTheReportBefore() {
     whole(1, report(1, 1), START_MS);
     change(2, new JsonObject().put("a", new JsonObject().put("y", 2)), START_MS + 250);
-    assertEquals(report(1, 2), node.report());
+    assertEquals(report(1, 2), node.report().json());
     assertEquals(2, node.known());
     assertEquals(AT_MS + START_MS + 250, node.heardAtMs());
   }
@@ -48,7 +48,7 @@ class FollowedNodeTest {
     whole(1, report(1, 1), START_MS);
     assertEquals(Optional.empty(), node.lost(START_MS + 1_999));
     assertEquals(Optional.of("it doesn't answer"), node.lost(START_MS + 2_000));
-    assertEquals(report(1, 1), node.report());
+    assertEquals(report(1, 1), node.report().json());
     assertEquals(AT_MS + START_MS, node.heardAtMs());
   }
 
@@ -70,7 +70,7 @@ class FollowedNodeTest {
     assertEquals(0, node.known());
     whole(1, report(5, 5), START_MS + 251);
     assertEquals(Optional.empty(), node.lost(START_MS + 252));
-    assertEquals(report(5, 5), node.report());
+    assertEquals(report(5, 5), node.report().json());
   }
 
   @Test
@@ -96,17 +96,17 @@ class FollowedNodeTest {
   void missingReportMakesTheNextOneWhole() {
     whole(1, report(1, 1), START_MS);
     change(3, new JsonObject().put("a", new JsonObject().put("y", 3)), START_MS + 250);
-    assertEquals(report(1, 1), node.report());
+    assertEquals(report(1, 1), node.report().json());
     assertEquals(0, node.known());
     whole(4, report(1, 3), START_MS + 500);
-    assertEquals(report(1, 3), node.report());
+    assertEquals(report(1, 3), node.report().json());
   }
 
   @Test
   void repeatedChangeIsNotAppliedTwice() {
     whole(2, report(1, 1), START_MS);
     change(2, new JsonObject().putNull("a"), START_MS + 250);
-    assertEquals(report(1, 1), node.report());
+    assertEquals(report(1, 1), node.report().json());
     assertEquals(0, node.known());
   }
 }

@@ -9,7 +9,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
@@ -31,43 +33,49 @@ class LargeReportTest {
   private static final long MOST_MS = 100;
   private static final long MOST_CHANGE_BYTES = 200_000;
 
+  private record Log(long start, long end, long hw, long size) {}
+
+  private record Group(String state, long lag) {}
+
+  private static final Section<Map<String, Map<Integer, Log>>> LOGS =
+      new Section<>("partitions") {};
+  private static final Section<Map<String, Group>> LAGS = new Section<>("groups") {};
+
   private long round;
+  private Map<String, Map<Integer, Log>> logs;
+  private Map<String, Group> lags;
 
   /** Built anew each time, as a source that measures does. */
-  private JsonObject partitions() {
-    JsonObject topics = new JsonObject();
+  private Map<String, Map<Integer, Log>> partitions() {
+    Map<String, Map<Integer, Log>> topics = new HashMap<>();
     for (int topic = 0; topic < TOPICS; topic++) {
       long end = topic < BUSY ? round : 1;
-      JsonObject partitions = new JsonObject();
+      Map<Integer, Log> partitions = new HashMap<>();
       for (int partition = 0; partition < PARTITIONS; partition++) {
-        partitions.put(
-            Integer.toString(partition),
-            new JsonObject().put("start", 0L).put("end", end).put("hw", end).put("size", 4096L));
+        partitions.put(partition, new Log(0, end, end, 4096));
       }
       topics.put("topic-" + topic, partitions);
     }
     return topics;
   }
 
-  private JsonObject groups() {
-    JsonObject groups = new JsonObject();
+  private Map<String, Group> groups() {
+    Map<String, Group> groups = new HashMap<>();
     for (int group = 0; group < GROUPS; group++) {
-      groups.put(
-          "group-" + group,
-          new JsonObject().put("state", "Stable").put("lag", group < BUSY ? round : 0L));
+      groups.put("group-" + group, new Group("Stable", group < BUSY ? round : 0));
     }
     return groups;
   }
 
-  private ReportSource source(String section, Supplier<JsonObject> content) {
-    return new ReportSource() {
+  private static <T> ReportSource<T> source(Section<T> section, Supplier<T> content) {
+    return new ReportSource<>() {
       @Override
-      public String section() {
+      public Section<T> section() {
         return section;
       }
 
       @Override
-      public Future<JsonObject> read(JsonObject interest) {
+      public Future<T> read(JsonObject interest) {
         return Future.succeededFuture(content.get());
       }
     };
@@ -76,10 +84,8 @@ class LargeReportTest {
   @Test
   @InLongRuns
   void reportStaysCheapWhereLittleChanges() {
-    JsonObject[] measured = {partitions(), groups()};
-    OwnReport own =
-        new OwnReport(
-            List.of(source("partitions", () -> measured[0]), source("groups", () -> measured[1])));
+
+    OwnReport own = new OwnReport(List.of(source(LOGS, () -> logs), source(LAGS, () -> lags)));
     ReportWriter writer = new ReportWriter();
     FollowedNode followed = new FollowedNode(0);
     Interests interests = new Interests();
@@ -88,30 +94,24 @@ class LargeReportTest {
     long bytes = 0;
     for (long tick = 0; tick < 2 * TICKS; tick++) {
       round = tick;
-      measured[0] = partitions(); // The cost of measuring is not that of reporting.
-      measured[1] = groups();
+      logs = partitions(); // The cost of measuring is not that of reporting.
+      lags = groups();
       long nowMs = tick * ReportSource.FAST_MS;
       long begunNs = threads.getCurrentThreadCpuTime();
       own.read(interests, nowMs);
       assertTrue(followed.asks(nowMs));
       ReportWriter.Numbered next =
-          writer.next(followed.known(), own.current(nowMs), nowMs).orElseThrow();
+          writer.next(followed.known(), own.current(nowMs).json(), nowMs).orElseThrow();
       Buffer sent = next.sections().toBuffer();
       followed.onReport(next.number(), next.whole(), new JsonObject(sent), nowMs, nowMs);
+      assertEquals(tick, followed.report().section(LOGS).get("topic-1").get(9).end());
+      assertEquals(tick, followed.report().section(LAGS).get("group-1").lag());
       if (tick >= TICKS) { // The first ones compile the code.
         spentNs += threads.getCurrentThreadCpuTime() - begunNs;
         bytes += sent.length();
       }
     }
-    assertEquals(
-        2L * TICKS - 1,
-        followed
-            .report()
-            .getJsonObject("partitions")
-            .getJsonObject("topic-1")
-            .getJsonObject("9")
-            .getLong("end"));
-    assertEquals(TOPICS, followed.report().getJsonObject("partitions").size());
+    assertEquals(TOPICS, followed.report().section(LOGS).size());
     long meanMs = TimeUnit.NANOSECONDS.toMillis(spentNs / TICKS);
     assertTrue(meanMs < MOST_MS, meanMs + " ms of processor time for each report");
     assertTrue(bytes / TICKS < MOST_CHANGE_BYTES, bytes / TICKS + " bytes for each report");

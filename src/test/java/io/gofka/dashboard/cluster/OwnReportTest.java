@@ -15,20 +15,20 @@ import org.junit.jupiter.api.Test;
 class OwnReportTest {
   private static final Interests NOTHING = new Interests();
 
-  private static final class Source implements ReportSource {
-    private final String section;
+  private static final class Source implements ReportSource<JsonObject> {
+    private final Section<JsonObject> section;
     private final long everyMs;
     private Future<JsonObject> next = Future.succeededFuture(new JsonObject().put("x", 1));
     private int reads;
     private boolean resting;
 
     Source(String section, long everyMs) {
-      this.section = section;
+      this.section = new Section<>(section) {};
       this.everyMs = everyMs;
     }
 
     @Override
-    public String section() {
+    public Section<JsonObject> section() {
       return section;
     }
 
@@ -64,7 +64,8 @@ class OwnReportTest {
     assertTrue(report.read(NOTHING, 1_000).succeeded());
     assertEquals(2, fast.reads);
     assertEquals(1, slow.reads);
-    assertEquals(new JsonObject().put("fast", new JsonObject().put("x", 1)), report.current(1_000));
+    assertEquals(
+        new JsonObject().put("fast", new JsonObject().put("x", 1)), report.current(1_000).json());
   }
 
   @Test
@@ -72,12 +73,12 @@ class OwnReportTest {
     report.read(NOTHING, 0);
     fast.next = Future.failedFuture("no answer");
     report.read(NOTHING, 250);
-    assertTrue(report.current(250).containsKey("fast"));
+    assertTrue(report.current(250).has(fast.section));
     report.read(NOTHING, 2_500);
-    assertFalse(report.current(2_500).containsKey("fast"));
+    assertFalse(report.current(2_500).has(fast.section));
     fast.next = null;
     report.read(NOTHING, 2_750);
-    assertTrue(report.current(2_750).containsKey("slow"));
+    assertTrue(report.current(2_750).has(slow.section));
   }
 
   @Test
@@ -92,15 +93,15 @@ class OwnReportTest {
   @Test
   void unchangedPartsStayTheSameObjects() {
     report.read(NOTHING, 0);
-    JsonObject before = report.current(0);
+    Report before = report.current(0);
     fast.next = Future.succeededFuture(new JsonObject().put("x", 1));
     report.read(NOTHING, 250);
     assertSame(before, report.current(250));
     fast.next = Future.succeededFuture(new JsonObject().put("x", 2));
     report.read(NOTHING, 500);
-    JsonObject after = report.current(500);
+    JsonObject after = report.current(500).json();
     assertEquals(2, after.getJsonObject("fast").getInteger("x"));
-    assertSame(before.getJsonObject("slow").getMap(), after.getJsonObject("slow").getMap());
+    assertSame(before.json().getJsonObject("slow").getMap(), after.getJsonObject("slow").getMap());
   }
 
   @Test
@@ -108,7 +109,7 @@ class OwnReportTest {
     report.read(NOTHING, 0);
     report.rest();
     assertTrue(fast.resting && slow.resting);
-    assertEquals(new JsonObject(), report.current(0));
+    assertEquals(new JsonObject(), report.current(0).json());
   }
 
   @Test

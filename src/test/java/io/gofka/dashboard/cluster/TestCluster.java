@@ -34,7 +34,8 @@ public final class TestCluster implements Cluster {
   public TestCluster node(String nodeId, int id, Set<Role> roles, JsonObject report) {
     nodes.put(
         nodeId,
-        new NodeState(nodeId, id, roles, Optional.empty(), nowMs, Optional.empty(), report));
+        new NodeState(
+            nodeId, id, roles, Optional.empty(), nowMs, Optional.empty(), new Report(report)));
     return this;
   }
 

@@ -6,6 +6,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.Report;
 import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -43,8 +44,7 @@ final class PastCluster implements Cluster {
       roles.addAll(nodes.get(nodeId).roles());
     }
     nodes.put(
-        nodeId,
-        new NodeState(nodeId, id, roles, address, atMs, Optional.empty(), new JsonObject()));
+        nodeId, new NodeState(nodeId, id, roles, address, atMs, Optional.empty(), new Report()));
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -14,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Lists the busiest connections, if a viewer wants to know: the section {@code connections}. */
-final class ConnectionsShell implements ReportSource {
+final class ConnectionsShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("connections") {};
   private final Bus bus;
   private final NodePartsShell parts;
   private ConnectionFigures figures = new ConnectionFigures();
@@ -26,8 +28,8 @@ final class ConnectionsShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "connections";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureDirectories;
 import io.gofka.log.message.MeasureDirectories.Directory;
@@ -17,7 +18,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Measures the log directories and their disks: the section {@code disks}. */
-final class DisksShell implements ReportSource {
+final class DisksShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("disks") {};
   private static final long EVERY_MS = 5_000;
 
   private final Vertx vertx;
@@ -35,8 +37,8 @@ final class DisksShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "disks";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

@@ -10,7 +10,7 @@ import java.util.List;
 
 /** What a node measures of itself while somebody looks: the sections of its report. */
 public final class FiguresArea implements Area {
-  private final List<ReportSource> sources;
+  private final List<ReportSource<?>> sources;
 
   public FiguresArea(DashboardContext context) {
     this(context.vertx(), context.bus(), context.cluster());
@@ -38,7 +38,7 @@ public final class FiguresArea implements Area {
   }
 
   @Override
-  public List<ReportSource> sources() {
+  public List<ReportSource<?>> sources() {
     return sources;
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasurePartitions;
@@ -23,7 +24,9 @@ import java.util.List;
  * Measures the partitions that this broker leads: the more there are, the more seldom. Neither this
  * event loop nor those of the log shards are held for longer than a few milliseconds.
  */
-final class PartitionsShell implements ReportSource {
+final class PartitionsShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("partitions") {};
+
   /** Time from one measurement to the next, for each partition. */
   private static final double PAUSE_MS = 0.25;
 
@@ -43,8 +46,8 @@ final class PartitionsShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "partitions";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

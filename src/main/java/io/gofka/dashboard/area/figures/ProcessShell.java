@@ -2,21 +2,23 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /** Measures this process: the section {@code process}. */
-final class ProcessShell implements ReportSource {
+final class ProcessShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("process") {};
   private static final double NANOS_PER_MS = 1e6;
 
   private long cpuNanos;
   private long measuredAtMs;
 
   @Override
-  public String section() {
-    return "process";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.WatchProducers;
 import io.vertx.core.Future;
@@ -9,7 +10,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.Set;
 
 /** Who writes to the topics that viewers have opened: the section {@code producers}. */
-final class ProducersShell implements ReportSource {
+final class ProducersShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("producers") {};
   private final ShardsShell shards;
   private ProducerFigures figures = new ProducerFigures();
   private boolean watching;
@@ -19,8 +21,8 @@ final class ProducersShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "producers";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

@@ -6,13 +6,15 @@ import io.gofka.broker.telemetry.Series;
 import io.gofka.broker.telemetry.TelemetryAddresses;
 import io.gofka.common.Uuids;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /** The main figures that clients have pushed, if a viewer wants to know: section {@code pushed}. */
-final class PushedShell implements ReportSource {
+final class PushedShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("pushed") {};
   private static final int MOST_CLIENTS = 50;
   private static final long EVERY_MS = 1_000;
   private static final String STANDARD = "org.apache.kafka.";
@@ -24,8 +26,8 @@ final class PushedShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "pushed";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

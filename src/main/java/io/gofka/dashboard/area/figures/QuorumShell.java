@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.figures;
 import io.gofka.common.Clock;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
@@ -17,7 +18,8 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 
 /** Reads the state of the quorum on controllers: the section {@code raft}. */
-final class QuorumShell implements ReportSource {
+final class QuorumShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("raft") {};
   private static final int TIMEOUT_MS = 2_000;
 
   private final Bus bus;
@@ -31,8 +33,8 @@ final class QuorumShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "raft";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

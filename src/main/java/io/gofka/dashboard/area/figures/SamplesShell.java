@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.SampleRecords;
 import io.gofka.log.message.SampleRecords.Sample;
@@ -15,7 +16,8 @@ import java.util.Set;
  * Some of the records just appended to the topics that viewers follow: {@code samples}. Each is in
  * two reports, so that a viewer who looks a little late misses none.
  */
-final class SamplesShell implements ReportSource {
+final class SamplesShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("samples") {};
   private final ShardsShell shards;
   private List<Sample> last = List.of();
   private boolean watching;
@@ -25,8 +27,8 @@ final class SamplesShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "samples";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

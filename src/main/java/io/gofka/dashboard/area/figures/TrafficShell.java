@@ -7,6 +7,7 @@ import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.broker.network.NetworkAddresses.NodeParts;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.log.message.CountAppends;
 import io.gofka.log.message.CountAppends.Appended;
 import io.gofka.log.message.LogAddresses;
@@ -17,7 +18,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Measures what clients send and fetch: the section {@code traffic}. */
-final class TrafficShell implements ReportSource {
+final class TrafficShell implements ReportSource<JsonObject> {
+  static final Section<JsonObject> REQUESTS = new Section<>("requests") {};
+  static final Section<JsonObject> SECTION = new Section<>("traffic") {};
   private final Bus bus;
   private final NodePartsShell parts;
   private final ShardsShell shards;
@@ -30,8 +33,8 @@ final class TrafficShell implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "traffic";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override
@@ -69,11 +72,11 @@ final class TrafficShell implements ReportSource {
   }
 
   /** The section {@code requests}, which comes from the same measurements. */
-  ReportSource requests() {
-    return new ReportSource() {
+  ReportSource<JsonObject> requests() {
+    return new ReportSource<JsonObject>() {
       @Override
-      public String section() {
-        return "requests";
+      public Section<JsonObject> section() {
+        return REQUESTS;
       }
 
       @Override

@@ -57,7 +57,7 @@ public final class GroupArea implements Area {
   }
 
   @Override
-  public List<ReportSource> sources() {
+  public List<ReportSource<?>> sources() {
     return List.of(new GroupSource(context.bus(), context.cluster()));
   }
 }

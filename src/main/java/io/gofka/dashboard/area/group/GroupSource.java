@@ -6,6 +6,7 @@ import io.gofka.coordinator.group.share.DescribeShareOffsets;
 import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -14,7 +15,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The groups that this node coordinates. */
-final class GroupSource implements ReportSource {
+final class GroupSource implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>("groups") {};
+
   /** Per partition of {@code __consumer_offsets} and reading. */
   private static final int MAX_CHANGED = 200;
 
@@ -31,8 +34,8 @@ final class GroupSource implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return "groups";
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

@@ -130,7 +130,7 @@ public final class TransactionArea implements Area {
   }
 
   @Override
-  public List<ReportSource> sources() {
+  public List<ReportSource<?>> sources() {
     return List.of(new TransactionSource(context.bus()));
   }
 }

@@ -4,6 +4,7 @@ import io.gofka.coordinator.transaction.MeasureTransactions;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.dashboard.area.figures.ShardsShell;
 import io.gofka.dashboard.cluster.ReportSource;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.LogAddresses;
@@ -13,7 +14,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /** Reads this node's {@link TransactionReport}. */
-final class TransactionSource implements ReportSource {
+final class TransactionSource implements ReportSource<JsonObject> {
+  static final Section<JsonObject> SECTION = new Section<>(TransactionReport.SECTION) {};
   private final Bus bus;
   private final ShardsShell shards;
 
@@ -23,8 +25,8 @@ final class TransactionSource implements ReportSource {
   }
 
   @Override
-  public String section() {
-    return TransactionReport.SECTION;
+  public Section<JsonObject> section() {
+    return SECTION;
   }
 
   @Override

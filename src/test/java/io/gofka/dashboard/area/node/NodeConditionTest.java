@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.common.Role;
 import io.gofka.dashboard.area.node.NodeCondition.Level;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.Report;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -27,7 +27,7 @@ class NodeConditionTest {
         Optional.empty(),
         silentMs < 0 ? 0 : NOW_MS - silentMs,
         silentMs == 0 ? Optional.empty() : Optional.of("connection refused"),
-        new JsonObject());
+        new Report());
   }
 
   private static ClusterImage image(boolean fenced, boolean stopping) {
@@ -102,7 +102,7 @@ class NodeConditionTest {
               Optional.empty(),
               heardAtMs,
               Optional.of("runs a release without reports"),
-              new JsonObject());
+              new Report());
       for (NodeCondition condition :
           java.util.List.of(
               NodeCondition.ofBroker(old, image(false, false), Optional.empty(), 0, NOW_MS),

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Role;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.Report;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -76,7 +77,7 @@ class NodesSentenceTest {
             Optional.empty(),
             0,
             Optional.of("runs a release without reports"),
-            new JsonObject()));
+            new Report()));
     assertEquals(
         "1 of 2 nodes runs an older release. That release has no reports; its figures come with the"
             + " upgrade.",

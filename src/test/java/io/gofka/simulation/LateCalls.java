@@ -2,26 +2,48 @@ package io.gofka.simulation;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.platform.bus.Address;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * {@link Calls} whose connection may break: the caller gets an error, and the request is handled
  * all the same, possibly long after the caller has repeated it.
  */
 final class LateCalls {
-  private final MetadataWorkload workload;
+  private final ReplicationWorkload workload;
   private final World world;
   private final double probability;
 
   /**
    * @param probability of each fault: a delayed request, a delayed answer, a lost answer
    */
-  LateCalls(MetadataWorkload workload, double probability) {
+  LateCalls(ReplicationWorkload workload, double probability) {
     this.workload = workload;
     this.world = workload.cluster().world();
     this.probability = probability;
+  }
+
+  /** Stands in for the network when {@code from} asks {@code address} on another broker. */
+  <Q, R> void forward(SimulatedBroker from, Address<Q, R> address) {
+    forward(from, address, message -> message);
+  }
+
+  /**
+   * @param sent what arrives of a message
+   */
+  <Q, R> void forward(SimulatedBroker from, Address<Q, R> address, UnaryOperator<Q> sent) {
+    from.services()
+        .bus()
+        .serve(
+            address.elsewhere(),
+            asked -> {
+              SimulatedBroker to = workload.broker(asked.brokerId()).orElseThrow();
+              Q message = sent.apply(asked.message());
+              return ask(from, to, () -> to.services().bus().request(address, message));
+            });
   }
 
   /** Fails with an {@link ApiException} unless there is a bug. */

@@ -12,7 +12,6 @@ import io.gofka.coordinator.share.state.ShareCoordinatorVerticle;
 import io.gofka.coordinator.share.state.ShareStateAddresses;
 import io.gofka.coordinator.share.state.ShareStateRouterVerticle;
 import io.gofka.log.message.LogShards;
-import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.BrokerConfig;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -24,16 +23,9 @@ record ShareServices(ReplicationWorkload workload, LateCalls lateCalls, BrokerCo
     SimulatedLoop loop = broker.services().loop();
     int id = workload.idOf(broker);
     LogShards shards = new LogShards(1);
-    bus.serve(
-        ShareStateAddresses.SHARE_STATE_ELSEWHERE,
-        asked ->
-            ask(broker, asked.brokerId(), ShareStateAddresses.SHARE_STATE_HERE, asked.request()));
-    bus.serve(
-        GroupAddresses.END_OFFSETS_ELSEWHERE,
-        asked -> ask(broker, asked.brokerId(), GroupAddresses.END_OFFSETS_HERE, asked.question()));
-    bus.serve(
-        ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE,
-        asked -> ask(broker, asked.brokerId(), ShareAddresses.DEAD_LETTERS_APPEND, copy(asked)));
+    lateCalls.forward(broker, ShareStateAddresses.SHARE_STATE_HERE);
+    lateCalls.forward(broker, GroupAddresses.END_OFFSETS_HERE);
+    lateCalls.forward(broker, ShareAddresses.DEAD_LETTERS_APPEND, ShareServices::copy);
     loop.start(new ShareCoordinatorVerticle(new FarBus(bus, broker), id, shards, config, broker));
     loop.start(
         new ShareStateRouterVerticle(new FarBus(bus, broker), id, broker, image -> noCreation()));
@@ -52,10 +44,5 @@ record ShareServices(ReplicationWorkload workload, LateCalls lateCalls, BrokerCo
   private static AppendDeadLetters copy(AppendDeadLetters asked) {
     return new AppendDeadLetters(
         asked.brokerId(), asked.partition(), Unpooled.copiedBuffer(asked.batch()));
-  }
-
-  private <Q, R> Future<R> ask(SimulatedBroker from, int toId, Address<Q, R> address, Q message) {
-    SimulatedBroker to = workload.broker(toId).orElseThrow();
-    return lateCalls.ask(from, to, () -> to.services().bus().request(address, message));
   }
 }

@@ -17,6 +17,7 @@ import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.disk.MemoryDisk;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -68,7 +69,7 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
         .services()
         .loop()
         .start(new LeadershipVerticle(bus, new LogShards(1), broker.registration().brokerEpoch()));
-    bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, this::findLeaderEpochs);
+    bus.serve(ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(), this::findLeaderEpochs);
     bus.listen(
         ImageAddresses.METADATA_CHANGED,
         change -> {
@@ -124,7 +125,7 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
         (claim, reply) -> reply.accept(shard.successors(claim)));
   }
 
-  private Future<List<Integer>> findLeaderEpochs(FindLeaderEpochs.Elsewhere asked) {
+  private Future<List<Integer>> findLeaderEpochs(ToBroker<FindLeaderEpochs> asked) {
     SimulatedBroker other = workload.broker(asked.brokerId()).orElseThrow();
     return workload
         .calls()
@@ -135,7 +136,7 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
                 other
                     .services()
                     .bus()
-                    .request(ReplicaAddresses.FIND_LEADER_EPOCHS, asked.question()),
+                    .request(ReplicaAddresses.FIND_LEADER_EPOCHS, asked.message()),
             workload.sessionTimeoutMs());
   }
 

@@ -62,9 +62,9 @@ final class TransactionWorkload extends ReplicationWorkload {
       Set.of(
           TransactionAddresses.TRANSACTION_INIT_PRODUCER,
           TransactionAddresses.TRANSACTION_PARTITIONS,
-          TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
+          TransactionAddresses.TRANSACTION_PARTITIONS.elsewhere(),
           TransactionAddresses.TRANSACTION_END,
-          TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
+          TransactionAddresses.TRANSACTION_WRITE_MARKERS.elsewhere(),
           GroupAddresses.GROUP_COMMIT_IN_TRANSACTION,
           GroupAddresses.GROUP_END_TRANSACTION,
           LogAddresses.LOG_APPEND.at(0),
@@ -172,26 +172,9 @@ final class TransactionWorkload extends ReplicationWorkload {
     SimulatedBus bus = broker.services().bus();
     SimulatedLoop loop = broker.services().loop();
     bus.observe((address, message, answer) -> onRequest(broker, address, message, answer));
-    bus.serve(
-        TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
-        asked ->
-            ask(
-                broker,
-                asked.brokerId(),
-                TransactionAddresses.TRANSACTION_PARTITIONS,
-                asked.request()));
-    bus.serve(
-        TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
-        asked ->
-            ask(
-                broker,
-                asked.brokerId(),
-                TransactionAddresses.TRANSACTION_WRITE_MARKERS,
-                asked.request()));
-    bus.serve(
-        TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE,
-        asked ->
-            ask(broker, asked.brokerId(), TransactionAddresses.TRANSACTION_CLAIM, asked.request()));
+    lateCalls.forward(broker, TransactionAddresses.TRANSACTION_PARTITIONS);
+    lateCalls.forward(broker, TransactionAddresses.TRANSACTION_WRITE_MARKERS);
+    lateCalls.forward(broker, TransactionAddresses.TRANSACTION_CLAIM);
     loop.start(
         new OrphanVerticle(bus, idOf(broker), new LogShards(1), BrokerConfig.DEFAULTS, broker));
     loop.start(new ProducerIdVerticle(bus, idOf(broker)));
@@ -211,11 +194,6 @@ final class TransactionWorkload extends ReplicationWorkload {
         .start(
             new TransactionCoordinatorVerticle(
                 bus, idOf(broker), new LogShards(1), transactionSettings, broker));
-  }
-
-  private <Q, R> Future<R> ask(SimulatedBroker from, int toId, Address<Q, R> address, Q message) {
-    SimulatedBroker to = broker(toId).orElseThrow();
-    return lateCalls.ask(from, to, () -> to.services().bus().request(address, message));
   }
 
   private void onRequest(

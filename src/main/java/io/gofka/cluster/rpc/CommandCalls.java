@@ -124,12 +124,12 @@ final class CommandCalls {
   }
 
   private Future<CommandResult<?>> refused(Known leader, Refusal refusal) {
-    ErrorCode code = ErrorCode.of((short) refusal.getErrorCode());
-    if (code == ErrorCode.NOT_CONTROLLER) {
+    ApiException error = Refusals.read(refusal);
+    if (error.errorCode() == ErrorCode.NOT_CONTROLLER) {
       leaders.doubt(leader.nodeId());
       Refusals.learn(leaders, leader.nodeId(), refusal);
     }
-    return Future.failedFuture(new ApiException(code, refusal.getMessage()));
+    return Future.failedFuture(error);
   }
 
   private static Future<CommandResult<?>> notDone(String why) {

@@ -8,7 +8,10 @@ import io.gofka.cluster.rpc.proto.Address;
 import io.gofka.cluster.rpc.proto.CommandVersions;
 import io.gofka.cluster.rpc.proto.Leader;
 import io.gofka.cluster.rpc.proto.Status;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.PartitionId;
 import io.gofka.common.Principal;
 import io.gofka.common.Role;
 import io.gofka.metadata.command.Command;
@@ -64,6 +67,34 @@ public final class Forms {
     }
     ByteBuffer bytes = form.asReadOnlyByteBuffer();
     return new UUID(bytes.getLong(), bytes.getLong());
+  }
+
+  public static List<io.gofka.cluster.rpc.proto.PartitionId> partitionIds(List<PartitionId> ids) {
+    return ids.stream()
+        .map(
+            id ->
+                io.gofka.cluster.rpc.proto.PartitionId.newBuilder()
+                    .setTopicId(uuid(id.topicId()))
+                    .setPartition(id.partition())
+                    .build())
+        .toList();
+  }
+
+  /**
+   * @param subject what the request asks about these partitions
+   * @throws ApiException INVALID_REQUEST when there are more than {@code limit}
+   */
+  public static List<PartitionId> partitionIds(
+      List<io.gofka.cluster.rpc.proto.PartitionId> forms, int limit, String subject) {
+    if (forms.size() > limit) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "a request for the %s of %s partitions; the limit is %s"
+              .formatted(subject, forms.size(), limit));
+    }
+    return forms.stream()
+        .map(form -> new PartitionId(uuid(form.getTopicId()), form.getPartition()))
+        .toList();
   }
 
   /** Checks a node's name, which may be empty. The result is safe to log. */

@@ -42,12 +42,12 @@ public final class GatheredCalls<Q, A> {
   /**
    * @param call completes with one answer for each question, in their order
    */
-  public GatheredCalls(ToIntFunction<Q> numPartitions, Function<List<Q>, Future<List<A>>> call) {
+  GatheredCalls(ToIntFunction<Q> numPartitions, Function<List<Q>, Future<List<A>>> call) {
     this.numPartitions = numPartitions;
     this.call = call;
   }
 
-  public Future<A> ask(Q question) {
+  Future<A> ask(Q question) {
     if (waiting.size() >= MAX_WAITING) {
       return Future.failedFuture(
           new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "too many calls wait for the broker"));
@@ -94,19 +94,20 @@ public final class GatheredCalls<Q, A> {
             });
   }
 
-  /** Gives each question its part of the results of a call. */
-  public static <F, I, R> List<List<R>> split(
-      List<F> results, List<List<I>> questions, BiFunction<F, I, R> read) {
-    int expected = questions.stream().mapToInt(List::size).sum();
+  /** Gives each question its part of the results of a call: one for each of its items. */
+  public static <F, Q, I, R> List<List<R>> split(
+      List<F> results, List<Q> questions, Function<Q, List<I>> items, BiFunction<F, I, R> read) {
+    int expected = questions.stream().map(items).mapToInt(List::size).sum();
     if (results.size() != expected) {
       throw new IllegalArgumentException(
           results.size() + " results for " + expected + " partitions");
     }
     Iterator<F> next = results.iterator();
     List<List<R>> answers = new ArrayList<>(questions.size());
-    for (List<I> question : questions) {
-      List<R> answer = new ArrayList<>(question.size());
-      question.forEach(item -> answer.add(read.apply(next.next(), item)));
+    for (Q question : questions) {
+      List<I> asked = items.apply(question);
+      List<R> answer = new ArrayList<>(asked.size());
+      asked.forEach(item -> answer.add(read.apply(next.next(), item)));
       answers.add(answer);
     }
     return answers;

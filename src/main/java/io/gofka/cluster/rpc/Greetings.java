@@ -284,10 +284,7 @@ public final class Greetings {
                 return Future.succeededFuture();
               }
               log("No connection: {} (from {} at {})", refusal.get(), other.nodeId(), address);
-              return Future.failedFuture(
-                  new ApiException(
-                      ErrorCode.of((short) refusal.get().getErrorCode()),
-                      refusal.get().getMessage()));
+              return Future.failedFuture(Refusals.read(refusal.get()));
             });
   }
 

@@ -11,11 +11,11 @@ public final class Limits {
   /** The first version with {@code Promise}. */
   static final int PROMISE_VERSION = 4;
 
-  /** The first version with {@code ShareState} and {@code EndOffsets}. */
-  public static final int SHARE_STATE_VERSION = 5;
+  /** The first version with {@code ShareState}, {@code EndOffsets} and {@code DeadLetters}. */
+  static final int SHARE_STATE_VERSION = 5;
 
   /** The first version with {@code ClaimTransactions}. */
-  public static final int CLAIMS_VERSION = 6;
+  static final int CLAIMS_VERSION = 6;
 
   /** The oldest version that this release speaks. */
   static final int LEAST_VERSION = 2;

@@ -83,7 +83,7 @@ public final class NodeLinks {
   /**
    * The connection for commands to a broker. Fails with BROKER_NOT_AVAILABLE for an unknown one.
    */
-  public Future<NodeConnection> toBroker(int brokerId) {
+  Future<NodeConnection> toBroker(int brokerId) {
     return bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
         .compose(
             image -> {

@@ -87,28 +87,28 @@ public final class NodeMethods {
   public static final Method<Heartbeat, HeartbeatReply> SESSION =
       method("Session", Heartbeat.parser(), HeartbeatReply.parser());
 
-  public static final Method<LeaderEpochsRequest, LeaderEpochsReply> LEADER_EPOCHS =
+  static final Method<LeaderEpochsRequest, LeaderEpochsReply> LEADER_EPOCHS =
       method("LeaderEpochs", LeaderEpochsRequest.parser(), LeaderEpochsReply.parser());
 
   public static final Method<ReportRequest, Report> REPORTS =
       method("Reports", ReportRequest.parser(), Report.parser());
   public static final Method<DashboardCall, DashboardAnswer> DASHBOARD =
       method("Dashboard", DashboardCall.parser(), DashboardAnswer.parser());
-  public static final Method<TransactionPartitionsRequest, TransactionPartitionsReply>
+  static final Method<TransactionPartitionsRequest, TransactionPartitionsReply>
       TRANSACTION_PARTITIONS =
           method(
               "TransactionPartitions",
               TransactionPartitionsRequest.parser(),
               TransactionPartitionsReply.parser());
-  public static final Method<WriteMarkersRequest, WriteMarkersReply> WRITE_MARKERS =
+  static final Method<WriteMarkersRequest, WriteMarkersReply> WRITE_MARKERS =
       method("WriteMarkers", WriteMarkersRequest.parser(), WriteMarkersReply.parser());
-  public static final Method<ClaimsRequest, ClaimsReply> CLAIM_TRANSACTIONS =
+  static final Method<ClaimsRequest, ClaimsReply> CLAIM_TRANSACTIONS =
       method("ClaimTransactions", ClaimsRequest.parser(), ClaimsReply.parser());
-  public static final Method<ShareStateRequest, ShareStateReply> SHARE_STATE =
+  static final Method<ShareStateRequest, ShareStateReply> SHARE_STATE =
       method("ShareState", ShareStateRequest.parser(), ShareStateReply.parser());
-  public static final Method<EndOffsetsRequest, EndOffsetsReply> END_OFFSETS =
+  static final Method<EndOffsetsRequest, EndOffsetsReply> END_OFFSETS =
       method("EndOffsets", EndOffsetsRequest.parser(), EndOffsetsReply.parser());
-  public static final Method<DeadLettersRequest, DeadLettersReply> DEAD_LETTERS =
+  static final Method<DeadLettersRequest, DeadLettersReply> DEAD_LETTERS =
       method("DeadLetters", DeadLettersRequest.parser(), DeadLettersReply.parser());
   static final Method<PromiseRequest, PromiseReply> PROMISE =
       method("Promise", PromiseRequest.parser(), PromiseReply.parser());

@@ -36,7 +36,7 @@ final class PromiseCalls {
         .dial(call.address(), call.nodeId())
         .compose(
             connection -> ask(connection, call.request()).onComplete(replied -> connection.close()))
-        .recover(cause -> Future.failedFuture(RpcVerticle.asApiException(cause)));
+        .recover(cause -> Future.failedFuture(Refusals.asApiException(cause)));
   }
 
   private static Future<io.gofka.metadata.raft.formation.PromiseReply> ask(
@@ -97,8 +97,7 @@ final class PromiseCalls {
 
   private static io.gofka.metadata.raft.formation.PromiseReply decode(PromiseReply form) {
     if (form.hasRefusal()) {
-      throw new ApiException(
-          ErrorCode.of((short) form.getRefusal().getErrorCode()), form.getRefusal().getMessage());
+      throw Refusals.read(form.getRefusal());
     }
     return new io.gofka.metadata.raft.formation.PromiseReply(
         new ReplicaKey(Forms.name(form.getNodeId()), Forms.uuid(form.getDirectoryId())),

@@ -43,6 +43,22 @@ public final class Refusals {
         : refusal;
   }
 
+  public static ApiException read(Refusal refusal) {
+    return new ApiException(ErrorCode.of((short) refusal.getErrorCode()), refusal.getMessage());
+  }
+
+  /** The error of a failed call. Without one of its own, the other node counts as unavailable. */
+  public static ApiException asApiException(Throwable cause) {
+    if (cause instanceof ApiException refused) {
+      return refused;
+    }
+    boolean silent =
+        cause instanceof NodeConnection.NotConnected unconnected && unconnected.timedOut();
+    return new ApiException(
+        silent ? ErrorCode.REQUEST_TIMED_OUT : ErrorCode.BROKER_NOT_AVAILABLE,
+        String.valueOf(cause.getMessage()));
+  }
+
   /** Learns the active controller from a refusal, unless it names the refusing node itself. */
   public static void learn(Leaders leaders, String refuserNodeId, Refusal refusal) {
     if (refusal.hasLeader()) {

@@ -7,28 +7,17 @@ import io.gofka.cluster.rpc.metadata.MetadataSubscription;
 import io.gofka.cluster.rpc.metadata.SessionServer;
 import io.gofka.cluster.rpc.proto.Nothing;
 import io.gofka.cluster.rpc.proto.RaftEnvelope;
-import io.gofka.cluster.rpc.replica.LeaderEpochCalls;
 import io.gofka.cluster.rpc.replica.ReplicaServer;
 import io.gofka.cluster.rpc.replica.ReplicaShards;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.cluster.rpc.report.ReportServer;
 import io.gofka.cluster.rpc.report.VisualizerLink;
-import io.gofka.cluster.rpc.share.DeadLetterCalls;
-import io.gofka.cluster.rpc.share.EndOffsetCalls;
-import io.gofka.cluster.rpc.share.ShareStateCalls;
-import io.gofka.cluster.rpc.transaction.ClaimCalls;
-import io.gofka.cluster.rpc.transaction.TransactionCalls;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.FoundNodes;
 import io.gofka.common.HostPort;
 import io.gofka.common.Loggers;
 import io.gofka.common.NodeFaults;
-import io.gofka.coordinator.group.message.GroupAddresses;
-import io.gofka.coordinator.share.ShareAddresses;
-import io.gofka.coordinator.share.state.ShareStateAddresses;
-import io.gofka.coordinator.transaction.TransactionAddresses;
-import io.gofka.log.replica.ReplicaAddresses;
 import io.gofka.metadata.command.ActiveControllerFound;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.ProbeNode;
@@ -131,19 +120,7 @@ public final class RpcVerticle extends VerticleBase {
     server.serve(
         NodeMethods.SESSION, new SessionServer(bus, leaders, server, selfNodeId)::onSession);
     server.serve(NodeMethods.METADATA, metadata::onRequest);
-    LeaderEpochCalls leaderEpochs = new LeaderEpochCalls(bus, links, server);
-    server.serve(NodeMethods.LEADER_EPOCHS, leaderEpochs::onRequest);
-    TransactionCalls transactions = new TransactionCalls(bus, links, server);
-    server.serve(NodeMethods.TRANSACTION_PARTITIONS, transactions::onPartitions);
-    server.serve(NodeMethods.WRITE_MARKERS, transactions::onMarkers);
-    ClaimCalls claims = new ClaimCalls(bus, links, server);
-    server.serve(NodeMethods.CLAIM_TRANSACTIONS, claims::onRequest);
-    ShareStateCalls shareState = new ShareStateCalls(bus, links, server);
-    server.serve(NodeMethods.SHARE_STATE, shareState::onRequest);
-    EndOffsetCalls endOffsets = new EndOffsetCalls(bus, links, server);
-    server.serve(NodeMethods.END_OFFSETS, endOffsets::onRequest);
-    DeadLetterCalls deadLetters = new DeadLetterCalls(bus, links, server);
-    server.serve(NodeMethods.DEAD_LETTERS, deadLetters::onRequest);
+    BrokerCalls.ALL.forEach(call -> call.serve(server, bus));
     PromiseCalls promises = new PromiseCalls(bus, dialer, server);
     server.serve(NodeMethods.PROMISE, promises::onRequest);
     ReportServer reports = new ReportServer(bus, server);
@@ -165,15 +142,8 @@ public final class RpcVerticle extends VerticleBase {
                 handlers.serve(CommandAddresses.PROBE_NODE, this::probe),
                 handlers.serve(CommandAddresses.FORWARD_COMMAND, commands::send),
                 handlers.serve(CommandAddresses.FORWARD_HEARTBEAT, heartbeats::send),
-                handlers.serve(
-                    TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE, transactions::ask),
-                handlers.serve(
-                    TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE, transactions::write),
-                handlers.serve(TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE, claims::ask),
-                handlers.serve(ShareStateAddresses.SHARE_STATE_ELSEWHERE, shareState::ask),
-                handlers.serve(GroupAddresses.END_OFFSETS_ELSEWHERE, endOffsets::ask),
-                handlers.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, deadLetters::send),
-                handlers.serve(ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, leaderEpochs::ask)))
+                Future.all(
+                    BrokerCalls.ALL.stream().map(call -> call.forward(handlers, links)).toList())))
         .compose(served -> replicas.map(ReplicaServer::start).orElseGet(Future::succeededFuture))
         .compose(served -> server.listen());
   }
@@ -275,7 +245,7 @@ public final class RpcVerticle extends VerticleBase {
               connection.close();
               return connection.remote();
             })
-        .recover(cause -> Future.failedFuture(briefly(asApiException(cause))));
+        .recover(cause -> Future.failedFuture(briefly(Refusals.asApiException(cause))));
   }
 
   /** A short form: the greeting has logged the details of an incompatible release. */
@@ -283,17 +253,6 @@ public final class RpcVerticle extends VerticleBase {
     return cause.errorCode() == ErrorCode.UNSUPPORTED_VERSION
         ? new ApiException(cause.errorCode(), "runs an incompatible release")
         : cause;
-  }
-
-  public static ApiException asApiException(Throwable cause) {
-    if (cause instanceof ApiException refused) {
-      return refused;
-    }
-    boolean silent =
-        cause instanceof NodeConnection.NotConnected unconnected && unconnected.timedOut();
-    return new ApiException(
-        silent ? ErrorCode.REQUEST_TIMED_OUT : ErrorCode.BROKER_NOT_AVAILABLE,
-        String.valueOf(cause.getMessage()));
   }
 
   private Future<ProbeNode.Result> probe(ProbeNode probe) {

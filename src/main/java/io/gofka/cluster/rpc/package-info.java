@@ -14,6 +14,19 @@
  * io.gofka.cluster.rpc.SecretProofs}). {@link io.gofka.cluster.rpc.NodeTls} encrypts the
  * connections.
  *
+ * <p><b>Asking another broker.</b> A feature names a broker and one of its own bus addresses in
+ * {@link io.gofka.platform.bus.BrokerBus#request}. {@link io.gofka.cluster.rpc.BrokerCall} does the
+ * rest on both brokers. To add a call:
+ *
+ * <ol>
+ *   <li>Add its method and messages to {@code node.proto}, and the method to {@link
+ *       io.gofka.cluster.rpc.NodeMethods}. Raise the version, as described below.
+ *   <li>Convert the messages in a {@link io.gofka.cluster.rpc.CallForms}: {@code Single}, or {@code
+ *       Gathered} if thousands of questions may be open at once.
+ *   <li>Declare it in {@link io.gofka.cluster.rpc.BrokerCalls}: address, method, first version,
+ *       timeout and conversions.
+ * </ol>
+ *
  * <p><b>Neighbouring releases.</b> A cluster is upgraded one node after the other, so what a node
  * sends must be understood by the release before and the one after. In the greeting, both sides
  * state which versions of the protocol they speak, from {@link

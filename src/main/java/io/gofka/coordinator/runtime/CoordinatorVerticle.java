@@ -391,6 +391,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
         new PartitionCoordinatorShell<>(
             vertx,
             bus,
+            brokerId,
             clock,
             new CoordinatorLogShell<>(bus, shards, partition, leaderEpoch, settings, codec),
             () ->

@@ -61,6 +61,10 @@ public sealed interface Effect<R> {
   record Ask<R, Q, A>(Address<Q, A> address, Q message, Step.Reply<R, A> reply)
       implements Effect<R> {}
 
+  /** Like {@link Ask}, on any broker: this one or another. */
+  record AskBroker<R, Q, A>(int brokerId, Address<Q, A> address, Q message, Step.Reply<R, A> reply)
+      implements Effect<R> {}
+
   /**
    * The state has records that the log has refused. It must be dropped and loaded from the log.
    *

@@ -12,11 +12,13 @@ import io.gofka.coordinator.runtime.Effect.Append;
 import io.gofka.coordinator.runtime.Effect.AppendInTransaction;
 import io.gofka.coordinator.runtime.Effect.AppendMarker;
 import io.gofka.coordinator.runtime.Effect.Ask;
+import io.gofka.coordinator.runtime.Effect.AskBroker;
 import io.gofka.coordinator.runtime.Effect.Refusal;
 import io.gofka.coordinator.runtime.Effect.Reload;
 import io.gofka.coordinator.runtime.Effect.Report;
 import io.gofka.coordinator.runtime.Effect.Write;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
+import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
@@ -74,6 +76,7 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
 
   private final Vertx vertx;
   private final Bus bus;
+  private final BrokerBus brokers;
   private final Clock clock;
   private final CoordinatorLogShell<R> log;
   private final Supplier<CoordinatorCore<R, M>> newCore;
@@ -101,12 +104,14 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
   PartitionCoordinatorShell(
       Vertx vertx,
       Bus bus,
+      int brokerId,
       Clock clock,
       CoordinatorLogShell<R> log,
       Supplier<CoordinatorCore<R, M>> newCore,
       Consumer<Future<?>> onGivenUp) {
     this.vertx = vertx;
     this.bus = bus;
+    this.brokers = new BrokerBus(bus, brokerId);
     this.clock = clock;
     this.log = log;
     this.newCore = newCore;
@@ -278,6 +283,8 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
       take(refusal.requestId()).fail(refusal.reason());
     } else if (effect instanceof Ask<R, ?, ?> ask) {
       ask(ask);
+    } else if (effect instanceof AskBroker<R, ?, ?> ask) {
+      ask(ask);
     } else if (effect instanceof Reload<R> reload) {
       giveUp(reload.error());
     } else {
@@ -294,13 +301,20 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
   }
 
   private <Q, A> void ask(Ask<R, Q, A> ask) {
-    bus.request(ask.address(), ask.message())
-        .onComplete(
-            answer -> performIfActive(active -> active.onReply(ask.reply(), answer, now())),
-            cause -> {
-              ErrorCode error = CoordinatorLogShell.error(cause);
-              performIfActive(active -> active.onNoReply(ask.reply(), error, now()));
-            });
+    passOn(bus.request(ask.address(), ask.message()), ask.reply());
+  }
+
+  private <Q, A> void ask(AskBroker<R, Q, A> ask) {
+    passOn(brokers.request(ask.brokerId(), ask.address(), ask.message()), ask.reply());
+  }
+
+  private <A> void passOn(Future<A> outcome, Step.Reply<R, A> reply) {
+    outcome.onComplete(
+        answer -> performIfActive(active -> active.onReply(reply, answer, now())),
+        cause -> {
+          ErrorCode error = CoordinatorLogShell.error(cause);
+          performIfActive(active -> active.onNoReply(reply, error, now()));
+        });
   }
 
   private void giveUp(ErrorCode error) {

@@ -223,6 +223,12 @@ public final class Step<R> {
     effects.add(new Effect.Ask<>(address, message, reply));
   }
 
+  /** Like {@link #ask}, on any broker: this one or another. */
+  public <Q, A> void askBroker(int brokerId, Address<Q, A> address, Q message, Reply<R, A> reply) {
+    core.onAsked();
+    effects.add(new Effect.AskBroker<>(brokerId, address, message, reply));
+  }
+
   /** A line for the node's log file. */
   public void report(String line) {
     effects.add(new Effect.Report<>(line));

@@ -82,13 +82,5 @@ public final class ShareAddresses {
   public static final Address<AppendDeadLetters, Void> DEAD_LETTERS_APPEND =
       new Address<>("share.append-dead-letters");
 
-  /**
-   * {@link #DEAD_LETTERS_APPEND} on another broker. Exists once. Answered by RpcVerticle. Errors:
-   * those of that address; BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't
-   * answer.
-   */
-  public static final Address<AppendDeadLetters, Void> DEAD_LETTERS_APPEND_ELSEWHERE =
-      new Address<>("rpc.append-dead-letters");
-
   private ShareAddresses() {}
 }

@@ -4,8 +4,6 @@ import io.gofka.metadata.image.ClusterImage;
 
 /** What the transaction coordinators of one broker share. */
 interface CoordinatorHost {
-  int brokerId();
-
   /** The latest image. */
   ClusterImage image();
 

@@ -175,15 +175,11 @@ final class MarkerDelivery {
             }
           }
         };
-    WriteTransactionMarkers request = new WriteTransactionMarkers(markers);
-    if (leader == host.brokerId()) {
-      step.ask(TransactionAddresses.TRANSACTION_WRITE_MARKERS, request, reply);
-    } else {
-      step.ask(
-          TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
-          new WriteTransactionMarkers.Elsewhere(leader, request),
-          reply);
-    }
+    step.askBroker(
+        leader,
+        TransactionAddresses.TRANSACTION_WRITE_MARKERS,
+        new WriteTransactionMarkers(markers),
+        reply);
   }
 
   private void onAnswer(

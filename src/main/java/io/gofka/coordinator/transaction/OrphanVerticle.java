@@ -21,6 +21,7 @@ import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -57,7 +58,7 @@ public final class OrphanVerticle extends VerticleBase {
   private static final int ROUND_MS = 2_000;
 
   private final Bus bus;
-  private final int brokerId;
+  private final BrokerBus brokers;
   private final LogShards shards;
   private final EffectiveConfigs configs;
   private final Clock clock;
@@ -67,7 +68,7 @@ public final class OrphanVerticle extends VerticleBase {
 
   public OrphanVerticle(Bus bus, int brokerId, LogShards shards, BrokerConfig config, Clock clock) {
     this.bus = bus;
-    this.brokerId = brokerId;
+    this.brokers = new BrokerBus(bus, brokerId);
     this.shards = shards;
     this.configs = new EffectiveConfigs(config, brokerId);
     this.clock = clock;
@@ -228,17 +229,12 @@ public final class OrphanVerticle extends VerticleBase {
     }
     List<Future<List<Claim>>> answers = new ArrayList<>();
     byLeader.forEach(
-        (leader, led) -> answers.add(ask(leader, new ClaimTransactions(led, writers, mode))));
+        (leader, led) -> {
+          var question = new ClaimTransactions(led, writers, mode);
+          answers.add(brokers.request(leader, TransactionAddresses.TRANSACTION_CLAIM, question));
+        });
     return Future.all(answers)
         .map(done -> answers.stream().map(Future::result).toList())
         .map(all -> ClaimTransactions.together(all, writers.size()));
-  }
-
-  private Future<List<Claim>> ask(int leader, ClaimTransactions question) {
-    return leader == brokerId
-        ? bus.request(TransactionAddresses.TRANSACTION_CLAIM, question)
-        : bus.request(
-            TransactionAddresses.TRANSACTION_CLAIM_ELSEWHERE,
-            new ClaimTransactions.Elsewhere(leader, question));
   }
 }

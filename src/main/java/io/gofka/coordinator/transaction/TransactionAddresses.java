@@ -62,27 +62,5 @@ public final class TransactionAddresses {
   public static final Address<WriteTransactionMarkers, List<WriteTransactionMarkers.Written>>
       TRANSACTION_WRITE_MARKERS = new Address<>("transaction.write-markers");
 
-  /**
-   * {@link #TRANSACTION_CLAIM} on another broker. Answered by RpcVerticle. Further errors:
-   * BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
-   */
-  public static final Address<ClaimTransactions.Elsewhere, List<ClaimTransactions.Claim>>
-      TRANSACTION_CLAIM_ELSEWHERE = new Address<>("rpc.claim-transactions");
-
-  /**
-   * {@link #TRANSACTION_PARTITIONS} on another broker. Answered by RpcVerticle. Errors: those of
-   * that address; BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
-   */
-  public static final Address<PartitionsInTransaction.Elsewhere, List<ErrorCode>>
-      TRANSACTION_PARTITIONS_ELSEWHERE = new Address<>("rpc.transaction-partitions");
-
-  /**
-   * {@link #TRANSACTION_WRITE_MARKERS} on another broker. Answered by RpcVerticle. Errors:
-   * BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
-   */
-  public static final Address<
-          WriteTransactionMarkers.Elsewhere, List<WriteTransactionMarkers.Written>>
-      TRANSACTION_WRITE_MARKERS_ELSEWHERE = new Address<>("rpc.write-markers");
-
   private TransactionAddresses() {}
 }

@@ -28,7 +28,6 @@ public final class TransactionCoordinatorVerticle
   /** After this time without a commit of the log, clients are told to try again. */
   private static final int COMMIT_TIMEOUT_MS = 5_000;
 
-  private final int brokerId;
   private final TransactionSettings settings;
   private final Clock clock;
   private final EndedTransactions ended = new EndedTransactions();
@@ -47,7 +46,6 @@ public final class TransactionCoordinatorVerticle
             TopicImage.TRANSACTION_STATE, COMMIT_TIMEOUT_MS, settings.loadBufferSize(), Codec.NONE),
         new TransactionRecordCodec(),
         clock);
-    this.brokerId = brokerId;
     this.settings = settings;
     this.clock = clock;
   }
@@ -115,11 +113,6 @@ public final class TransactionCoordinatorVerticle
 
   private final class Host implements CoordinatorHost {
     private long attempts;
-
-    @Override
-    public int brokerId() {
-      return brokerId;
-    }
 
     @Override
     public ClusterImage image() {

@@ -13,6 +13,7 @@ import io.gofka.log.message.WriteTransactionMarkers.Written;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
@@ -31,13 +32,13 @@ import java.util.TreeMap;
 public final class TransactionRouterVerticle extends VerticleBase {
   private final Bus bus;
   private final BusHandlers handlers;
-  private final int brokerId;
+  private final BrokerBus brokers;
   private final LogShards shards;
 
   public TransactionRouterVerticle(Bus bus, int brokerId, LogShards shards) {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
-    this.brokerId = brokerId;
+    this.brokers = new BrokerBus(bus, brokerId);
     this.shards = shards;
   }
 
@@ -66,11 +67,8 @@ public final class TransactionRouterVerticle extends VerticleBase {
     if (coordinator.isEmpty()) {
       return Future.succeededFuture(asked.forAll(ErrorCode.COORDINATOR_NOT_AVAILABLE));
     }
-    return coordinator.getAsInt() == brokerId
-        ? bus.request(TransactionAddresses.TRANSACTION_PARTITIONS, asked)
-        : bus.request(
-            TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
-            new PartitionsInTransaction.Elsewhere(coordinator.getAsInt(), asked));
+    return brokers.request(
+        coordinator.getAsInt(), TransactionAddresses.TRANSACTION_PARTITIONS, asked);
   }
 
   private Future<List<Written>> write(WriteTransactionMarkers request) {

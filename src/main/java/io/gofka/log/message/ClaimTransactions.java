@@ -44,9 +44,6 @@ public record ClaimTransactions(List<Integer> statePartitions, List<Writer> writ
     writers = List.copyOf(writers);
   }
 
-  /** For the coordinators on another broker. */
-  public record Elsewhere(int brokerId, ClaimTransactions request) {}
-
   /** One answer in place of those of several coordinators to the same question. */
   public static List<Claim> together(List<List<Claim>> answers, int numWriters) {
     return IntStream.range(0, numWriters)

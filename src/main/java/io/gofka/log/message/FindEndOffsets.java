@@ -22,7 +22,4 @@ public record FindEndOffsets(List<PartitionId> partitions) {
       return new EndOffset(error, -1, -1);
     }
   }
-
-  /** The question, for the broker that leads these partitions. */
-  public record Elsewhere(int brokerId, FindEndOffsets question) {}
 }

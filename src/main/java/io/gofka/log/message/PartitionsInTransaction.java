@@ -32,9 +32,6 @@ public record PartitionsInTransaction(
     partitions = List.copyOf(partitions);
   }
 
-  /** For the coordinator on another broker. */
-  public record Elsewhere(int brokerId, PartitionsInTransaction request) {}
-
   /** The answer that has the same error for all partitions. */
   public List<ErrorCode> forAll(ErrorCode error) {
     return partitions.stream().map(partition -> error).toList();

@@ -88,9 +88,6 @@ public record WriteTransactionMarkers(List<PartitionMarker> markers) {
     }
   }
 
-  /** For partitions that another broker leads. */
-  public record Elsewhere(int brokerId, WriteTransactionMarkers request) {}
-
   /**
    * @param offset of the marker, -1 on error
    */

@@ -1,18 +1,19 @@
 package io.gofka.log.replica;
 
+import io.gofka.common.PartitionId;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.SampleLeaderships;
 import io.gofka.log.replica.ClaimQuestions.Answer;
 import io.gofka.log.replica.ClaimQuestions.Ask;
 import io.gofka.log.replica.ClaimQuestions.Effect;
-import io.gofka.log.replica.FindLeaderEpochs.Partition;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.bus.ToBroker;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -110,8 +111,8 @@ public final class LeadershipVerticle extends VerticleBase {
         waiting.remove(answer.requestId()).complete(answer.verdict());
       } else if (effect instanceof Ask ask) {
         bus.request(
-                ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE,
-                new FindLeaderEpochs.Elsewhere(ask.brokerId(), question(ask.claims())))
+                ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(),
+                new ToBroker<>(ask.brokerId(), question(ask.claims())))
             .onComplete(
                 leaderEpochs -> perform(questions.onAnswer(ask.brokerId(), leaderEpochs)),
                 silent -> perform(questions.onSilence(ask.brokerId())));
@@ -125,7 +126,7 @@ public final class LeadershipVerticle extends VerticleBase {
     return new FindLeaderEpochs(
         claims.stream()
             .map(LeadershipClaim::partition)
-            .map(partition -> new Partition(partition.topicId(), partition.partition()))
+            .map(partition -> new PartitionId(partition.topicId(), partition.partition()))
             .toList());
   }
 
@@ -145,7 +146,7 @@ public final class LeadershipVerticle extends VerticleBase {
                     .toList());
   }
 
-  private int leaderEpoch(ClusterImage image, Partition asked) {
+  private int leaderEpoch(ClusterImage image, PartitionId asked) {
     TopicImage topic = image.topicsById().get(asked.topicId());
     boolean isKnown =
         image.metadataOffset() >= brokerEpoch

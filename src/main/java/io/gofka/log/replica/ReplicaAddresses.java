@@ -84,13 +84,5 @@ public final class ReplicaAddresses {
   public static final Announcement<ReplicasUnusable> REPLICAS_UNUSABLE =
       new Announcement<>("replica.unusable");
 
-  /**
-   * {@link #FIND_LEADER_EPOCHS} on another broker. Answered by RpcVerticle within two seconds.
-   * Errors: BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer, or runs a
-   * release without this request.
-   */
-  public static final Address<FindLeaderEpochs.Elsewhere, List<Integer>>
-      FIND_LEADER_EPOCHS_ELSEWHERE = new Address<>("rpc.find-leader-epochs");
-
   private ReplicaAddresses() {}
 }

@@ -27,4 +27,13 @@ public record Address<Q, R>(String name) {
   public Address<Q, R> at(int number) {
     return new Address<>(name + "." + number);
   }
+
+  /**
+   * This address on another broker. Answered by RpcVerticle, for the addresses that {@code
+   * BrokerCalls} declares. Errors: those of this address; BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT
+   * when that broker doesn't answer, or runs a release without the request.
+   */
+  public Address<ToBroker<Q>, R> elsewhere() {
+    return new Address<>("rpc." + name);
+  }
 }

@@ -1,6 +1,7 @@
 /**
  * The event bus inside a node. {@link Bus} makes addresses typed, and passes messages by reference.
  * It knows no address: each feature lists its own in a class {@code …Addresses}, beside the records
- * that are sent there. {@link Address} says how to read such a list.
+ * that are sent there. {@link Address} says how to read such a list. {@link BusHandlers} withdraws
+ * what a verticle has served, and {@link BrokerBus} sends a request to any broker.
  */
 package io.gofka.platform.bus;

@@ -31,6 +31,7 @@ import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.config.BrokerConfig;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -58,7 +59,7 @@ class GroupsWithoutControllersTest {
 
   @TempDir Path directory;
   private final CoordinatorNode node = new CoordinatorNode();
-  private volatile Function<FindLeaderEpochs.Elsewhere, Future<List<Integer>>> other =
+  private volatile Function<ToBroker<FindLeaderEpochs>, Future<List<Integer>>> other =
       asked -> Future.succeededFuture(List.of(LEADER_EPOCH));
 
   @BeforeEach
@@ -81,7 +82,8 @@ class GroupsWithoutControllersTest {
             v ->
                 node.bus
                     .serve(
-                        ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE, asked -> other.apply(asked))
+                        ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(),
+                        asked -> other.apply(asked))
                     .onComplete(served));
     await(served.future());
     node.startCoordinator();

@@ -38,7 +38,6 @@ final class CoordinatorFixture implements CoordinatorHost {
   static final TransactionSettings SETTINGS =
       new TransactionSettings(900_000, 604_800_000, 3_600_000, 1 << 20);
 
-  private static final int BROKER = 1;
   private static final int COMMIT_TIMEOUT_MS = 5_000;
 
   /** A request for markers that has no answer yet. */
@@ -229,6 +228,8 @@ final class CoordinatorFixture implements CoordinatorHost {
         answers.remove(refusal.requestId()).value = Optional.of(refusal.reason());
       } else if (effect instanceof Effect.Ask<TransactionRecord, ?, ?> ask) {
         onAsk(ask);
+      } else if (effect instanceof Effect.AskBroker<TransactionRecord, ?, ?> ask) {
+        onAsk(ask);
       }
     }
     if (!holdsLog && !uncommitted.isEmpty()) {
@@ -240,24 +241,18 @@ final class CoordinatorFixture implements CoordinatorHost {
 
   @SuppressWarnings("unchecked") // The type of the message tells that of the reply.
   private void onAsk(Effect.Ask<TransactionRecord, ?, ?> ask) {
-    if (ask.message() instanceof CommandAddresses.NextProducerId) {
-      var reply = (Step.Reply<TransactionRecord, Long>) ask.reply();
-      perform(
-          hasProducerIds
-              ? core.onReply(reply, nextProducerId++, now())
-              : core.onNoReply(reply, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, now()));
-      return;
-    }
-    var reply = (Step.Reply<TransactionRecord, List<Written>>) ask.reply();
-    sent.add(
-        ask.message() instanceof WriteTransactionMarkers.Elsewhere remote
-            ? new Sent(remote.brokerId(), remote.request().markers(), reply)
-            : new Sent(BROKER, ((WriteTransactionMarkers) ask.message()).markers(), reply));
+    assertEquals(CommandAddresses.NEXT_PRODUCER_ID, ask.address());
+    var reply = (Step.Reply<TransactionRecord, Long>) ask.reply();
+    perform(
+        hasProducerIds
+            ? core.onReply(reply, nextProducerId++, now())
+            : core.onNoReply(reply, ErrorCode.COORDINATOR_LOAD_IN_PROGRESS, now()));
   }
 
-  @Override
-  public int brokerId() {
-    return BROKER;
+  @SuppressWarnings("unchecked") // The type of the message tells that of the reply.
+  private void onAsk(Effect.AskBroker<TransactionRecord, ?, ?> ask) {
+    var reply = (Step.Reply<TransactionRecord, List<Written>>) ask.reply();
+    sent.add(new Sent(ask.brokerId(), ((WriteTransactionMarkers) ask.message()).markers(), reply));
   }
 
   @Override

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.SampleLeaderships;
-import io.gofka.log.replica.FindLeaderEpochs.Partition;
 import io.gofka.log.replica.LeadershipClaim.Verdict;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -49,13 +49,13 @@ class LeadershipVerticleTest {
   void start() throws Exception {
     serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image));
     serve(
-        ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE,
+        ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(),
         asked -> {
           Integer epoch = epochsElsewhere.get(asked.brokerId());
           return epoch == null
               ? Future.failedFuture(new ApiException(ErrorCode.REQUEST_TIMED_OUT, "silence"))
               : Future.succeededFuture(
-                  asked.question().partitions().stream().map(any -> epoch).toList());
+                  asked.message().partitions().stream().map(any -> epoch).toList());
         });
     await(vertx.deployVerticle(new LeadershipVerticle(bus, new LogShards(2), BROKER_EPOCH)));
   }
@@ -105,10 +105,10 @@ class LeadershipVerticleTest {
             ReplicaAddresses.FIND_LEADER_EPOCHS,
             new FindLeaderEpochs(
                 List.of(
-                    new Partition(TOPIC, 0),
-                    new Partition(TOPIC, 1),
-                    new Partition(TOPIC, -1),
-                    new Partition(new UUID(0, 8), 0)))));
+                    new PartitionId(TOPIC, 0),
+                    new PartitionId(TOPIC, 1),
+                    new PartitionId(TOPIC, -1),
+                    new PartitionId(new UUID(0, 8), 0)))));
   }
 
   // An earlier process of this broker may have led in a later epoch than an old image knows.

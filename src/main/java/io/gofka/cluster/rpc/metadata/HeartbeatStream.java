@@ -132,14 +132,14 @@ public final class HeartbeatStream {
                 reply.getCaughtUp(), reply.getFenced(), reply.getShouldShutDown()));
         return;
       }
-      ErrorCode code = ErrorCode.of((short) reply.getRefusal().getErrorCode());
-      if (code == ErrorCode.NOT_CONTROLLER) {
+      ApiException error = Refusals.read(reply.getRefusal());
+      if (error.errorCode() == ErrorCode.NOT_CONTROLLER) {
         leaders.doubt(leader.nodeId());
         Refusals.learn(leaders, leader.nodeId(), reply.getRefusal());
-        answer.fail(new ApiException(code, reply.getRefusal().getMessage()));
+        answer.fail(error);
         end(reply.getRefusal().getMessage());
       } else {
-        answer.fail(new ApiException(code, reply.getRefusal().getMessage()));
+        answer.fail(error);
       }
     }
 

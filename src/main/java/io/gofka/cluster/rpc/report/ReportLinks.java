@@ -5,9 +5,9 @@ import io.gofka.cluster.rpc.Limits;
 import io.gofka.cluster.rpc.NodeConnection;
 import io.gofka.cluster.rpc.NodeDialer;
 import io.gofka.cluster.rpc.NodeMethods;
+import io.gofka.cluster.rpc.Refusals;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.proto.DashboardCall;
-import io.gofka.cluster.rpc.proto.Refusal;
 import io.gofka.cluster.rpc.proto.Report;
 import io.gofka.cluster.rpc.proto.ReportRequest;
 import io.gofka.common.ApiException;
@@ -69,7 +69,7 @@ public final class ReportLinks {
         .compose(
             reply ->
                 reply.hasRefusal()
-                    ? Future.failedFuture(refused(reply.getRefusal()))
+                    ? Future.failedFuture(Refusals.read(reply.getRefusal()))
                     : Future.succeededFuture(ReportServer.buffer(reply.getAnswer())),
             ReportLinks::unreachable);
   }
@@ -122,10 +122,6 @@ public final class ReportLinks {
         NodeConnection.isRefusal(cause)
             ? new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "its process has ended")
             : new ApiException(ErrorCode.REQUEST_TIMED_OUT, "it can't be reached"));
-  }
-
-  private static ApiException refused(Refusal refusal) {
-    return new ApiException(ErrorCode.of((short) refusal.getErrorCode()), refusal.getMessage());
   }
 
   /** The connection to one node, with its stream of reports. */
@@ -196,7 +192,7 @@ public final class ReportLinks {
 
     private void onReport(Report form) {
       if (form.hasRefusal()) {
-        fail(refused(form.getRefusal()));
+        fail(Refusals.read(form.getRefusal()));
       } else if (next != null) {
         Promise<ReportFrame> asked = next;
         next = null;

@@ -1,10 +1,15 @@
 package io.gofka.cluster.rpc.share;
 
+import io.gofka.cluster.rpc.CallForms;
 import io.gofka.cluster.rpc.Forms;
+import io.gofka.cluster.rpc.GatheredCalls;
+import io.gofka.cluster.rpc.Limits;
 import io.gofka.cluster.rpc.proto.EpochStart;
 import io.gofka.cluster.rpc.proto.ShareOperation;
 import io.gofka.cluster.rpc.proto.ShareResult;
 import io.gofka.cluster.rpc.proto.ShareStateBatch;
+import io.gofka.cluster.rpc.proto.ShareStateReply;
+import io.gofka.cluster.rpc.proto.ShareStateRequest;
 import io.gofka.cluster.rpc.proto.ShareValues;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
@@ -19,18 +24,99 @@ import io.gofka.coordinator.share.state.StateOperation.Initialize;
 import io.gofka.coordinator.share.state.StateOperation.Read;
 import io.gofka.coordinator.share.state.StateOperation.ReadSummary;
 import io.gofka.coordinator.share.state.StateOperation.Write;
+import io.gofka.coordinator.share.state.StateRequest;
 import io.gofka.coordinator.share.state.StateResult;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The messages of the share coordinator in the forms of {@code node.proto}. Reading a form throws a
  * runtime exception when it is invalid.
  */
-final class ShareStateForms {
-  private ShareStateForms() {}
+public final class ShareStateForms
+    implements CallForms.Gathered<
+        StateRequest, List<StateResult>, ShareStateRequest, ShareStateReply> {
+  /**
+   * Requests are cut into parts of about this weight, and {@link GatheredCalls} joins parts up to
+   * twice as much, so that neither request nor reply exceeds {@link Limits#MAX_MESSAGE_BYTES}.
+   */
+  private static final int PART_WEIGHT = 1_000;
 
-  static ShareOperation form(StateOperation operation) {
+  /** The reply to a read can have a megabyte. */
+  private static final int READ_WEIGHT = 200;
+
+  private static final int BATCHES_PER_WEIGHT = 100;
+  private static final int CHARACTERS_PER_WEIGHT = 500;
+
+  @Override
+  public Function<StateRequest, Future<List<StateResult>>> client(
+      Function<ShareStateRequest, Future<ShareStateReply>> call) {
+    var gathered = CallForms.Gathered.super.client(call);
+    return question -> {
+      List<Future<List<StateResult>>> answers =
+          parts(question.operations()).stream().map(gathered).toList();
+      return Future.all(answers)
+          .map(done -> answers.stream().flatMap(answer -> answer.result().stream()).toList());
+    };
+  }
+
+  private static List<StateRequest> parts(List<StateOperation> operations) {
+    List<StateRequest> parts = new ArrayList<>();
+    int from = 0;
+    int weight = 0;
+    for (int end = 1; end <= operations.size(); end++) {
+      weight += weightOf(operations.get(end - 1));
+      if (weight >= PART_WEIGHT || end == operations.size()) {
+        parts.add(new StateRequest(operations.subList(from, end)));
+        from = end;
+        weight = 0;
+      }
+    }
+    return parts;
+  }
+
+  @Override
+  public int weight(StateRequest part) {
+    return part.operations().stream().mapToInt(ShareStateForms::weightOf).sum();
+  }
+
+  private static int weightOf(StateOperation operation) {
+    int ofKey = 1 + operation.key().groupId().length() / CHARACTERS_PER_WEIGHT;
+    if (operation instanceof Write write) {
+      return ofKey + write.batches().size() / BATCHES_PER_WEIGHT;
+    }
+    return operation instanceof Read ? ofKey + READ_WEIGHT : ofKey;
+  }
+
+  @Override
+  public ShareStateRequest request(List<StateRequest> parts) {
+    ShareStateRequest.Builder request = ShareStateRequest.newBuilder();
+    parts.forEach(part -> part.operations().forEach(one -> request.addOperations(form(one))));
+    return request.build();
+  }
+
+  @Override
+  public Future<ShareStateReply> serve(
+      ShareStateRequest request, Function<StateRequest, Future<List<StateResult>>> here) {
+    List<StateOperation> operations =
+        request.getOperationsList().stream().map(ShareStateForms::read).toList();
+    return here.apply(new StateRequest(operations))
+        .otherwise(cause -> Collections.nCopies(operations.size(), StateResult.failed(cause)))
+        .map(results -> results.stream().map(ShareStateForms::form).toList())
+        .map(forms -> ShareStateReply.newBuilder().addAllResults(forms).build());
+  }
+
+  @Override
+  public List<List<StateResult>> answers(ShareStateReply reply, List<StateRequest> parts) {
+    return GatheredCalls.split(
+        reply.getResultsList(), parts, StateRequest::operations, (form, operation) -> read(form));
+  }
+
+  private static ShareOperation form(StateOperation operation) {
     ShareKey key = operation.key();
     ShareOperation.Builder form =
         ShareOperation.newBuilder()
@@ -68,7 +154,7 @@ final class ShareStateForms {
     return form.build();
   }
 
-  static StateOperation read(ShareOperation form) {
+  private static StateOperation read(ShareOperation form) {
     ShareKey key =
         new ShareKey(
             form.getGroupId(), new PartitionId(Forms.uuid(form.getTopicId()), form.getPartition()));
@@ -122,7 +208,7 @@ final class ShareStateForms {
         values.batches());
   }
 
-  static ShareResult form(StateResult result) {
+  private static ShareResult form(StateResult result) {
     ShareResult.Builder form =
         ShareResult.newBuilder().setErrorCode(result.error().code()).setMessage(result.message());
     if (!result.state().equals(ShareState.NONE)) {
@@ -131,7 +217,7 @@ final class ShareStateForms {
     return form.build();
   }
 
-  static StateResult read(ShareResult form) {
+  private static StateResult read(ShareResult form) {
     if (form.getErrorCode() != (short) form.getErrorCode()) {
       throw new IllegalArgumentException(form.getErrorCode() + " is not an error code");
     }

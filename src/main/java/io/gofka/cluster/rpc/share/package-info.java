@@ -1,6 +1,6 @@
 /**
- * The calls to share coordinators on other brokers: {@link
- * io.gofka.cluster.rpc.share.ShareStateCalls}; and those to the leaders of dead-letter topics:
- * {@link io.gofka.cluster.rpc.share.DeadLetterCalls}. They use the connection for commands.
+ * The messages of the calls for share groups: to share coordinators ({@link ShareStateForms}), to
+ * the leaders of partitions ({@link EndOffsetForms}) and to those of dead-letter topics ({@link
+ * DeadLetterForms}). {@code BrokerCalls} declares the calls.
  */
 package io.gofka.cluster.rpc.share;

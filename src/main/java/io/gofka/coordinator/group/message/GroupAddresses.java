@@ -154,7 +154,7 @@ public final class GroupAddresses {
 
   /**
    * The end offsets of partitions, wherever their leaders are. Errors in the results: those of
-   * {@code LogAddresses.LOG_FIND_OFFSETS} and {@link #END_OFFSETS_ELSEWHERE}; LEADER_NOT_AVAILABLE.
+   * {@code LogAddresses.LOG_FIND_OFFSETS} and {@link Address#elsewhere}; LEADER_NOT_AVAILABLE.
    */
   public static final Address<FindEndOffsets, List<FindEndOffsets.EndOffset>> END_OFFSETS =
       new Address<>("group.end-offsets");
@@ -162,13 +162,6 @@ public final class GroupAddresses {
   /** The same for partitions that this broker leads. */
   public static final Address<FindEndOffsets, List<FindEndOffsets.EndOffset>> END_OFFSETS_HERE =
       new Address<>("group.end-offsets-here");
-
-  /**
-   * {@link #END_OFFSETS_HERE} on another broker. Answered by RpcVerticle. Errors:
-   * BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
-   */
-  public static final Address<FindEndOffsets.Elsewhere, List<FindEndOffsets.EndOffset>>
-      END_OFFSETS_ELSEWHERE = new Address<>("rpc.end-offsets");
 
   /**
    * A heartbeat of a member of a streams group. Errors: GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID,

@@ -14,6 +14,7 @@ import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -29,13 +30,13 @@ import java.util.stream.Collectors;
 /** Finds the end offsets of partitions at their leaders, for the lag of share groups. */
 public final class EndOffsetsShell {
   private final Bus bus;
-  private final int brokerId;
+  private final BrokerBus brokers;
   private final LogShards shards;
   private final Supplier<ClusterImage> image;
 
   public EndOffsetsShell(Bus bus, int brokerId, LogShards shards, Supplier<ClusterImage> image) {
     this.bus = bus;
-    this.brokerId = brokerId;
+    this.brokers = new BrokerBus(bus, brokerId);
     this.shards = shards;
     this.image = image;
   }
@@ -66,14 +67,10 @@ public final class EndOffsetsShell {
   }
 
   private Future<List<EndOffset>> askBroker(int leader, List<PartitionId> partitions) {
-    FindEndOffsets question = new FindEndOffsets(partitions);
     if (leader == PartitionImage.NO_LEADER) {
       return Future.failedFuture(new ApiException(ErrorCode.LEADER_NOT_AVAILABLE, "no leader"));
     }
-    return leader == brokerId
-        ? findHere(question)
-        : bus.request(
-            GroupAddresses.END_OFFSETS_ELSEWHERE, new FindEndOffsets.Elsewhere(leader, question));
+    return brokers.request(leader, GroupAddresses.END_OFFSETS_HERE, new FindEndOffsets(partitions));
   }
 
   private Future<List<EndOffset>> askShard(int shard, List<PartitionId> partitions) {

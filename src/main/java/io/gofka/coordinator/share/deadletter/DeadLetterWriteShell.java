@@ -16,6 +16,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.netty.buffer.ByteBuf;
@@ -42,14 +43,14 @@ final class DeadLetterWriteShell {
 
   private final Vertx vertx;
   private final Bus bus;
-  private final int brokerId;
+  private final BrokerBus brokers;
   private final LogShards shards;
   private final Clock clock;
 
   DeadLetterWriteShell(Vertx vertx, Bus bus, int brokerId, LogShards shards, Clock clock) {
     this.vertx = vertx;
     this.bus = bus;
-    this.brokerId = brokerId;
+    this.brokers = new BrokerBus(bus, brokerId);
     this.shards = shards;
     this.clock = clock;
   }
@@ -140,9 +141,7 @@ final class DeadLetterWriteShell {
   }
 
   private Future<Void> send(AppendDeadLetters append) {
-    return append.brokerId() == brokerId
-        ? append(append)
-        : bus.request(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, append);
+    return brokers.request(append.brokerId(), ShareAddresses.DEAD_LETTERS_APPEND, append);
   }
 
   /** As a client's records, so that the topic's limits, compression and timestamps apply. */

@@ -38,12 +38,5 @@ public final class ShareStateAddresses {
   public static final Address<StateRequest, List<StateResult>> SHARE_STATE_HERE =
       new Address<>("share-state.here");
 
-  /**
-   * {@link #SHARE_STATE_HERE} on another broker. Answered by RpcVerticle. Errors:
-   * BROKER_NOT_AVAILABLE or REQUEST_TIMED_OUT when that broker doesn't answer.
-   */
-  public static final Address<StateRequest.Elsewhere, List<StateResult>> SHARE_STATE_ELSEWHERE =
-      new Address<>("rpc.share-state");
-
   private ShareStateAddresses() {}
 }

@@ -9,6 +9,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
@@ -38,7 +39,7 @@ public final class ShareStateRouterVerticle extends VerticleBase {
 
   private final Bus bus;
   private final BusHandlers handlers;
-  private final int brokerId;
+  private final BrokerBus brokers;
   private final Clock clock;
   private final Function<ClusterImage, Future<?>> createTopic;
   private Future<?> creation = Future.succeededFuture();
@@ -51,7 +52,7 @@ public final class ShareStateRouterVerticle extends VerticleBase {
       Bus bus, int brokerId, Clock clock, Function<ClusterImage, Future<?>> createTopic) {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
-    this.brokerId = brokerId;
+    this.brokers = new BrokerBus(bus, brokerId);
     this.clock = clock;
     this.createTopic = createTopic;
   }
@@ -110,11 +111,7 @@ public final class ShareStateRouterVerticle extends VerticleBase {
               ErrorCode.COORDINATOR_NOT_AVAILABLE,
               "no broker leads its partition of " + TopicImage.SHARE_GROUP_STATE));
     }
-    return coordinator == brokerId
-        ? bus.request(ShareStateAddresses.SHARE_STATE_HERE, request)
-        : bus.request(
-            ShareStateAddresses.SHARE_STATE_ELSEWHERE,
-            new StateRequest.Elsewhere(coordinator, request));
+    return brokers.request(coordinator, ShareStateAddresses.SHARE_STATE_HERE, request);
   }
 
   private static boolean isFinal(StateResult result, ShareKey key, ClusterImage image) {

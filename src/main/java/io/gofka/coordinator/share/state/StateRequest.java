@@ -14,7 +14,4 @@ public record StateRequest(List<StateOperation> operations) {
   public static StateRequest of(StateOperation operation) {
     return new StateRequest(List.of(operation));
   }
-
-  /** The request, for the share coordinator on another broker. */
-  public record Elsewhere(int brokerId, StateRequest request) {}
 }

@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.PartitionId;
 import io.gofka.log.replica.FindLeaderEpochs;
-import io.gofka.log.replica.FindLeaderEpochs.Partition;
 import io.gofka.log.replica.ReplicaAddresses;
+import io.gofka.platform.bus.ToBroker;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Collections;
@@ -22,9 +23,10 @@ import org.junit.jupiter.api.Timeout;
 /** Broker 1 asks broker 2 for the leader epochs that it knows. */
 @Timeout(60)
 class LeaderEpochCallsTest {
+  private static final int TIMEOUT_MS = 2_000;
   private static final FindLeaderEpochs QUESTION =
       new FindLeaderEpochs(
-          List.of(new Partition(new UUID(1, 2), 0), new Partition(new UUID(3, 4), 70_000)));
+          List.of(new PartitionId(new UUID(1, 2), 0), new PartitionId(new UUID(3, 4), 70_000)));
 
   private final ReplicatingNode one = new ReplicatingNode(1, 10);
   private final ReplicatingNode two = new ReplicatingNode(2, 11);
@@ -46,8 +48,7 @@ class LeaderEpochCallsTest {
 
   private List<Integer> ask(int brokerId, FindLeaderEpochs question) {
     return one.node.ask(
-        ReplicaAddresses.FIND_LEADER_EPOCHS_ELSEWHERE,
-        new FindLeaderEpochs.Elsewhere(brokerId, question));
+        ReplicaAddresses.FIND_LEADER_EPOCHS.elsewhere(), new ToBroker<>(brokerId, question));
   }
 
   private ApiException refusal(int brokerId, FindLeaderEpochs question) {
@@ -77,7 +78,7 @@ class LeaderEpochCallsTest {
     long beganNs = System.nanoTime();
     refusal(2, QUESTION);
     long tookMs = (System.nanoTime() - beganNs) / 1_000_000;
-    assertTrue(tookMs >= LeaderEpochCalls.TIMEOUT_MS - 1, tookMs + " ms");
+    assertTrue(tookMs >= TIMEOUT_MS - 1, tookMs + " ms");
   }
 
   @Test
@@ -88,7 +89,7 @@ class LeaderEpochCallsTest {
   @Test
   void questionAboutTooManyPartitionsIsRefused() {
     two.node.serve(ReplicaAddresses.FIND_LEADER_EPOCHS, asked -> Future.succeededFuture(List.of()));
-    Partition partition = new Partition(new UUID(1, 2), 0);
+    PartitionId partition = new PartitionId(new UUID(1, 2), 0);
     FindLeaderEpochs large =
         new FindLeaderEpochs(Collections.nCopies(FindLeaderEpochs.MAX_PARTITIONS + 1, partition));
     ApiException refused = refusal(2, large);

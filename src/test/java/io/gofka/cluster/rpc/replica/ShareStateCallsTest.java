@@ -20,6 +20,7 @@ import io.gofka.coordinator.share.state.StateOperation.ReadSummary;
 import io.gofka.coordinator.share.state.StateOperation.Write;
 import io.gofka.coordinator.share.state.StateRequest;
 import io.gofka.coordinator.share.state.StateResult;
+import io.gofka.platform.bus.ToBroker;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -65,8 +66,8 @@ class ShareStateCallsTest {
 
   private List<StateResult> ask(int brokerId, List<StateOperation> operations) {
     return one.node.ask(
-        ShareStateAddresses.SHARE_STATE_ELSEWHERE,
-        new StateRequest.Elsewhere(brokerId, new StateRequest(operations)));
+        ShareStateAddresses.SHARE_STATE_HERE.elsewhere(),
+        new ToBroker<>(brokerId, new StateRequest(operations)));
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
+import io.gofka.platform.bus.ToBroker;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
@@ -60,8 +61,8 @@ class TransactionCallsTest {
 
   private List<ErrorCode> ask(int brokerId) {
     return one.node.ask(
-        TransactionAddresses.TRANSACTION_PARTITIONS_ELSEWHERE,
-        new PartitionsInTransaction.Elsewhere(brokerId, QUESTION));
+        TransactionAddresses.TRANSACTION_PARTITIONS.elsewhere(),
+        new ToBroker<>(brokerId, QUESTION));
   }
 
   @Test
@@ -95,8 +96,8 @@ class TransactionCallsTest {
     assertEquals(
         written,
         one.node.ask(
-            TransactionAddresses.TRANSACTION_WRITE_MARKERS_ELSEWHERE,
-            new WriteTransactionMarkers.Elsewhere(2, markers)));
+            TransactionAddresses.TRANSACTION_WRITE_MARKERS.elsewhere(),
+            new ToBroker<>(2, markers)));
   }
 
   @Test

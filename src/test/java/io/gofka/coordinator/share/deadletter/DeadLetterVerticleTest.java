@@ -18,6 +18,7 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.DeadLetterKeys;
 import io.gofka.platform.security.tls.LogLines;
@@ -110,7 +111,7 @@ class DeadLetterVerticleTest {
             Future.all(
                 bus.serve(ImageAddresses.METADATA_IMAGE, any -> Future.succeededFuture(image)),
                 bus.serve(LogAddresses.LOG_APPEND.at(0), this::appendHere),
-                bus.serve(ShareAddresses.DEAD_LETTERS_APPEND_ELSEWHERE, this::appendElsewhere));
+                bus.serve(ShareAddresses.DEAD_LETTERS_APPEND.elsewhere(), this::appendElsewhere));
     get(vertx.deployVerticle(others));
     DeadLetterVerticle.TopicCreator creator =
         (topic, config) -> {
@@ -140,9 +141,11 @@ class DeadLetterVerticleTest {
             new AppendResult(one.partition(), error, Optional.empty(), 0, 1, -1, 0, List.of())));
   }
 
-  private Future<Void> appendElsewhere(AppendDeadLetters request) {
+  private Future<Void> appendElsewhere(ToBroker<AppendDeadLetters> request) {
     appended.add(
-        new RecordBatch(request.batch(), 0).recordsCount() + " on broker " + request.brokerId());
+        new RecordBatch(request.message().batch(), 0).recordsCount()
+            + " on broker "
+            + request.brokerId());
     return Future.succeededFuture();
   }
 

@@ -74,8 +74,8 @@ class ShareStateRouterVerticleTest {
                         ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image)),
                     node.bus.serve(ShareStateAddresses.SHARE_STATE_HERE, asked -> answer(1, asked)),
                     node.bus.serve(
-                        ShareStateAddresses.SHARE_STATE_ELSEWHERE,
-                        asked -> answer(asked.brokerId(), asked.request()))));
+                        ShareStateAddresses.SHARE_STATE_HERE.elsewhere(),
+                        asked -> answer(asked.brokerId(), asked.message()))));
     await(
         node.vertx.deployVerticle(
             new ShareStateRouterVerticle(node.bus, 1, clock, without -> create())));

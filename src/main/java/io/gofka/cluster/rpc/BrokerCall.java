@@ -1,0 +1,86 @@
+package io.gofka.cluster.rpc;
+
+import com.google.protobuf.MessageLite;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * A bus address that other brokers can ask, over the connection for commands. {@link BrokerCalls}
+ * declares them all. The type parameters are those of {@link CallForms}.
+ *
+ * @param address where the asked broker answers; the asking broker uses {@link Address#elsewhere}
+ */
+record BrokerCall<Q, A, F extends MessageLite, G extends MessageLite>(
+    Address<Q, A> address,
+    NodeMethods.Method<F, G> method,
+    Since since,
+    Timeout timeout,
+    CallForms<Q, A, F, G> forms) {
+
+  /**
+   * The first version of the protocol between nodes that has the call.
+   *
+   * @param whyNot the message of the BROKER_NOT_AVAILABLE with which the call fails before that
+   */
+  record Since(int version, String whyNot) {
+    /** The call is sent on every connection. */
+    static final Since UNCHECKED = new Since(Limits.LEAST_VERSION, "");
+  }
+
+  /** How long the asking broker waits for the reply. */
+  record Timeout(int ms, boolean includesConnecting) {
+    static Timeout onceConnected(int ms) {
+      return new Timeout(ms, false);
+    }
+
+    static Timeout inAll(int ms) {
+      return new Timeout(ms, true);
+    }
+  }
+
+  /** Answers other brokers. */
+  void serve(NodeServer server, Bus bus) {
+    server.serve(
+        method,
+        stream -> {
+          var call = new IncomingCall<>(server, stream);
+          stream.handler(
+              request ->
+                  forms
+                      .serve(request, question -> bus.request(address, question))
+                      .onSuccess(call::end));
+        });
+  }
+
+  /** Takes the questions of this broker to other brokers. */
+  Future<Void> forward(BusHandlers handlers, NodeLinks links) {
+    Map<Integer, Function<Q, Future<A>>> clients = new HashMap<>();
+    return handlers.serve(
+        address.elsewhere(),
+        asked ->
+            clients
+                .computeIfAbsent(
+                    asked.brokerId(), id -> forms.client(request -> send(links, id, request)))
+                .apply(asked.message())
+                .recover(cause -> Future.failedFuture(Refusals.asApiException(cause))));
+  }
+
+  private Future<G> send(NodeLinks links, int brokerId, F request) {
+    Future<G> reply = links.toBroker(brokerId).compose(to -> send(to, request));
+    return timeout.includesConnecting ? reply.timeout(timeout.ms, TimeUnit.MILLISECONDS) : reply;
+  }
+
+  private Future<G> send(NodeConnection to, F request) {
+    return to.version() < since.version
+        ? Future.failedFuture(new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, since.whyNot))
+        : to.call(method, request, timeout.ms);
+  }
+}

@@ -5,7 +5,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.consumer.ConsumerHeartbeat;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.Described;
-import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.DescribedMember;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
 import io.gofka.coordinator.group.epoch.MemberHeartbeat;
 import io.gofka.coordinator.group.epoch.Profile;
 import java.util.List;

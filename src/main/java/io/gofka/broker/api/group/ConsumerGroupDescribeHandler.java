@@ -1,5 +1,6 @@
 package io.gofka.broker.api.group;
 
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
@@ -12,7 +13,6 @@ import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.consumer.ConsumerProfile;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.Described;
-import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.DescribedMember;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
@@ -34,70 +34,42 @@ import java.util.stream.Stream;
  * (KIP-1099). A group with partitions of a topic that the client may not describe is refused.
  */
 public final class ConsumerGroupDescribeHandler
-    implements ApiHandler<ConsumerGroupDescribeRequest> {
+    extends EpochGroupDescribeHandler<ConsumerGroupDescribeRequest, Described, DescribedGroup> {
   private static final byte CLASSIC_MEMBER = 0;
   private static final byte CONSUMER_MEMBER = 1;
 
-  private final BrokerContext broker;
-
   public ConsumerGroupDescribeHandler(BrokerContext broker) {
-    this.broker = broker;
+    super(broker, GroupType.CONSUMER);
   }
 
   @Override
-  public boolean releasesEarly() {
-    return true;
+  protected List<String> groupIds(ConsumerGroupDescribeRequest request) {
+    return request.groupIds();
   }
 
   @Override
-  public Future<Reply> handle(ConsumerGroupDescribeRequest request, RequestContext context) {
-    GroupApis.require(GroupType.CONSUMER, broker);
-    return GroupApis.describe(
-            broker,
-            context,
-            request.groupIds(),
-            groupId -> refused(groupId, ErrorCode.GROUP_AUTHORIZATION_FAILED, null),
-            allowed ->
-                broker
-                    .bus()
-                    .request(GroupAddresses.CONSUMER_DESCRIBE, new DescribeConsumerGroups(allowed)),
-            group -> answer(group, request.includeAuthorizedOperations(), context))
-        .map(groups -> Reply.of(new ConsumerGroupDescribeResponse().groups(groups)));
+  protected Future<List<Described>> askCoordinator(List<String> groupIds) {
+    return broker.bus().request(GroupAddresses.CONSUMER_DESCRIBE, new DescribeConsumerGroups(groupIds));
   }
 
-  private DescribedGroup answer(Described group, boolean operations, RequestContext context) {
-    if (group.error() != ErrorCode.NONE) {
-      return refused(group.groupId(), group.error(), group.errorMessage());
-    }
+  @Override
+  protected DescribedGroup entry(ConsumerGroupDescribeRequest request, Described group, RequestContext client) {
     List<Member> members = group.members().stream().map(this::member).toList();
-    boolean visible =
-        members.stream()
+    requireDescribe(members.stream()
             .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
             .flatMap(assignment -> assignment.topicPartitions().stream())
-            .map(TopicPartitions::topicName)
-            .distinct()
-            .allMatch(topic -> broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, topic));
-    if (!visible) {
-      return refused(
-          group.groupId(),
-          ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-          "the group reads topics that this client may not describe");
-    }
-    DescribedGroup answer =
-        new DescribedGroup()
+            .map(TopicPartitions::topicName), client);
+    return new DescribedGroup()
             .groupId(group.groupId())
             .groupState(group.state())
             .groupEpoch(group.groupEpoch())
             .assignmentEpoch(group.targetEpoch())
             .assignorName(group.assignor())
-            .members(members);
-    return operations
-        ? answer.authorizedOperations(
-            AuthorizedOperations.of(broker, context, ResourceType.GROUP, group.groupId()))
-        : answer;
+            .members(members)
+        .authorizedOperations(authorizedOperations(request.includeAuthorizedOperations(), group, client));
   }
 
-  private Member member(DescribedMember member) {
+  private Member member(DescribedMember<ConsumerProfile, PartitionId> member) {
     ConsumerProfile profile = member.profile();
     return new Member()
         .memberId(member.memberId())
@@ -113,34 +85,22 @@ public final class ConsumerGroupDescribeHandler
         .memberType(profile.classic().isPresent() ? CLASSIC_MEMBER : CONSUMER_MEMBER);
   }
 
-  /** Without topics that have been deleted. */
   private Assignment assignment(Set<PartitionId> partitions) {
-    ClusterImage image = broker.image().get();
-    List<PartitionId> existing =
-        partitions.stream()
-            .filter(partition -> image.topic(partition.topicId()).isPresent())
-            .toList();
     return new Assignment()
         .topicPartitions(
-            PartitionId.byTopic(
-                existing,
-                (topicId, indexes) ->
-                    new TopicPartitions()
-                        .topicId(topicId)
-                        .topicName(image.topic(topicId).orElseThrow().name())
-                        .partitions(indexes)));
+            byTopic(
+                partitions,
+                (topic, indexes) ->
+                    new TopicPartitions().topicId(topic.id()).topicName(topic.name()).partitions(indexes)));
   }
 
   @Override
-  public ApiMessage errorResponse(ConsumerGroupDescribeRequest request, ApiException error) {
-    return new ConsumerGroupDescribeResponse()
-        .groups(
-            request.groupIds().stream()
-                .map(groupId -> refused(groupId, error.errorCode(), error.getMessage()))
-                .toList());
+  protected DescribedGroup refused(String groupId, ErrorCode error, String message) {
+    return new DescribedGroup().groupId(groupId).errorCode(error.code()).errorMessage(message);
   }
 
-  private static DescribedGroup refused(String groupId, ErrorCode error, String message) {
-    return new DescribedGroup().groupId(groupId).errorCode(error.code()).errorMessage(message);
+  @Override
+  protected ApiMessage response(List<DescribedGroup> entries) {
+    return new ConsumerGroupDescribeResponse().groups(entries);
   }
 }

@@ -43,35 +43,6 @@ public final class GroupApis {
     return error == ErrorCode.REQUEST_TIMED_OUT ? ErrorCode.COORDINATOR_NOT_AVAILABLE : error;
   }
 
-  /**
-   * One entry of a response for each group: first those that the client may not describe, then the
-   * others.
-   *
-   * @param refused the entry for a group that the client may not describe
-   * @param ask asks the coordinator about the others, if there are any
-   */
-  public static <D, G> Future<List<G>> describe(
-      BrokerContext broker,
-      RequestContext context,
-      List<String> groupIds,
-      Function<String, G> refused,
-      Function<List<String>, Future<List<D>>> ask,
-      Function<D, G> entry) {
-    List<G> entries = new ArrayList<>();
-    List<String> allowed = new ArrayList<>();
-    for (String groupId : groupIds) {
-      if (broker.may(context, Operation.DESCRIBE, ResourceType.GROUP, groupId)) {
-        allowed.add(groupId);
-      } else {
-        entries.add(refused.apply(groupId));
-      }
-    }
-    Future<List<D>> described =
-        allowed.isEmpty() ? Future.succeededFuture(List.of()) : ask.apply(allowed);
-    return described.map(
-        groups -> Stream.concat(entries.stream(), groups.stream().map(entry)).toList());
-  }
-
   private static Optional<String> whyNotOffered(GroupType type, BrokerContext broker) {
     if (!GroupConfig.isEnabled(type, broker.config().get())) {
       return Optional.of(

@@ -1,5 +1,8 @@
 package io.gofka.broker.api.share;
 
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
+import io.gofka.coordinator.group.share.ShareProfile;
+import io.gofka.broker.api.group.EpochGroupDescribeHandler;
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
@@ -15,7 +18,6 @@ import io.gofka.coordinator.group.epoch.Profile;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.share.DescribeShareGroups;
 import io.gofka.coordinator.group.share.DescribeShareGroups.Described;
-import io.gofka.coordinator.group.share.DescribeShareGroups.DescribedMember;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -34,66 +36,38 @@ import java.util.Set;
  * ShareGroupDescribe, key 77, version 1 (KIP-932). A group with partitions of a topic that the
  * client may not describe is refused.
  */
-public final class ShareGroupDescribeHandler implements ApiHandler<ShareGroupDescribeRequest> {
-  private final BrokerContext broker;
-
+public final class ShareGroupDescribeHandler extends EpochGroupDescribeHandler<ShareGroupDescribeRequest, Described, DescribedGroup> {
   public ShareGroupDescribeHandler(BrokerContext broker) {
-    this.broker = broker;
+    super(broker, GroupType.SHARE);
   }
 
   @Override
-  public boolean releasesEarly() {
-    return true;
+  protected List<String> groupIds(ShareGroupDescribeRequest request) {
+    return request.groupIds();
   }
 
   @Override
-  public Future<Reply> handle(ShareGroupDescribeRequest request, RequestContext context) {
-    GroupApis.require(GroupType.SHARE, broker);
-    return GroupApis.describe(
-            broker,
-            context,
-            request.groupIds(),
-            groupId -> refused(groupId, ErrorCode.GROUP_AUTHORIZATION_FAILED, null),
-            allowed ->
-                broker
-                    .bus()
-                    .request(GroupAddresses.SHARE_GROUP_DESCRIBE, new DescribeShareGroups(allowed)),
-            group -> answer(group, request.includeAuthorizedOperations(), context))
-        .map(groups -> Reply.of(new ShareGroupDescribeResponse().groups(groups)));
+  protected Future<List<Described>> askCoordinator(List<String> groupIds) {
+    return broker.bus().request(GroupAddresses.SHARE_GROUP_DESCRIBE, new DescribeShareGroups(groupIds));
   }
 
-  private DescribedGroup answer(Described group, boolean operations, RequestContext context) {
-    if (group.error() != ErrorCode.NONE) {
-      return refused(group.groupId(), group.error(), group.errorMessage());
-    }
+  @Override
+  protected DescribedGroup entry(ShareGroupDescribeRequest request, Described group, RequestContext client) {
     List<Member> members = group.members().stream().map(this::member).toList();
-    boolean visible =
-        members.stream()
+    requireDescribe(members.stream()
             .flatMap(member -> member.assignment().topicPartitions().stream())
-            .map(TopicPartitions::topicName)
-            .distinct()
-            .allMatch(topic -> broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, topic));
-    if (!visible) {
-      return refused(
-          group.groupId(),
-          ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-          "the group reads topics that this client may not describe");
-    }
-    DescribedGroup answer =
-        new DescribedGroup()
+            .map(TopicPartitions::topicName), client);
+    return new DescribedGroup()
             .groupId(group.groupId())
             .groupState(group.state())
             .groupEpoch(group.groupEpoch())
             .assignmentEpoch(group.targetEpoch())
             .assignorName(SimpleAssignor.NAME)
-            .members(members);
-    return operations
-        ? answer.authorizedOperations(
-            AuthorizedOperations.of(broker, context, ResourceType.GROUP, group.groupId()))
-        : answer;
+            .members(members)
+        .authorizedOperations(authorizedOperations(request.includeAuthorizedOperations(), group, client));
   }
 
-  private Member member(DescribedMember member) {
+  private Member member(DescribedMember<ShareProfile, PartitionId> member) {
     Profile.Client client = member.profile().client();
     return new Member()
         .memberId(member.memberId())
@@ -105,34 +79,22 @@ public final class ShareGroupDescribeHandler implements ApiHandler<ShareGroupDes
         .assignment(assignment(member.assigned()));
   }
 
-  /** Without topics that have been deleted. */
   private Assignment assignment(Set<PartitionId> partitions) {
-    ClusterImage image = broker.image().get();
-    List<PartitionId> existing =
-        partitions.stream()
-            .filter(partition -> image.topic(partition.topicId()).isPresent())
-            .toList();
     return new Assignment()
         .topicPartitions(
-            PartitionId.byTopic(
-                existing,
-                (topicId, indexes) ->
-                    new TopicPartitions()
-                        .topicId(topicId)
-                        .topicName(image.topic(topicId).orElseThrow().name())
-                        .partitions(indexes)));
+            byTopic(
+                partitions,
+                (topic, indexes) ->
+                    new TopicPartitions().topicId(topic.id()).topicName(topic.name()).partitions(indexes)));
   }
 
   @Override
-  public ApiMessage errorResponse(ShareGroupDescribeRequest request, ApiException error) {
-    return new ShareGroupDescribeResponse()
-        .groups(
-            request.groupIds().stream()
-                .map(groupId -> refused(groupId, error.errorCode(), error.getMessage()))
-                .toList());
+  protected DescribedGroup refused(String groupId, ErrorCode error, String message) {
+    return new DescribedGroup().groupId(groupId).errorCode(error.code()).errorMessage(message);
   }
 
-  private static DescribedGroup refused(String groupId, ErrorCode error, String message) {
-    return new DescribedGroup().groupId(groupId).errorCode(error.code()).errorMessage(message);
+  @Override
+  protected ApiMessage response(List<DescribedGroup> entries) {
+    return new ShareGroupDescribeResponse().groups(entries);
   }
 }

@@ -1,5 +1,7 @@
 package io.gofka.broker.api.streams;
 
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
+import io.gofka.broker.api.group.EpochGroupDescribeHandler;
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
@@ -12,7 +14,6 @@ import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups.Described;
-import io.gofka.coordinator.group.streams.DescribeStreamsGroups.DescribedMember;
 import io.gofka.coordinator.group.streams.StreamsProfile;
 import io.gofka.coordinator.group.streams.Task;
 import io.gofka.coordinator.group.streams.topology.Topology;
@@ -40,52 +41,29 @@ import java.util.function.BiFunction;
  * StreamsGroupDescribe, key 89, version 0 (KIP-1071). A group whose topology has a topic that the
  * client may not describe is refused.
  */
-public final class StreamsGroupDescribeHandler implements ApiHandler<StreamsGroupDescribeRequest> {
+public final class StreamsGroupDescribeHandler extends EpochGroupDescribeHandler<StreamsGroupDescribeRequest, Described, DescribedGroup> {
   /** For a group whose first member wasn't admitted: Kafka's admin client fails on null. */
   private static final Topology NO_TOPOLOGY = new Topology(0, List.of());
 
-  private final BrokerContext broker;
-
   public StreamsGroupDescribeHandler(BrokerContext broker) {
-    this.broker = broker;
+    super(broker, GroupType.STREAMS);
   }
 
   @Override
-  public boolean releasesEarly() {
-    return true;
+  protected List<String> groupIds(StreamsGroupDescribeRequest request) {
+    return request.groupIds();
   }
 
   @Override
-  public Future<Reply> handle(StreamsGroupDescribeRequest request, RequestContext context) {
-    GroupApis.require(GroupType.STREAMS, broker);
-    return GroupApis.describe(
-            broker,
-            context,
-            request.groupIds(),
-            groupId -> refused(groupId, ErrorCode.GROUP_AUTHORIZATION_FAILED, null),
-            allowed ->
-                broker
-                    .bus()
-                    .request(GroupAddresses.STREAMS_DESCRIBE, new DescribeStreamsGroups(allowed)),
-            group -> answer(group, request.includeAuthorizedOperations(), context))
-        .map(groups -> Reply.of(new StreamsGroupDescribeResponse().groups(groups)));
+  protected Future<List<Described>> askCoordinator(List<String> groupIds) {
+    return broker.bus().request(GroupAddresses.STREAMS_DESCRIBE, new DescribeStreamsGroups(groupIds));
   }
 
-  private DescribedGroup answer(Described group, boolean operations, RequestContext context) {
-    if (group.error().isPresent()) {
-      return refused(
-          group.groupId(), group.error().get().errorCode(), group.error().get().getMessage());
-    }
+  @Override
+  protected DescribedGroup entry(StreamsGroupDescribeRequest request, Described group, RequestContext client) {
     Topology topology = group.topology().orElse(NO_TOPOLOGY);
-    if (!topology.topics().stream()
-        .allMatch(topic -> broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, topic))) {
-      return refused(
-          group.groupId(),
-          ErrorCode.TOPIC_AUTHORIZATION_FAILED,
-          "the group uses topics that this client may not describe");
-    }
-    DescribedGroup answer =
-        new DescribedGroup()
+    requireDescribe(topology.topics().stream(), client);
+    return new DescribedGroup()
             .groupId(group.groupId())
             .groupState(group.state())
             .groupEpoch(group.groupEpoch())
@@ -97,11 +75,8 @@ public final class StreamsGroupDescribeHandler implements ApiHandler<StreamsGrou
                         topology.subtopologies().stream()
                             .map(StreamsGroupDescribeHandler::subtopology)
                             .toList()))
-            .members(group.members().stream().map(StreamsGroupDescribeHandler::member).toList());
-    return operations
-        ? answer.authorizedOperations(
-            AuthorizedOperations.of(broker, context, ResourceType.GROUP, group.groupId()))
-        : answer;
+            .members(group.members().stream().map(StreamsGroupDescribeHandler::member).toList())
+        .authorizedOperations(authorizedOperations(request.includeAuthorizedOperations(), group, client));
   }
 
   private static Subtopology subtopology(Topology.Subtopology part) {
@@ -125,7 +100,7 @@ public final class StreamsGroupDescribeHandler implements ApiHandler<StreamsGrou
         .toList();
   }
 
-  private static Member member(DescribedMember member) {
+  private static Member member(DescribedMember<StreamsProfile, Task> member) {
     StreamsProfile profile = member.profile();
     return new Member()
         .memberId(member.memberId())
@@ -160,15 +135,12 @@ public final class StreamsGroupDescribeHandler implements ApiHandler<StreamsGrou
   }
 
   @Override
-  public ApiMessage errorResponse(StreamsGroupDescribeRequest request, ApiException error) {
-    return new StreamsGroupDescribeResponse()
-        .groups(
-            request.groupIds().stream()
-                .map(groupId -> refused(groupId, error.errorCode(), error.getMessage()))
-                .toList());
+  protected DescribedGroup refused(String groupId, ErrorCode error, String message) {
+    return new DescribedGroup().groupId(groupId).errorCode(error.code()).errorMessage(message);
   }
 
-  private static DescribedGroup refused(String groupId, ErrorCode error, String message) {
-    return new DescribedGroup().groupId(groupId).errorCode(error.code()).errorMessage(message);
+  @Override
+  protected ApiMessage response(List<DescribedGroup> entries) {
+    return new StreamsGroupDescribeResponse().groups(entries);
   }
 }

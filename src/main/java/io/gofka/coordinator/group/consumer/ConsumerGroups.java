@@ -1,10 +1,10 @@
 package io.gofka.coordinator.group.consumer;
 
+import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.Described;
-import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.DescribedMember;
 import io.gofka.coordinator.group.epoch.EpochGroups;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.table.GroupRecord;
@@ -81,17 +81,6 @@ public final class ConsumerGroups {
   /** Answered with {@link Described}. */
   public void describe(Step<GroupRecord> step, long requestId, String groupId) {
     ConsumerGroup group = groups.existing(groupId);
-    List<DescribedMember> members =
-        group.members().all().stream()
-            .map(
-                member ->
-                    new DescribedMember(
-                        member.memberId(),
-                        member.epoch(),
-                        member.profile(),
-                        member.current().held(),
-                        member.target()))
-            .toList();
     step.answer(
         requestId,
         new Described(
@@ -102,6 +91,6 @@ public final class ConsumerGroups {
             group.groupEpoch(),
             group.targetEpoch(),
             group.assignorName(),
-            members));
+            group.describedMembers(Current::held)));
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.coordinator.group.consumer;
 
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
@@ -12,7 +13,7 @@ import java.util.Set;
  */
 public record DescribeConsumerGroups(List<String> groupIds) {
   /**
-   * @param errorMessage empty unless there is an error
+   * @param members each with the partitions that it was told to give up and still has
    */
   public record Described(
       String groupId,
@@ -22,7 +23,7 @@ public record DescribeConsumerGroups(List<String> groupIds) {
       int groupEpoch,
       int targetEpoch,
       String assignor,
-      List<DescribedMember> members) {
+      List<DescribedMember<ConsumerProfile, PartitionId>> members) implements DescribedEpochGroup {
     public Described {
       members = List.copyOf(members);
     }
@@ -32,15 +33,6 @@ public record DescribeConsumerGroups(List<String> groupIds) {
     }
   }
 
-  /**
-   * @param assigned including the partitions that it was told to give up and hasn't yet
-   */
-  public record DescribedMember(
-      String memberId,
-      int memberEpoch,
-      ConsumerProfile profile,
-      Set<PartitionId> assigned,
-      Set<PartitionId> target) {}
 
   public DescribeConsumerGroups {
     groupIds = List.copyOf(groupIds);

@@ -1,5 +1,8 @@
 package io.gofka.coordinator.group.epoch;
 
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
+import java.util.Set;
+import java.util.function.Function;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.epoch.EpochRecord.CurrentRecord;
@@ -55,6 +58,22 @@ public abstract class EpochState<P extends Profile, U> implements Group {
 
   public final EpochRecords<P, U> records() {
     return records;
+  }
+
+  /**
+   * @param assigned the units that a member is said to have
+   */
+  public final List<DescribedMember<P, U>> describedMembers(Function<Current<U>, Set<U>> assigned) {
+    return members.all().stream()
+        .map(
+            member ->
+                new DescribedMember<>(
+                    member.memberId(),
+                    member.epoch(),
+                    member.profile(),
+                    assigned.apply(member.current()),
+                    member.target()))
+        .toList();
   }
 
   public final Members<P, U> members() {

@@ -1,5 +1,6 @@
 package io.gofka.coordinator.group.share;
 
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
@@ -11,9 +12,6 @@ import java.util.Set;
  * in the same order.
  */
 public record DescribeShareGroups(List<String> groupIds) {
-  /**
-   * @param errorMessage empty unless there is an error
-   */
   public record Described(
       String groupId,
       ErrorCode error,
@@ -21,7 +19,7 @@ public record DescribeShareGroups(List<String> groupIds) {
       String state,
       int groupEpoch,
       int targetEpoch,
-      List<DescribedMember> members) {
+      List<DescribedMember<ShareProfile, PartitionId>> members) implements DescribedEpochGroup {
     public Described {
       members = List.copyOf(members);
     }
@@ -31,8 +29,6 @@ public record DescribeShareGroups(List<String> groupIds) {
     }
   }
 
-  public record DescribedMember(
-      String memberId, int memberEpoch, ShareProfile profile, Set<PartitionId> assigned) {}
 
   public DescribeShareGroups {
     groupIds = List.copyOf(groupIds);

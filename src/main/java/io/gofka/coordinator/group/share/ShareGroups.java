@@ -1,12 +1,12 @@
 package io.gofka.coordinator.group.share;
 
+import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.epoch.EpochGroups;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.share.DescribeShareGroups.Described;
-import io.gofka.coordinator.group.share.DescribeShareGroups.DescribedMember;
 import io.gofka.coordinator.group.share.ShareRecords.StateEpochRecord;
 import io.gofka.coordinator.group.share.ShareRecords.StatePartitionsRecord;
 import io.gofka.coordinator.group.table.GroupRecord;
@@ -73,16 +73,6 @@ public final class ShareGroups {
   /** Answered with {@link Described}. */
   public void describe(Step<GroupRecord> step, long requestId, String groupId) {
     ShareGroup group = groups.existing(groupId);
-    List<DescribedMember> members =
-        group.members().all().stream()
-            .map(
-                member ->
-                    new DescribedMember(
-                        member.memberId(),
-                        member.epoch(),
-                        member.profile(),
-                        member.current().assigned().keySet()))
-            .toList();
     step.answer(
         requestId,
         new Described(
@@ -92,7 +82,7 @@ public final class ShareGroups {
             group.stateName(),
             group.groupEpoch(),
             group.targetEpoch(),
-            members));
+            group.describedMembers(current -> current.assigned().keySet())));
   }
 
   /** Answered with {@link DescribeShareOffsets.Result}. */

@@ -1,5 +1,7 @@
 package io.gofka.coordinator.group.streams;
 
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.ApiException;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import java.util.List;
@@ -20,21 +22,16 @@ public record DescribeStreamsGroups(List<String> groupIds) {
    */
   public record Described(
       String groupId,
-      Optional<ApiException> error,
+      ErrorCode error,
+      String errorMessage,
       String state,
       int groupEpoch,
       int targetEpoch,
       Optional<Topology> topology,
-      List<DescribedMember> members) {
+      List<DescribedMember<StreamsProfile, Task>> members) implements DescribedEpochGroup {
     public static Described refused(String groupId, ApiException why) {
-      return new Described(groupId, Optional.of(why), "", 0, 0, Optional.empty(), List.of());
+      return new Described(groupId, why.errorCode(), why.getMessage(), "", 0, 0, Optional.empty(), List.of());
     }
   }
 
-  public record DescribedMember(
-      String memberId,
-      int memberEpoch,
-      StreamsProfile profile,
-      Set<Task> assigned,
-      Set<Task> target) {}
 }

@@ -12,7 +12,6 @@ import io.gofka.coordinator.group.message.CommitOffsets;
 import io.gofka.coordinator.group.story.Cause;
 import io.gofka.coordinator.group.story.Observed;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups.Described;
-import io.gofka.coordinator.group.streams.DescribeStreamsGroups.DescribedMember;
 import io.gofka.coordinator.group.streams.assign.TaskAssignor;
 import io.gofka.coordinator.group.streams.topology.ResolvedTopology;
 import io.gofka.coordinator.group.streams.topology.Topology;
@@ -252,20 +251,12 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
   Described described() {
     return new Described(
         groupId(),
-        Optional.empty(),
+        ErrorCode.NONE,
+ "",
         stateName(),
         groupEpoch(),
         targetEpoch(),
         topology.map(known -> known.described(table().image())),
-        members().all().stream()
-            .map(
-                member ->
-                    new DescribedMember(
-                        member.memberId(),
-                        member.epoch(),
-                        member.profile(),
-                        member.current().assigned().keySet(),
-                        member.target()))
-            .toList());
+        describedMembers(current -> current.assigned().keySet()));
   }
 }

@@ -4,7 +4,6 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.broker.api.cluster.ConfigAlteration.Outcome;
 import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Command;
@@ -15,62 +14,37 @@ import io.gofka.protocol.message.AlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.AlterConfigsResponse;
 import io.gofka.protocol.message.AlterConfigsResponse.AlterConfigsResourceResponse;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * AlterConfigs, key 33, versions 0 to 2: replace all overrides of a resource. Only old tools ask
  * for it; what a request doesn't name goes back to its default.
  */
-public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest> {
-  private final BrokerContext broker;
-  private final BrokerLoggers loggers;
-
+public final class AlterConfigsHandler extends ConfigAlterationHandler<AlterConfigsRequest> {
   public AlterConfigsHandler(BrokerContext broker, BrokerLoggers loggers) {
-    this.broker = broker;
-    this.loggers = loggers;
+    super(broker, loggers);
   }
 
   @Override
-  public Future<Reply> handle(AlterConfigsRequest request, RequestContext context) {
-    ConfigAlteration<AlterConfigsResource> alteration =
-        new ConfigAlteration<>(
-            broker,
-            context,
-            loggers,
-            request.validateOnly(),
-            resources -> store(resources, request.validateOnly(), context));
-    for (AlterConfigsResource resource : request.resources()) {
-      alteration.add(
-          resource,
-          resource.resourceType(),
-          resource.resourceName(),
-          () -> Alteration.of(resource));
-    }
-    return alteration
-        .carryOut()
-        .map(
-            outcomes -> {
-              AlterConfigsResponse response = new AlterConfigsResponse();
-              for (int i = 0; i < outcomes.size(); i++) {
-                response
-                    .responses()
-                    .add(
-                        answer(request.resources().get(i))
-                            .errorCode(outcomes.get(i).errorCode())
-                            .errorMessage(outcomes.get(i).message()));
-              }
-              return Reply.of(response);
-            });
+  List<Asked> resources(AlterConfigsRequest request) {
+    return request.resources().stream()
+        .map(one -> new Asked(one.resourceType(), one.resourceName(), () -> Alteration.of(one)))
+        .toList();
   }
 
-  private Future<List<Outcome>> store(
-      List<AlterConfigsResource> resources, boolean validateOnly, RequestContext context) {
+  @Override
+  boolean validateOnly(AlterConfigsRequest request) {
+    return request.validateOnly();
+  }
+
+  @Override
+  Future<List<Outcome>> askController(AlterConfigsRequest request, List<Integer> positions, RequestContext client) {
+    var part = new AlterConfigsRequest()
+        .resources(positions.stream().map(request.resources()::get).toList())
+        .validateOnly(request.validateOnly());
     return broker
-        .askController(
-            Commands.ALTER_CONFIGS,
-            new AlterConfigsRequest().resources(resources).validateOnly(validateOnly),
-            Command.DEFAULT_TIMEOUT_MS,
-            context)
+        .askController(Commands.ALTER_CONFIGS, part, Command.DEFAULT_TIMEOUT_MS, client)
         .map(
             response ->
                 response.responses().stream()
@@ -78,23 +52,17 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
                     .toList());
   }
 
-  private static AlterConfigsResourceResponse answer(AlterConfigsResource resource) {
-    return new AlterConfigsResourceResponse()
-        .resourceType(resource.resourceType())
-        .resourceName(resource.resourceName());
-  }
-
   @Override
-  public ApiMessage errorResponse(AlterConfigsRequest request, ApiException error) {
-    AlterConfigsResponse response = new AlterConfigsResponse();
-    for (AlterConfigsResource resource : request.resources()) {
-      response
-          .responses()
-          .add(
-              answer(resource)
-                  .errorCode(error.errorCode().code())
-                  .errorMessage(error.getMessage()));
+  ApiMessage response(AlterConfigsRequest request, List<Outcome> outcomes) {
+    List<AlterConfigsResourceResponse> answers = new ArrayList<>();
+    for (int i = 0; i < outcomes.size(); i++) {
+      answers.add(
+          new AlterConfigsResourceResponse()
+              .resourceType(request.resources().get(i).resourceType())
+              .resourceName(request.resources().get(i).resourceName())
+              .errorCode(outcomes.get(i).errorCode())
+              .errorMessage(outcomes.get(i).message()));
     }
-    return response;
+    return new AlterConfigsResponse().responses(answers);
   }
 }

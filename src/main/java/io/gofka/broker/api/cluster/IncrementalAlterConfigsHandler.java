@@ -4,7 +4,6 @@ import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.broker.api.cluster.ConfigAlteration.Outcome;
 import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Command;
@@ -15,63 +14,37 @@ import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsReso
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * IncrementalAlterConfigs, key 44, versions 0 and 1: set, take away, append to and subtract from
  * single settings (KIP-339), levels of this broker's loggers included (KIP-412).
  */
-public final class IncrementalAlterConfigsHandler
-    implements ApiHandler<IncrementalAlterConfigsRequest> {
-  private final BrokerContext broker;
-  private final BrokerLoggers loggers;
-
+public final class IncrementalAlterConfigsHandler extends ConfigAlterationHandler<IncrementalAlterConfigsRequest> {
   public IncrementalAlterConfigsHandler(BrokerContext broker, BrokerLoggers loggers) {
-    this.broker = broker;
-    this.loggers = loggers;
+    super(broker, loggers);
   }
 
   @Override
-  public Future<Reply> handle(IncrementalAlterConfigsRequest request, RequestContext context) {
-    ConfigAlteration<AlterConfigsResource> alteration =
-        new ConfigAlteration<>(
-            broker,
-            context,
-            loggers,
-            request.validateOnly(),
-            resources -> store(resources, request.validateOnly(), context));
-    for (AlterConfigsResource resource : request.resources()) {
-      alteration.add(
-          resource,
-          resource.resourceType(),
-          resource.resourceName(),
-          () -> Alteration.of(resource));
-    }
-    return alteration
-        .carryOut()
-        .map(
-            outcomes -> {
-              IncrementalAlterConfigsResponse response = new IncrementalAlterConfigsResponse();
-              for (int i = 0; i < outcomes.size(); i++) {
-                response
-                    .responses()
-                    .add(
-                        answer(request.resources().get(i))
-                            .errorCode(outcomes.get(i).errorCode())
-                            .errorMessage(outcomes.get(i).message()));
-              }
-              return Reply.of(response);
-            });
+  List<Asked> resources(IncrementalAlterConfigsRequest request) {
+    return request.resources().stream()
+        .map(one -> new Asked(one.resourceType(), one.resourceName(), () -> Alteration.of(one)))
+        .toList();
   }
 
-  private Future<List<Outcome>> store(
-      List<AlterConfigsResource> resources, boolean validateOnly, RequestContext context) {
+  @Override
+  boolean validateOnly(IncrementalAlterConfigsRequest request) {
+    return request.validateOnly();
+  }
+
+  @Override
+  Future<List<Outcome>> askController(IncrementalAlterConfigsRequest request, List<Integer> positions, RequestContext client) {
+    var part = new IncrementalAlterConfigsRequest()
+        .resources(positions.stream().map(request.resources()::get).toList())
+        .validateOnly(request.validateOnly());
     return broker
-        .askController(
-            Commands.INCREMENTAL_ALTER_CONFIGS,
-            new IncrementalAlterConfigsRequest().resources(resources).validateOnly(validateOnly),
-            Command.DEFAULT_TIMEOUT_MS,
-            context)
+        .askController(Commands.INCREMENTAL_ALTER_CONFIGS, part, Command.DEFAULT_TIMEOUT_MS, client)
         .map(
             response ->
                 response.responses().stream()
@@ -79,23 +52,17 @@ public final class IncrementalAlterConfigsHandler
                     .toList());
   }
 
-  private static AlterConfigsResourceResponse answer(AlterConfigsResource resource) {
-    return new AlterConfigsResourceResponse()
-        .resourceType(resource.resourceType())
-        .resourceName(resource.resourceName());
-  }
-
   @Override
-  public ApiMessage errorResponse(IncrementalAlterConfigsRequest request, ApiException error) {
-    IncrementalAlterConfigsResponse response = new IncrementalAlterConfigsResponse();
-    for (AlterConfigsResource resource : request.resources()) {
-      response
-          .responses()
-          .add(
-              answer(resource)
-                  .errorCode(error.errorCode().code())
-                  .errorMessage(error.getMessage()));
+  ApiMessage response(IncrementalAlterConfigsRequest request, List<Outcome> outcomes) {
+    List<AlterConfigsResourceResponse> answers = new ArrayList<>();
+    for (int i = 0; i < outcomes.size(); i++) {
+      answers.add(
+          new AlterConfigsResourceResponse()
+              .resourceType(request.resources().get(i).resourceType())
+              .resourceName(request.resources().get(i).resourceName())
+              .errorCode(outcomes.get(i).errorCode())
+              .errorMessage(outcomes.get(i).message()));
     }
-    return response;
+    return new IncrementalAlterConfigsResponse().responses(answers);
   }
 }

@@ -1,5 +1,8 @@
 package io.gofka.broker.api.cluster;
 
+import io.gofka.broker.api.ApiHandler;
+import io.gofka.broker.api.Reply;
+import io.gofka.protocol.ApiMessage;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
@@ -23,13 +26,13 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One request that alters settings, on its way: what concerns this broker's loggers is done here,
- * the rest goes to the controller in one request of the same kind. Answers stand in the order of
- * the resources.
+ * What AlterConfigs and IncrementalAlterConfigs have in common: levels of this broker's loggers are
+ * changed here, and the other resources go to the controller in one request of the same kind. The
+ * response has the resources in the order of the request.
  *
- * @param <T> resource of the request
+ * @param <Q> request
  */
-final class ConfigAlteration<T> {
+abstract class ConfigAlterationHandler<Q extends ApiMessage> implements ApiHandler<Q> {
   /** What became of one resource; the message is null without error. */
   record Outcome(short errorCode, String message) {
     private static final Outcome DONE = new Outcome(ErrorCode.NONE.code(), null);
@@ -43,58 +46,51 @@ final class ConfigAlteration<T> {
   private static final Set<String> ON_SOCKETS =
       Set.of("listeners", "listener.security.protocol.map", "max.connections.per.ip.overrides");
 
-  private record Asked<T>(T resource, byte typeCode, String name, Supplier<Alteration> wanted) {
+  /**
+   * One resource of a request.
+   *
+   * @param wanted what it asks for; throws what is wrong with that
+   */
+  record Asked(byte typeCode, String name, Supplier<Alteration> wanted) {
     ConfigResource configResource() {
       return new ConfigResource(ConfigResource.Type.of(typeCode), name);
     }
   }
 
-  private final BrokerContext broker;
-  private final RequestContext client;
+  final BrokerContext broker;
   private final BrokerLoggers loggers;
-  private final boolean validateOnly;
-  private final Function<List<T>, Future<List<Outcome>>> controller;
-  private final List<Asked<T>> asked = new ArrayList<>();
 
-  /**
-   * @param controller asks the active controller for what is wanted of these resources, and answers
-   *     for each, in the same order
-   */
-  ConfigAlteration(
-      BrokerContext broker,
-      RequestContext client,
-      BrokerLoggers loggers,
-      boolean validateOnly,
-      Function<List<T>, Future<List<Outcome>>> controller) {
+  ConfigAlterationHandler(BrokerContext broker, BrokerLoggers loggers) {
     this.broker = broker;
-    this.client = client;
     this.loggers = loggers;
-    this.validateOnly = validateOnly;
-    this.controller = controller;
   }
 
-  /**
-   * @param resource as it stands in the request
-   * @param wanted what it asks for; throws what is wrong with that
-   */
-  void add(T resource, byte typeCode, String name, Supplier<Alteration> wanted) {
-    asked.add(new Asked<>(resource, typeCode, name, wanted));
-  }
+  abstract List<Asked> resources(Q request);
 
-  /** Has everything done, and answers for every resource. */
-  Future<List<Outcome>> carryOut() {
+  abstract boolean validateOnly(Q request);
+
+  /** Asks the active controller for the resources at these positions; answers in their order. */
+  abstract Future<List<Outcome>> askController(
+      Q request, List<Integer> positions, RequestContext client);
+
+  /** With one outcome for each resource of the request. */
+  abstract ApiMessage response(Q request, List<Outcome> outcomes);
+
+  @Override
+  public final Future<Reply> handle(Q request, RequestContext client) {
+    List<Asked> asked = resources(request);
     Map<ConfigResource, Integer> times = new HashMap<>();
     asked.forEach(one -> times.merge(one.configResource(), 1, Integer::sum));
     Outcome[] outcomes = new Outcome[asked.size()];
     List<Integer> forController = new ArrayList<>();
     Future<Void> checked = Future.succeededFuture();
     for (int i = 0; i < outcomes.length; i++) {
-      Asked<T> one = asked.get(i);
+      Asked one = asked.get(i);
       int position = i;
       try {
-        Alteration alteration = check(one, times.get(one.configResource()));
+        Alteration alteration = check(one, times.get(one.configResource()), client);
         if (one.configResource().type() == ConfigResource.Type.BROKER_LOGGER) {
-          alterLoggers(alteration);
+          alterLoggers(alteration, validateOnly(request));
           outcomes[position] = Outcome.DONE;
         } else if (concernsSockets(alteration)) {
           checked =
@@ -114,22 +110,31 @@ final class ConfigAlteration<T> {
         outcomes[position] = Outcome.refused(refused);
       }
     }
-    return checked.compose(next -> store(forController, outcomes));
+    return checked
+        .compose(next -> store(request, forController, outcomes, client))
+        .map(stored -> Reply.of(response(request, Arrays.asList(outcomes))));
   }
 
-  private Future<List<Outcome>> store(List<Integer> positions, Outcome[] outcomes) {
+  @Override
+  public final ApiMessage errorResponse(Q request, ApiException error) {
+    return response(
+        request, Collections.nCopies(resources(request).size(), Outcome.refused(error)));
+  }
+
+  /** Fills in the outcomes at these positions. */
+  private Future<Void> store(
+      Q request, List<Integer> positions, Outcome[] outcomes, RequestContext client) {
     if (positions.isEmpty()) {
-      return Future.succeededFuture(Arrays.asList(outcomes));
+      return Future.succeededFuture();
     }
     Collections.sort(positions);
-    return controller
-        .apply(positions.stream().map(position -> asked.get(position).resource()).toList())
+    return askController(request, positions, client)
         .map(
             stored -> {
               for (int i = 0; i < positions.size(); i++) {
                 outcomes[positions.get(i)] = stored.get(i);
               }
-              return Arrays.asList(outcomes);
+              return null;
             });
   }
 
@@ -140,7 +145,7 @@ final class ConfigAlteration<T> {
     throw new IllegalStateException(cause);
   }
 
-  private Alteration check(Asked<T> one, int times) {
+  private Alteration check(Asked one, int times, RequestContext client) {
     if (times > 1) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST, "resource '" + one.name + "' stands twice in the request");
@@ -174,7 +179,7 @@ final class ConfigAlteration<T> {
     }
   }
 
-  private void alterLoggers(Alteration alteration) {
+  private void alterLoggers(Alteration alteration, boolean validateOnly) {
     if (!(alteration instanceof Change change)) {
       throw new ApiException(
           ErrorCode.INVALID_REQUEST,

@@ -1,19 +1,14 @@
 package io.gofka.broker.api;
 
 import io.gofka.broker.api.acl.AclApis;
-import io.gofka.broker.api.cluster.AddRaftVoterHandler;
 import io.gofka.broker.api.cluster.AlterConfigsHandler;
 import io.gofka.broker.api.cluster.BrokerLoggers;
 import io.gofka.broker.api.cluster.DescribeClusterHandler;
 import io.gofka.broker.api.cluster.DescribeConfigsHandler;
 import io.gofka.broker.api.cluster.DescribeQuorumHandler;
 import io.gofka.broker.api.cluster.IncrementalAlterConfigsHandler;
-import io.gofka.broker.api.cluster.RemoveRaftVoterHandler;
-import io.gofka.broker.api.cluster.UnregisterBrokerHandler;
 import io.gofka.broker.api.cluster.UpdateFeaturesHandler;
-import io.gofka.broker.api.quota.AlterClientQuotasHandler;
 import io.gofka.broker.api.quota.DescribeClientQuotasHandler;
-import io.gofka.broker.api.topic.AlterPartitionReassignmentsHandler;
 import io.gofka.broker.api.topic.CreatePartitionsHandler;
 import io.gofka.broker.api.topic.CreateTopicsHandler;
 import io.gofka.broker.api.topic.DeleteTopicsHandler;
@@ -52,17 +47,17 @@ public final class ControllerApis {
         ApiKey.INCREMENTAL_ALTER_CONFIGS, new IncrementalAlterConfigsHandler(node, loggers));
     AclApis.register(apis, node);
     apis.register(ApiKey.DESCRIBE_CLIENT_QUOTAS, new DescribeClientQuotasHandler(node));
-    apis.register(ApiKey.ALTER_CLIENT_QUOTAS, new AlterClientQuotasHandler(node));
+    apis.register(ApiKey.ALTER_CLIENT_QUOTAS, ForwardingHandler.alterClientQuotas(node));
     apis.register(ApiKey.DESCRIBE_CLUSTER, new DescribeClusterHandler(node));
     apis.register(ApiKey.DESCRIBE_QUORUM, new DescribeQuorumHandler(node));
-    apis.register(ApiKey.ADD_RAFT_VOTER, new AddRaftVoterHandler(node));
-    apis.register(ApiKey.REMOVE_RAFT_VOTER, new RemoveRaftVoterHandler(node));
-    apis.register(ApiKey.UNREGISTER_BROKER, new UnregisterBrokerHandler(node));
+    apis.register(ApiKey.ADD_RAFT_VOTER, ForwardingHandler.addRaftVoter(node));
+    apis.register(ApiKey.REMOVE_RAFT_VOTER, ForwardingHandler.removeRaftVoter(node));
+    apis.register(ApiKey.UNREGISTER_BROKER, ForwardingHandler.unregisterBroker(node));
     UserApis.register(apis, node);
     apis.register(ApiKey.UPDATE_FEATURES, new UpdateFeaturesHandler(node));
     apis.register(ApiKey.ELECT_LEADERS, new ElectLeadersHandler(node));
     apis.register(
-        ApiKey.ALTER_PARTITION_REASSIGNMENTS, new AlterPartitionReassignmentsHandler(node));
+        ApiKey.ALTER_PARTITION_REASSIGNMENTS, ForwardingHandler.alterPartitionReassignments(node));
     apis.register(ApiKey.LIST_PARTITION_REASSIGNMENTS, new ListPartitionReassignmentsHandler(node));
   }
 }

@@ -1,16 +1,12 @@
 package io.gofka.broker.api.cluster;
 
-import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AlterConfigsRequest;
-import io.gofka.protocol.message.AlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.AlterConfigsResponse;
 import io.gofka.protocol.message.AlterConfigsResponse.AlterConfigsResourceResponse;
 import io.vertx.core.Future;
@@ -39,10 +35,12 @@ public final class AlterConfigsHandler extends ConfigAlterationHandler<AlterConf
   }
 
   @Override
-  Future<List<Outcome>> askController(AlterConfigsRequest request, List<Integer> positions, RequestContext client) {
-    var part = new AlterConfigsRequest()
-        .resources(positions.stream().map(request.resources()::get).toList())
-        .validateOnly(request.validateOnly());
+  Future<List<Outcome>> askController(
+      AlterConfigsRequest request, List<Integer> positions, RequestContext client) {
+    var part =
+        new AlterConfigsRequest()
+            .resources(positions.stream().map(request.resources()::get).toList())
+            .validateOnly(request.validateOnly());
     return broker
         .askController(Commands.ALTER_CONFIGS, part, Command.DEFAULT_TIMEOUT_MS, client)
         .map(

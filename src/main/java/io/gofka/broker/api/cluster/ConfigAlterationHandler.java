@@ -1,9 +1,8 @@
 package io.gofka.broker.api.cluster;
 
 import io.gofka.broker.api.ApiHandler;
-import io.gofka.broker.api.Reply;
-import io.gofka.protocol.ApiMessage;
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -13,6 +12,7 @@ import io.gofka.metadata.command.Alteration.Replacement;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.security.Operation;
+import io.gofka.protocol.ApiMessage;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 

@@ -1,16 +1,12 @@
 package io.gofka.broker.api.cluster;
 
-import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.metadata.command.Alteration;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
-import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
 import io.vertx.core.Future;
@@ -21,7 +17,8 @@ import java.util.List;
  * IncrementalAlterConfigs, key 44, versions 0 and 1: set, take away, append to and subtract from
  * single settings (KIP-339), levels of this broker's loggers included (KIP-412).
  */
-public final class IncrementalAlterConfigsHandler extends ConfigAlterationHandler<IncrementalAlterConfigsRequest> {
+public final class IncrementalAlterConfigsHandler
+    extends ConfigAlterationHandler<IncrementalAlterConfigsRequest> {
   public IncrementalAlterConfigsHandler(BrokerContext broker, BrokerLoggers loggers) {
     super(broker, loggers);
   }
@@ -39,10 +36,12 @@ public final class IncrementalAlterConfigsHandler extends ConfigAlterationHandle
   }
 
   @Override
-  Future<List<Outcome>> askController(IncrementalAlterConfigsRequest request, List<Integer> positions, RequestContext client) {
-    var part = new IncrementalAlterConfigsRequest()
-        .resources(positions.stream().map(request.resources()::get).toList())
-        .validateOnly(request.validateOnly());
+  Future<List<Outcome>> askController(
+      IncrementalAlterConfigsRequest request, List<Integer> positions, RequestContext client) {
+    var part =
+        new IncrementalAlterConfigsRequest()
+            .resources(positions.stream().map(request.resources()::get).toList())
+            .validateOnly(request.validateOnly());
     return broker
         .askController(Commands.INCREMENTAL_ALTER_CONFIGS, part, Command.DEFAULT_TIMEOUT_MS, client)
         .map(

@@ -1,22 +1,15 @@
 package io.gofka.broker.api.group;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
-import io.gofka.broker.api.ApiHandler;
-import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.consumer.ConsumerProfile;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.Described;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
 import io.gofka.coordinator.group.message.GroupAddresses;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.platform.security.Operation;
-import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ConsumerGroupDescribeRequest;
 import io.gofka.protocol.message.ConsumerGroupDescribeResponse;
@@ -49,24 +42,30 @@ public final class ConsumerGroupDescribeHandler
 
   @Override
   protected Future<List<Described>> askCoordinator(List<String> groupIds) {
-    return broker.bus().request(GroupAddresses.CONSUMER_DESCRIBE, new DescribeConsumerGroups(groupIds));
+    return broker
+        .bus()
+        .request(GroupAddresses.CONSUMER_DESCRIBE, new DescribeConsumerGroups(groupIds));
   }
 
   @Override
-  protected DescribedGroup entry(ConsumerGroupDescribeRequest request, Described group, RequestContext client) {
+  protected DescribedGroup entry(
+      ConsumerGroupDescribeRequest request, Described group, RequestContext client) {
     List<Member> members = group.members().stream().map(this::member).toList();
-    requireDescribe(members.stream()
+    requireDescribe(
+        members.stream()
             .flatMap(member -> Stream.of(member.assignment(), member.targetAssignment()))
             .flatMap(assignment -> assignment.topicPartitions().stream())
-            .map(TopicPartitions::topicName), client);
+            .map(TopicPartitions::topicName),
+        client);
     return new DescribedGroup()
-            .groupId(group.groupId())
-            .groupState(group.state())
-            .groupEpoch(group.groupEpoch())
-            .assignmentEpoch(group.targetEpoch())
-            .assignorName(group.assignor())
-            .members(members)
-        .authorizedOperations(authorizedOperations(request.includeAuthorizedOperations(), group, client));
+        .groupId(group.groupId())
+        .groupState(group.state())
+        .groupEpoch(group.groupEpoch())
+        .assignmentEpoch(group.targetEpoch())
+        .assignorName(group.assignor())
+        .members(members)
+        .authorizedOperations(
+            authorizedOperations(request.includeAuthorizedOperations(), group, client));
   }
 
   private Member member(DescribedMember<ConsumerProfile, PartitionId> member) {
@@ -91,7 +90,10 @@ public final class ConsumerGroupDescribeHandler
             byTopic(
                 partitions,
                 (topic, indexes) ->
-                    new TopicPartitions().topicId(topic.id()).topicName(topic.name()).partitions(indexes)));
+                    new TopicPartitions()
+                        .topicId(topic.id())
+                        .topicName(topic.name())
+                        .partitions(indexes)));
   }
 
   @Override

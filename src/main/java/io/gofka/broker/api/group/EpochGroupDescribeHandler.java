@@ -1,9 +1,5 @@
 package io.gofka.broker.api.group;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
-import java.util.ArrayList;
-import java.util.function.BiFunction;
-import io.gofka.metadata.image.TopicImage;
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
@@ -13,14 +9,17 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.common.PartitionId;
-import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**

@@ -1,21 +1,13 @@
 package io.gofka.broker.api.group;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.metadata.decision.Features;
 import io.gofka.platform.config.GroupConfig;
-import io.gofka.platform.security.Operation;
-import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiKey;
-import io.vertx.core.Future;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** When the APIs of consumer, share and streams groups are offered. */
 public final class GroupApis {

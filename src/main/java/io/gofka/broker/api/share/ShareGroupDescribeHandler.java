@@ -1,26 +1,18 @@
 package io.gofka.broker.api.share;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
-import io.gofka.coordinator.group.share.ShareProfile;
-import io.gofka.broker.api.group.EpochGroupDescribeHandler;
-import io.gofka.broker.api.ApiHandler;
-import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.broker.api.group.GroupApis;
-import io.gofka.common.ApiException;
+import io.gofka.broker.api.group.EpochGroupDescribeHandler;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.assign.SimpleAssignor;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
 import io.gofka.coordinator.group.epoch.Profile;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.share.DescribeShareGroups;
 import io.gofka.coordinator.group.share.DescribeShareGroups.Described;
-import io.gofka.metadata.image.ClusterImage;
-import io.gofka.platform.security.Operation;
-import io.gofka.platform.security.ResourceType;
+import io.gofka.coordinator.group.share.ShareProfile;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ShareGroupDescribeRequest;
 import io.gofka.protocol.message.ShareGroupDescribeResponse;
@@ -36,7 +28,8 @@ import java.util.Set;
  * ShareGroupDescribe, key 77, version 1 (KIP-932). A group with partitions of a topic that the
  * client may not describe is refused.
  */
-public final class ShareGroupDescribeHandler extends EpochGroupDescribeHandler<ShareGroupDescribeRequest, Described, DescribedGroup> {
+public final class ShareGroupDescribeHandler
+    extends EpochGroupDescribeHandler<ShareGroupDescribeRequest, Described, DescribedGroup> {
   public ShareGroupDescribeHandler(BrokerContext broker) {
     super(broker, GroupType.SHARE);
   }
@@ -48,23 +41,29 @@ public final class ShareGroupDescribeHandler extends EpochGroupDescribeHandler<S
 
   @Override
   protected Future<List<Described>> askCoordinator(List<String> groupIds) {
-    return broker.bus().request(GroupAddresses.SHARE_GROUP_DESCRIBE, new DescribeShareGroups(groupIds));
+    return broker
+        .bus()
+        .request(GroupAddresses.SHARE_GROUP_DESCRIBE, new DescribeShareGroups(groupIds));
   }
 
   @Override
-  protected DescribedGroup entry(ShareGroupDescribeRequest request, Described group, RequestContext client) {
+  protected DescribedGroup entry(
+      ShareGroupDescribeRequest request, Described group, RequestContext client) {
     List<Member> members = group.members().stream().map(this::member).toList();
-    requireDescribe(members.stream()
+    requireDescribe(
+        members.stream()
             .flatMap(member -> member.assignment().topicPartitions().stream())
-            .map(TopicPartitions::topicName), client);
+            .map(TopicPartitions::topicName),
+        client);
     return new DescribedGroup()
-            .groupId(group.groupId())
-            .groupState(group.state())
-            .groupEpoch(group.groupEpoch())
-            .assignmentEpoch(group.targetEpoch())
-            .assignorName(SimpleAssignor.NAME)
-            .members(members)
-        .authorizedOperations(authorizedOperations(request.includeAuthorizedOperations(), group, client));
+        .groupId(group.groupId())
+        .groupState(group.state())
+        .groupEpoch(group.groupEpoch())
+        .assignmentEpoch(group.targetEpoch())
+        .assignorName(SimpleAssignor.NAME)
+        .members(members)
+        .authorizedOperations(
+            authorizedOperations(request.includeAuthorizedOperations(), group, client));
   }
 
   private Member member(DescribedMember<ShareProfile, PartitionId> member) {
@@ -85,7 +84,10 @@ public final class ShareGroupDescribeHandler extends EpochGroupDescribeHandler<S
             byTopic(
                 partitions,
                 (topic, indexes) ->
-                    new TopicPartitions().topicId(topic.id()).topicName(topic.name()).partitions(indexes)));
+                    new TopicPartitions()
+                        .topicId(topic.id())
+                        .topicName(topic.name())
+                        .partitions(indexes)));
   }
 
   @Override

@@ -1,16 +1,11 @@
 package io.gofka.broker.api.streams;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
-import io.gofka.broker.api.group.EpochGroupDescribeHandler;
-import io.gofka.broker.api.ApiHandler;
-import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.broker.api.group.GroupApis;
-import io.gofka.common.ApiException;
+import io.gofka.broker.api.group.EpochGroupDescribeHandler;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups;
 import io.gofka.coordinator.group.streams.DescribeStreamsGroups.Described;
@@ -18,8 +13,6 @@ import io.gofka.coordinator.group.streams.StreamsProfile;
 import io.gofka.coordinator.group.streams.Task;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.coordinator.group.streams.topology.Topology.InternalTopic;
-import io.gofka.platform.security.Operation;
-import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.StreamsGroupDescribeRequest;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse;
@@ -41,7 +34,8 @@ import java.util.function.BiFunction;
  * StreamsGroupDescribe, key 89, version 0 (KIP-1071). A group whose topology has a topic that the
  * client may not describe is refused.
  */
-public final class StreamsGroupDescribeHandler extends EpochGroupDescribeHandler<StreamsGroupDescribeRequest, Described, DescribedGroup> {
+public final class StreamsGroupDescribeHandler
+    extends EpochGroupDescribeHandler<StreamsGroupDescribeRequest, Described, DescribedGroup> {
   /** For a group whose first member wasn't admitted: Kafka's admin client fails on null. */
   private static final Topology NO_TOPOLOGY = new Topology(0, List.of());
 
@@ -56,27 +50,31 @@ public final class StreamsGroupDescribeHandler extends EpochGroupDescribeHandler
 
   @Override
   protected Future<List<Described>> askCoordinator(List<String> groupIds) {
-    return broker.bus().request(GroupAddresses.STREAMS_DESCRIBE, new DescribeStreamsGroups(groupIds));
+    return broker
+        .bus()
+        .request(GroupAddresses.STREAMS_DESCRIBE, new DescribeStreamsGroups(groupIds));
   }
 
   @Override
-  protected DescribedGroup entry(StreamsGroupDescribeRequest request, Described group, RequestContext client) {
+  protected DescribedGroup entry(
+      StreamsGroupDescribeRequest request, Described group, RequestContext client) {
     Topology topology = group.topology().orElse(NO_TOPOLOGY);
     requireDescribe(topology.topics().stream(), client);
     return new DescribedGroup()
-            .groupId(group.groupId())
-            .groupState(group.state())
-            .groupEpoch(group.groupEpoch())
-            .assignmentEpoch(group.targetEpoch())
-            .topology(
-                new StreamsGroupDescribeResponse.Topology()
-                    .epoch(topology.epoch())
-                    .subtopologies(
-                        topology.subtopologies().stream()
-                            .map(StreamsGroupDescribeHandler::subtopology)
-                            .toList()))
-            .members(group.members().stream().map(StreamsGroupDescribeHandler::member).toList())
-        .authorizedOperations(authorizedOperations(request.includeAuthorizedOperations(), group, client));
+        .groupId(group.groupId())
+        .groupState(group.state())
+        .groupEpoch(group.groupEpoch())
+        .assignmentEpoch(group.targetEpoch())
+        .topology(
+            new StreamsGroupDescribeResponse.Topology()
+                .epoch(topology.epoch())
+                .subtopologies(
+                    topology.subtopologies().stream()
+                        .map(StreamsGroupDescribeHandler::subtopology)
+                        .toList()))
+        .members(group.members().stream().map(StreamsGroupDescribeHandler::member).toList())
+        .authorizedOperations(
+            authorizedOperations(request.includeAuthorizedOperations(), group, client));
   }
 
   private static Subtopology subtopology(Topology.Subtopology part) {

@@ -1,10 +1,10 @@
 package io.gofka.coordinator.group.consumer;
 
-import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.consumer.DescribeConsumerGroups.Described;
+import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.group.epoch.EpochGroups;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.table.GroupRecord;

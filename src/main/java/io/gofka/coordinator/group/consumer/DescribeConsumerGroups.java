@@ -1,11 +1,10 @@
 package io.gofka.coordinator.group.consumer;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Asks for the state and the members of consumer groups. Answered with one {@link Described} for
@@ -23,7 +22,8 @@ public record DescribeConsumerGroups(List<String> groupIds) {
       int groupEpoch,
       int targetEpoch,
       String assignor,
-      List<DescribedMember<ConsumerProfile, PartitionId>> members) implements DescribedEpochGroup {
+      List<DescribedMember<ConsumerProfile, PartitionId>> members)
+      implements DescribedEpochGroup {
     public Described {
       members = List.copyOf(members);
     }
@@ -32,7 +32,6 @@ public record DescribeConsumerGroups(List<String> groupIds) {
       return new Described(groupId, why.errorCode(), why.getMessage(), "", 0, 0, "", List.of());
     }
   }
-
 
   public DescribeConsumerGroups {
     groupIds = List.copyOf(groupIds);

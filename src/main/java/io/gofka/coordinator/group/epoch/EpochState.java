@@ -1,10 +1,8 @@
 package io.gofka.coordinator.group.epoch;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
-import java.util.Set;
-import java.util.function.Function;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup.DescribedMember;
 import io.gofka.coordinator.group.epoch.EpochRecord.CurrentRecord;
 import io.gofka.coordinator.group.epoch.EpochRecord.GroupEpoch;
 import io.gofka.coordinator.group.epoch.EpochRecord.GroupEpochRecord;
@@ -20,6 +18,8 @@ import io.gofka.coordinator.runtime.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
 
 /**
  * What the records of an {@link EpochGroup} say, and the answers that follow from that alone.

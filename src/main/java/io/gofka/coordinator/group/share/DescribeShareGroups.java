@@ -1,11 +1,10 @@
 package io.gofka.coordinator.group.share;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import java.util.List;
-import java.util.Set;
 
 /**
  * Asks for the state and the members of share groups. Answered with one {@link Described} for each,
@@ -19,7 +18,8 @@ public record DescribeShareGroups(List<String> groupIds) {
       String state,
       int groupEpoch,
       int targetEpoch,
-      List<DescribedMember<ShareProfile, PartitionId>> members) implements DescribedEpochGroup {
+      List<DescribedMember<ShareProfile, PartitionId>> members)
+      implements DescribedEpochGroup {
     public Described {
       members = List.copyOf(members);
     }
@@ -28,7 +28,6 @@ public record DescribeShareGroups(List<String> groupIds) {
       return new Described(groupId, why.errorCode(), why.getMessage(), "", 0, 0, List.of());
     }
   }
-
 
   public DescribeShareGroups {
     groupIds = List.copyOf(groupIds);

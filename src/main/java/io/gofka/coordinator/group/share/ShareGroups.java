@@ -1,6 +1,5 @@
 package io.gofka.coordinator.group.share;
 
-import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;

@@ -1,12 +1,11 @@
 package io.gofka.coordinator.group.streams;
 
-import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
-import io.gofka.common.ErrorCode;
 import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.coordinator.group.epoch.DescribedEpochGroup;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Asks for the topology, the members and the tasks of streams groups. Answered with one {@link
@@ -28,10 +27,11 @@ public record DescribeStreamsGroups(List<String> groupIds) {
       int groupEpoch,
       int targetEpoch,
       Optional<Topology> topology,
-      List<DescribedMember<StreamsProfile, Task>> members) implements DescribedEpochGroup {
+      List<DescribedMember<StreamsProfile, Task>> members)
+      implements DescribedEpochGroup {
     public static Described refused(String groupId, ApiException why) {
-      return new Described(groupId, why.errorCode(), why.getMessage(), "", 0, 0, Optional.empty(), List.of());
+      return new Described(
+          groupId, why.errorCode(), why.getMessage(), "", 0, 0, Optional.empty(), List.of());
     }
   }
-
 }

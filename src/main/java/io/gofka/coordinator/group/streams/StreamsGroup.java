@@ -252,7 +252,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     return new Described(
         groupId(),
         ErrorCode.NONE,
- "",
+        "",
         stateName(),
         groupEpoch(),
         targetEpoch(),

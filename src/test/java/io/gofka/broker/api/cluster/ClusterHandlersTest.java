@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.broker.api.ForwardingHandler;
 import io.gofka.broker.api.ScriptedCluster;
-import io.gofka.broker.api.topic.AlterPartitionReassignmentsHandler;
 import io.gofka.broker.api.topic.ElectLeadersHandler;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
@@ -187,7 +187,10 @@ class ClusterHandlersTest {
 
   private AddRaftVoterResponse add(AddRaftVoterRequest request, int version) throws Exception {
     return cluster.ask(
-        new AddRaftVoterHandler(cluster.context), request, version, AddRaftVoterResponse::read);
+        ForwardingHandler.addRaftVoter(cluster.context),
+        request,
+        version,
+        AddRaftVoterResponse::read);
   }
 
   @Test
@@ -202,7 +205,10 @@ class ClusterHandlersTest {
         new RemoveRaftVoterRequest().clusterId(null).voterId(4).voterDirectoryId(DIRECTORY);
     RemoveRaftVoterResponse removed =
         cluster.ask(
-            new RemoveRaftVoterHandler(cluster.context), remove, 0, RemoveRaftVoterResponse::read);
+            ForwardingHandler.removeRaftVoter(cluster.context),
+            remove,
+            0,
+            RemoveRaftVoterResponse::read);
     assertEquals(ErrorCode.VOTER_NOT_FOUND.code(), removed.errorCode());
     assertEquals(ScriptedCluster.REASON, removed.errorMessage());
     assertEquals(remove, cluster.lastAsked());
@@ -212,7 +218,7 @@ class ClusterHandlersTest {
 
   private UnregisterBrokerResponse unregister(int brokerId) throws Exception {
     return cluster.ask(
-        new UnregisterBrokerHandler(cluster.context),
+        ForwardingHandler.unregisterBroker(cluster.context),
         new UnregisterBrokerRequest().brokerId(brokerId),
         0,
         UnregisterBrokerResponse::read);
@@ -363,7 +369,7 @@ class ClusterHandlersTest {
   private AlterPartitionReassignmentsResponse reassign(
       AlterPartitionReassignmentsRequest request, int version) throws Exception {
     return cluster.ask(
-        new AlterPartitionReassignmentsHandler(cluster.context),
+        ForwardingHandler.alterPartitionReassignments(cluster.context),
         request,
         version,
         AlterPartitionReassignmentsResponse::read);

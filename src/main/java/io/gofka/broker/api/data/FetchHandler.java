@@ -256,8 +256,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
     }
     response.responses().addAll(topicsById.values());
     response.responses().addAll(topicsByName.values());
-    // The current image: the leader may have changed while the fetch waited.
-    LeaderHints.add(response, broker.image().get(), results, broker.brokerId(), context);
+    LeaderHints.add(response, results, broker, context);
     return response;
   }
 

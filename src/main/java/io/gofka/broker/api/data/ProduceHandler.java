@@ -134,8 +134,7 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
               for (int i = 0; i < results.size(); i++) {
                 fill(awaiting.get(i), results.get(i), context);
               }
-              // The current image: the leader may have changed while the append waited.
-              LeaderHints.add(response, broker.image().get(), results, broker.brokerId(), context);
+              LeaderHints.add(response, results, broker, context);
               return acks == ACKS_NONE ? withoutResponse(response) : Reply.of(response);
             });
   }

@@ -2,6 +2,7 @@ package io.gofka.broker.api.share;
 
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.CurrentLeaders;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;

@@ -1,5 +1,6 @@
 package io.gofka.broker.api.share;
 
+import io.gofka.broker.api.CurrentLeaders;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;

@@ -42,12 +42,7 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
       if (broker.may(context, Operation.ALTER, ResourceType.TOPIC, topic.name())) {
         allowed.topics().add(topic);
       } else {
-        response
-            .results()
-            .add(
-                new CreatePartitionsTopicResult()
-                    .name(topic.name())
-                    .errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()));
+        response.results().add(refused(topic, ErrorCode.TOPIC_AUTHORIZATION_FAILED, null));
       }
     }
     Mutations mutations =
@@ -59,11 +54,7 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
             each -> request.validateOnly() ? 0 : newPartitions(each))) {
       response
           .results()
-          .add(
-              new CreatePartitionsTopicResult()
-                  .name(topic.name())
-                  .errorCode(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code())
-                  .errorMessage(Mutations.EXCEEDED));
+          .add(refused(topic, ErrorCode.THROTTLING_QUOTA_EXCEEDED, Mutations.EXCEEDED));
     }
     if (allowed.topics().isEmpty()) {
       return Future.succeededFuture(Reply.of(response.throttleTimeMs(mutations.throttleMs())));
@@ -92,14 +83,16 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
   public ApiMessage errorResponse(CreatePartitionsRequest request, ApiException error) {
     CreatePartitionsResponse response = new CreatePartitionsResponse();
     for (CreatePartitionsTopic topic : request.topics()) {
-      response
-          .results()
-          .add(
-              new CreatePartitionsTopicResult()
-                  .name(topic.name())
-                  .errorCode(error.errorCode().code())
-                  .errorMessage(error.getMessage()));
+      response.results().add(refused(topic, error.errorCode(), error.getMessage()));
     }
     return response;
+  }
+
+  private static CreatePartitionsTopicResult refused(
+      CreatePartitionsTopic topic, ErrorCode error, String message) {
+    return new CreatePartitionsTopicResult()
+        .name(topic.name())
+        .errorCode(error.code())
+        .errorMessage(message);
   }
 }

@@ -54,11 +54,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
       } else {
         response
             .topics()
-            .add(
-                new CreatableTopicResult()
-                    .name(topic.name())
-                    .errorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
-                    .errorMessage("Authorization failed."));
+            .add(refused(topic, ErrorCode.TOPIC_AUTHORIZATION_FAILED, "Authorization failed."));
       }
     }
     Mutations mutations =
@@ -70,11 +66,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
             each -> request.validateOnly() ? 0 : newPartitions(broker, each))) {
       response
           .topics()
-          .add(
-              new CreatableTopicResult()
-                  .name(topic.name())
-                  .errorCode(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code())
-                  .errorMessage(Mutations.EXCEEDED));
+          .add(refused(topic, ErrorCode.THROTTLING_QUOTA_EXCEEDED, Mutations.EXCEEDED));
     }
     if (allowed.topics().isEmpty()) {
       return Future.succeededFuture(Reply.of(response.throttleTimeMs(mutations.throttleMs())));
@@ -149,14 +141,16 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
   public ApiMessage errorResponse(CreateTopicsRequest request, ApiException error) {
     CreateTopicsResponse response = new CreateTopicsResponse();
     for (CreatableTopic topic : request.topics()) {
-      response
-          .topics()
-          .add(
-              new CreatableTopicResult()
-                  .name(topic.name())
-                  .errorCode(error.errorCode().code())
-                  .errorMessage(error.getMessage()));
+      response.topics().add(refused(topic, error.errorCode(), error.getMessage()));
     }
     return response;
+  }
+
+  private static CreatableTopicResult refused(
+      CreatableTopic topic, ErrorCode error, String message) {
+    return new CreatableTopicResult()
+        .name(topic.name())
+        .errorCode(error.code())
+        .errorMessage(message);
   }
 }

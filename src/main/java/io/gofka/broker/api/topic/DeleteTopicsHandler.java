@@ -57,12 +57,7 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
             each -> stored(each).map(found -> found.partitions().size()).orElse(0))) {
       response
           .responses()
-          .add(
-              new DeletableTopicResult()
-                  .name(topic.name())
-                  .topicId(topic.topicId())
-                  .errorCode(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code())
-                  .errorMessage(Mutations.EXCEEDED));
+          .add(refused(topic, ErrorCode.THROTTLING_QUOTA_EXCEEDED, Mutations.EXCEEDED));
     }
     if (allowed.topics().isEmpty()) {
       return Future.succeededFuture(Reply.of(response.throttleTimeMs(mutations.throttleMs())));
@@ -140,15 +135,17 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
   public ApiMessage errorResponse(DeleteTopicsRequest request, ApiException error) {
     DeleteTopicsResponse response = new DeleteTopicsResponse();
     for (DeleteTopicState topic : topics(request)) {
-      response
-          .responses()
-          .add(
-              new DeletableTopicResult()
-                  .name(topic.name())
-                  .topicId(topic.topicId())
-                  .errorCode(error.errorCode().code())
-                  .errorMessage(error.getMessage()));
+      response.responses().add(refused(topic, error.errorCode(), error.getMessage()));
     }
     return response;
+  }
+
+  private static DeletableTopicResult refused(
+      DeleteTopicState topic, ErrorCode error, String message) {
+    return new DeletableTopicResult()
+        .name(topic.name())
+        .topicId(topic.topicId())
+        .errorCode(error.code())
+        .errorMessage(message);
   }
 }

@@ -12,7 +12,8 @@ import java.util.List;
  */
 public record DescribeConsumerGroups(List<String> groupIds) {
   /**
-   * @param members each with the partitions that it was told to give up and still has
+   * @param members their assigned partitions include those that they were told to give up and
+   *     haven't yet
    */
   public record Described(
       String groupId,

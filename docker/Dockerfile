@@ -1,7 +1,7 @@
 # syntax=docker/dockerfile:1
 # The image of a Gofka node. Build it from the root of the repository:
 #
-#   docker build -f docker/Dockerfile -t gofka:0.1.0 .
+#   docker build -f docker/Dockerfile -t gofka:0.2.0 .
 
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src

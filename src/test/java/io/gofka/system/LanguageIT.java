@@ -82,7 +82,7 @@ class LanguageIT {
     run(List.of());
   }
 
-  /** Version 0.1.0 named the file so in Persian, and did not start again. */
+  /** Builds before 0.1.0 named the file so in Persian, and did not start again. */
   @Test
   void metadataLogWithPersianDigitsIsOpenedInEveryCharset() throws Exception {
     run(List.of());

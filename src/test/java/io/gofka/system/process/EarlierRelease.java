@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Assumptions;
  * cache directory, so that it is built only once: {@code mvn clean} doesn't remove it.
  */
 public final class EarlierRelease {
-  /** What users have: its promises hold for every later commit. */
+  /** 0.1.0, which users have: its promises hold for every later commit. */
   public static final EarlierRelease LATEST =
       new EarlierRelease("d466293e754c1917ca96c9620efb4ddad04d6e5f");
 

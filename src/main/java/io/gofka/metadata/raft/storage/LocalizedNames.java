@@ -14,14 +14,16 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 
 /**
- * Renames the files of a metadata log whose names have digits other than 0 to 9. Version 0.1.0
- * wrote such names where the machine's language has digits of its own (Persian, for example), and
- * did not find the files again at the next start.
+ * Renames the files of a metadata log whose names have digits other than 0 to 9. Builds before
+ * 0.1.0 wrote such names where the machine's language has digits of its own (Persian, for example),
+ * and did not find the files again at the next start.
  *
  * <p>Files are renamed one by one. If a start is interrupted, the next one renames the rest.
  */
 final class LocalizedNames {
-  /** For a file that version 0.1.0 didn't find, and whose entries it then replaced by others. */
+  /**
+   * For a file that a build before 0.1.0 didn't find, and whose entries it then replaced by others.
+   */
   static final String SUPERSEDED_SUFFIX = ".superseded";
 
   private static final Logger LOG = Loggers.of(LocalizedNames.class);
@@ -105,9 +107,9 @@ final class LocalizedNames {
   }
 
   /**
-   * Whether a file continues the log. Version 0.1.0 could open a log without its last file if no
-   * entry in that was known to be on disk. It then wrote other entries with the same indexes, and
-   * those are the valid ones.
+   * Whether a file continues the log. A build before 0.1.0 could open a log without its last file
+   * if no entry in that was known to be on disk. It then wrote other entries with the same indexes,
+   * and those are the valid ones.
    */
   private boolean continuesLog(long index) throws IOException {
     SortedMap<Long, String> before = segments.headMap(index);

@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/** Directories that version 0.1.0 wrote on a machine whose language has digits of its own. */
+/** Directories that builds before 0.1.0 wrote on a machine whose language has digits of its own. */
 class LocalizedNamesTest {
   private static final int SEGMENT_BYTES = 250;
   private static final String PERSIAN = "۰۱۲۳۴۵۶۷۸۹";

@@ -4,6 +4,7 @@ import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonArray;
@@ -30,12 +31,12 @@ final class BusiestTopic {
     Map<String, Double> rates = new HashMap<>();
     for (NodeState node : cluster.nodes().values()) {
       int looked = 0;
-      for (Map.Entry<String, Object> topic : node.section("partitions")) {
+      for (var topic : node.section(ReportedPartition.SECTION).entrySet()) {
         if (++looked > MOST_TOPICS) {
           break;
         }
         if (!TopicImage.isInternal(topic.getKey())) {
-          rates.merge(topic.getKey(), records((JsonObject) topic.getValue()), Double::sum);
+          rates.merge(topic.getKey(), records(topic.getValue()), Double::sum);
         }
       }
     }
@@ -50,12 +51,8 @@ final class BusiestTopic {
         .orElseGet(JsonObject::new);
   }
 
-  private static double records(JsonObject partitions) {
-    double sum = 0;
-    for (Map.Entry<String, Object> partition : partitions) {
-      sum += ((JsonObject) partition.getValue()).getDouble("records", 0.0);
-    }
-    return sum;
+  private static double records(Map<Integer, ReportedPartition> partitions) {
+    return partitions.values().stream().mapToDouble(ReportedPartition::recordsPerSecond).sum();
   }
 
   private static JsonObject show(TopicImage topic, double records, GroupLags lags) {

@@ -1,9 +1,10 @@
 package io.gofka.dashboard.area.figures;
 
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.log.message.MeasurePartitions.Measured;
 import io.gofka.log.replica.LeaderReplica.FollowerState;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
 import org.pcollections.HashTreePMap;
@@ -15,7 +16,7 @@ import org.pcollections.PMap;
  */
 final class PartitionFigures {
   private final Map<String, Topic> topics = new HashMap<>();
-  private PMap<String, Object> section = HashTreePMap.empty();
+  private PMap<String, Map<Integer, ReportedPartition>> section = HashTreePMap.empty();
   private int count;
   private int round;
   private int topicsInRound;
@@ -23,7 +24,7 @@ final class PartitionFigures {
   private static final class Topic {
     private final UUID id;
     private final Map<Integer, Partition> partitions = new HashMap<>();
-    private PMap<String, Object> shown = HashTreePMap.empty();
+    private PMap<Integer, ReportedPartition> shown = HashTreePMap.empty();
     private int lastRound;
 
     Topic(UUID id) {
@@ -40,8 +41,8 @@ final class PartitionFigures {
   }
 
   /** The current state; never changes. */
-  JsonObject section() {
-    return new JsonObject(section);
+  Map<String, Map<Integer, ReportedPartition>> section() {
+    return section;
   }
 
   /** How many partitions it has. */
@@ -105,27 +106,26 @@ final class PartitionFigures {
     partition.last = now;
     partition.bytesPerSecond = bytesPerSecond;
     partition.recordsPerSecond = recordsPerSecond;
-    topic.shown =
-        topic.shown.plus(Integer.toString(now.partition().partition()), describe(partition));
-    section = section.plus(name, new JsonObject(topic.shown));
+    topic.shown = topic.shown.plus(now.partition().partition(), describe(partition));
+    section = section.plus(name, topic.shown);
   }
 
-  private static JsonObject describe(Partition partition) {
+  private static ReportedPartition describe(Partition partition) {
     Measured now = partition.last;
-    JsonObject followers = new JsonObject();
+    Map<Integer, Long> followers = new LinkedHashMap<>();
     for (FollowerState follower : now.followers()) {
       if (follower.endOffset() >= 0) {
-        followers.put(Integer.toString(follower.brokerId()), follower.endOffset());
+        followers.put(follower.brokerId(), follower.endOffset());
       }
     }
-    return new JsonObject()
-        .put("start", now.logStartOffset())
-        .put("end", now.logEndOffset())
-        .put("hw", now.highWatermark())
-        .put("size", now.sizeBytes())
-        .put("in", partition.bytesPerSecond)
-        .put("records", partition.recordsPerSecond)
-        .put("followers", followers);
+    return new ReportedPartition(
+        now.logStartOffset(),
+        now.logEndOffset(),
+        now.highWatermark(),
+        now.sizeBytes(),
+        partition.bytesPerSecond,
+        partition.recordsPerSecond,
+        followers);
   }
 
   /** This broker doesn't lead the partition, or no more. */
@@ -135,12 +135,12 @@ final class PartitionFigures {
       return;
     }
     count--;
-    topic.shown = topic.shown.minus(Integer.toString(index));
+    topic.shown = topic.shown.minus(index);
     if (topic.partitions.isEmpty()) {
       topics.remove(name);
       section = section.minus(name);
     } else {
-      section = section.plus(name, new JsonObject(topic.shown));
+      section = section.plus(name, topic.shown);
     }
   }
 }

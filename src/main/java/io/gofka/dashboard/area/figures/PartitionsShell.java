@@ -6,6 +6,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasurePartitions;
@@ -19,13 +20,13 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Measures the partitions that this broker leads: the more there are, the more seldom. Neither this
  * event loop nor those of the log shards are held for longer than a few milliseconds.
  */
-final class PartitionsShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("partitions") {};
+final class PartitionsShell implements ReportSource<Map<String, Map<Integer, ReportedPartition>>> {
 
   /** Time from one measurement to the next, for each partition. */
   private static final double PAUSE_MS = 0.25;
@@ -46,8 +47,8 @@ final class PartitionsShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<Map<String, Map<Integer, ReportedPartition>>> section() {
+    return ReportedPartition.SECTION;
   }
 
   @Override
@@ -56,7 +57,7 @@ final class PartitionsShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<String, Map<Integer, ReportedPartition>>> read(JsonObject interest) {
     PartitionFigures current = figures;
     return parts.get().compose(known -> measure(known, current)).map(measured -> current.section());
   }

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.client.Gofka;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.Position;
@@ -9,7 +10,7 @@ import io.gofka.client.admin.PartitionReset;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
 import io.gofka.dashboard.DashboardContext;
-import io.gofka.dashboard.area.group.LeaderReports.LogState;
+import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;

@@ -2,7 +2,7 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
-import io.gofka.dashboard.area.group.LeaderReports.LogState;
+import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.dashboard.area.group.LogEnds.Point;
 import java.util.Optional;
 import java.util.OptionalLong;

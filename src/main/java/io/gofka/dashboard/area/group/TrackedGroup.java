@@ -1,9 +1,10 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.area.group.GroupLag.Trend;
-import io.gofka.dashboard.area.group.LeaderReports.LogState;
+import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.Map;

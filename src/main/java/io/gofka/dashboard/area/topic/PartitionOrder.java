@@ -1,6 +1,8 @@
 package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.feed.Query;
+import io.gofka.dashboard.report.LeaderReports;
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import java.util.Comparator;
@@ -50,15 +52,16 @@ record PartitionOrder(String sort, int page) {
         switch (sort) {
           case "state" -> partition -> missing(topic.partitions().get(partition));
           case "size" ->
-              partition -> figure(reports.of(topic, partition), PartitionFigures::sizeBytes);
+              partition -> figure(reports.of(topic, partition), ReportedPartition::sizeBytes);
           default ->
-              partition -> figure(reports.of(topic, partition), PartitionFigures::recordsPerSecond);
+              partition ->
+                  figure(reports.of(topic, partition), ReportedPartition::recordsPerSecond);
         };
     return Comparator.comparingDouble(value).reversed().thenComparing(Comparator.naturalOrder());
   }
 
   private static double figure(
-      Optional<PartitionFigures> figures, ToDoubleFunction<PartitionFigures> which) {
+      Optional<ReportedPartition> figures, ToDoubleFunction<ReportedPartition> which) {
     return figures.map(which::applyAsDouble).orElse(-1.0);
   }
 

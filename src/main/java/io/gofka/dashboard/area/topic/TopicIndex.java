@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.metadata.image.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ final class TopicIndex {
   }
 
   private void renew(long nowMs) {
-    LeaderReports reports = LeaderReports.of(cluster);
+    LeaderReports reports = new LeaderReports(cluster);
     List<TopicRow> next = new ArrayList<>(cluster.image().topicsByName().size());
     partitions = 0;
     for (TopicImage topic : cluster.image().topicsByName().values()) {

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.area.topic;
 
+import io.gofka.dashboard.report.LeaderReports;
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
 import java.util.Optional;
 
@@ -34,9 +36,9 @@ record TopicRow(
     int busiest = 0;
     double most = 0;
     for (int partition = 0; partition < topic.partitions().size(); partition++) {
-      Optional<PartitionFigures> found = reports.of(topic, partition);
+      Optional<ReportedPartition> found = reports.of(topic, partition);
       if (found.isPresent()) {
-        PartitionFigures figures = found.get();
+        ReportedPartition figures = found.get();
         known++;
         records += figures.endOffset() - figures.startOffset();
         sizeBytes += figures.sizeBytes();

@@ -4,6 +4,8 @@ import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.LeaderReports;
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
@@ -64,7 +66,7 @@ final class TopicView implements View {
   }
 
   private void show(TopicImage topic, JsonObject state) {
-    LeaderReports reports = LeaderReports.of(cluster);
+    LeaderReports reports = new LeaderReports(cluster);
     TopicRow sums = TopicRow.of(topic, reports);
     TopicConfig config = standards.topic(cluster.image().overrides(ConfigResource.topic(name)));
     state
@@ -111,7 +113,7 @@ final class TopicView implements View {
     }
   }
 
-  private static JsonObject row(PartitionImage partition, Optional<PartitionFigures> figures) {
+  private static JsonObject row(PartitionImage partition, Optional<ReportedPartition> figures) {
     JsonObject row =
         new JsonObject()
             .put("leader", partition.leader())

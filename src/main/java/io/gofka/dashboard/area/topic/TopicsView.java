@@ -3,6 +3,8 @@ package io.gofka.dashboard.area.topic;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.LeaderReports;
+import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -42,7 +44,7 @@ final class TopicsView implements View {
   public JsonObject show() {
     List<TopicRow> all = index.rows().stream().filter(row -> caller.seesTopic(row.name())).toList();
     List<TopicRow> matching = order.matching(all);
-    LeaderReports reports = LeaderReports.of(cluster);
+    LeaderReports reports = new LeaderReports(cluster);
     JsonArray names = new JsonArray();
     JsonObject rows = new JsonObject();
     for (TopicRow row : order.onPage(matching)) {
@@ -140,7 +142,7 @@ final class TopicsView implements View {
     long[] sizes = new long[count];
     long largest = 1;
     for (int partition = 0; partition < count; partition++) {
-      sizes[partition] = reports.of(topic, partition).map(PartitionFigures::sizeBytes).orElse(0L);
+      sizes[partition] = reports.of(topic, partition).map(ReportedPartition::sizeBytes).orElse(0L);
       largest = Math.max(largest, sizes[partition]);
     }
     JsonArray bars = new JsonArray();

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
-import io.gofka.dashboard.feed.MergePatch;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasurePartitions;
 import io.gofka.log.message.MeasurePartitions.Measured;
@@ -15,7 +14,6 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.support.InLongRuns;
-import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
@@ -102,14 +100,15 @@ class ManyPartitionsTest {
     ClusterImage image = image(topics);
     measureAll(image, 0, partition -> 5);
     assertEquals(PARTITIONS, figures.count());
-    JsonObject first = figures.section();
+    var first = figures.section();
     measureAll(image, 5_000, partition -> 5);
-    assertSame(first.getMap(), figures.section().getMap(), "nothing has changed");
+    assertSame(first, figures.section(), "nothing has changed");
     measureAll(image, 10_000, partition -> partition.topic().equals("topic-0") ? 6 : 5);
-    JsonObject last = figures.section();
-    assertNotSame(first.getValue("topic-0"), last.getValue("topic-0"));
+    var last = figures.section();
+    assertNotSame(first.get("topic-0"), last.get("topic-0"));
     assertEquals(topics, last.size());
-    assertEquals(1, MergePatch.between(first, last).size());
+    assertEquals(
+        1, last.keySet().stream().filter(topic -> first.get(topic) != last.get(topic)).count());
     Collections.sort(stepNanos);
     long usual = stepNanos.get(stepNanos.size() * 9 / 10);
     assertTrue(usual < STEP_NANOS, "a step takes " + usual / 1_000 + " µs");

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.log.message.MeasurePartitions.Measured;
 import io.gofka.log.replica.LeaderReplica.FollowerState;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class PartitionFiguresTest {
             {"orders": {"4": {"start": 2, "end": 150, "hw": 149, "size": 6007,
               "in": 5000.0, "records": 50.0, "followers": {"2": 149}}}}\
             """),
-        new JsonObject(figures.section().encode()));
+        new JsonObject(RecordJson.of(figures.section()).encode()));
   }
 
   @Test
@@ -47,18 +49,17 @@ class PartitionFiguresTest {
     figures.measured(measured(ORDERS, "orders", 0, 10, 10), 0);
     figures.measured(measured(ORDERS, "orders", 1, 10, 10), 0);
     figures.measured(measured(new UUID(2, 2), "idle", 0, 5, 5), 0);
-    JsonObject before = figures.section();
+    var before = figures.section();
     figures.measured(measured(ORDERS, "orders", 0, 10, 10), 250);
     figures.measured(measured(ORDERS, "orders", 1, 11, 12), 250);
     figures.measured(measured(new UUID(2, 2), "idle", 0, 5, 5), 250);
-    JsonObject after = figures.section();
-    assertSame(before.getValue("idle"), after.getValue("idle"));
-    assertNotSame(before.getValue("orders"), after.getValue("orders"));
-    assertSame(
-        before.getJsonObject("orders").getValue("0"), after.getJsonObject("orders").getValue("0"));
+    var after = figures.section();
+    assertSame(before.get("idle"), after.get("idle"));
+    assertNotSame(before.get("orders"), after.get("orders"));
+    assertSame(before.get("orders").get(0), after.get("orders").get(0));
     assertEquals(
         10,
-        before.getJsonObject("orders").getJsonObject("1").getLong("end"),
+        before.get("orders").get(1).endOffset(),
         "a section that was handed out stays as it is");
   }
 
@@ -76,11 +77,11 @@ class PartitionFiguresTest {
     figures.notLed("orders", 7);
     figures.notLed("unknown", 0);
     figures.endRound();
-    assertEquals(Set.of("orders"), figures.section().fieldNames());
-    assertEquals(Set.of("0"), figures.section().getJsonObject("orders").fieldNames());
+    assertEquals(Set.of("orders"), figures.section().keySet());
+    assertEquals(Set.of(0), figures.section().get("orders").keySet());
     assertEquals(1, figures.count());
     figures.notLed("orders", 0);
-    assertEquals(new JsonObject(), figures.section());
+    assertEquals(Map.of(), figures.section());
   }
 
   @Test
@@ -88,8 +89,8 @@ class PartitionFiguresTest {
     figures.measured(measured(ORDERS, "orders", 0, 10, 10), 0);
     figures.measured(measured(ORDERS, "orders", 1, 10, 10), 0);
     figures.measured(measured(new UUID(3, 3), "orders", 0, 5_000, 5_000), 1_000);
-    JsonObject orders = figures.section().getJsonObject("orders");
-    assertEquals(Set.of("0"), orders.fieldNames());
-    assertEquals(0.0, orders.getJsonObject("0").getDouble("records"));
+    var orders = figures.section().get("orders");
+    assertEquals(Set.of(0), orders.keySet());
+    assertEquals(0.0, orders.get(0).recordsPerSecond());
   }
 }

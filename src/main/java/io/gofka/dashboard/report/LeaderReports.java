@@ -1,4 +1,4 @@
-package io.gofka.dashboard.area.group;
+package io.gofka.dashboard.report;
 
 import io.gofka.common.Role;
 import io.gofka.common.TopicPartition;
@@ -6,14 +6,14 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** What the leaders have last reported of their partitions. */
 public final class LeaderReports {
-  private record Leader(String nodeId, long heardAtMs, JsonObject partitions) {}
+  private record Leader(
+      String nodeId, long heardAtMs, Map<String, Map<Integer, ReportedPartition>> topics) {}
 
   /**
    * @param start first offset that the log still has
@@ -21,7 +21,7 @@ public final class LeaderReports {
    * @param logEnd offset of the next record that is written
    * @param seenMs when this was reported
    * @param recordsPerSecond that are written
-   * @param followers log ends of the copies, by broker
+   * @param followers log ends of the replicas, by broker
    * @param leader name of the node that leads the partition
    */
   public record LogState(
@@ -41,7 +41,8 @@ public final class LeaderReports {
     for (NodeState node : cluster.nodes().values()) {
       if (node.roles().contains(Role.BROKER)) {
         leaders.put(
-            node.id(), new Leader(node.nodeId(), node.heardAtMs(), node.section("partitions")));
+            node.id(),
+            new Leader(node.nodeId(), node.heardAtMs(), node.section(ReportedPartition.SECTION)));
       }
     }
   }
@@ -55,33 +56,34 @@ public final class LeaderReports {
   }
 
   /** Empty while there is no leader, or it has not reported the partition yet. */
-  public Optional<LogState> log(TopicPartition partition) {
-    Optional<TopicImage> topic = image.topic(partition.topic());
-    if (topic.isEmpty() || partition.partition() >= topic.get().partitions().size()) {
-      return Optional.empty();
-    }
-    Leader leader = leaders.get(topic.get().partitions().get(partition.partition()).leader());
-    JsonObject partitions =
-        leader == null ? null : leader.partitions.getJsonObject(partition.topic());
-    JsonObject log =
-        partitions == null ? null : partitions.getJsonObject(String.valueOf(partition.partition()));
-    return log == null ? Optional.empty() : Optional.of(state(log, leader));
+  public Optional<ReportedPartition> of(TopicImage topic, int partition) {
+    return leader(topic, partition)
+        .map(leader -> leader.topics().get(topic.name()))
+        .map(partitions -> partitions.get(partition));
   }
 
-  private static LogState state(JsonObject log, Leader leader) {
-    Map<Integer, Long> followers = new HashMap<>();
-    log.getJsonObject("followers", new JsonObject())
-        .forEach(
-            one ->
-                followers.put(
-                    Integer.valueOf(one.getKey()), ((Number) one.getValue()).longValue()));
+  /** Empty also when there is no such partition. */
+  public Optional<LogState> log(TopicPartition partition) {
+    int index = partition.partition();
+    return image
+        .topic(partition.topic())
+        .filter(topic -> index < topic.partitions().size())
+        .flatMap(
+            topic -> of(topic, index).map(log -> state(log, leader(topic, index).orElseThrow())));
+  }
+
+  private Optional<Leader> leader(TopicImage topic, int partition) {
+    return Optional.ofNullable(leaders.get(topic.partitions().get(partition).leader()));
+  }
+
+  private static LogState state(ReportedPartition log, Leader leader) {
     return new LogState(
-        log.getLong("start", 0L),
-        log.getLong("hw", 0L),
-        log.getLong("end", 0L),
-        leader.heardAtMs,
-        log.getDouble("records", 0.0),
-        followers,
-        leader.nodeId);
+        log.startOffset(),
+        log.highWatermark(),
+        log.endOffset(),
+        leader.heardAtMs(),
+        log.recordsPerSecond(),
+        log.followers(),
+        leader.nodeId());
   }
 }

@@ -20,6 +20,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.ContextualDeserializer;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.core.json.jackson.VertxModule;
 import java.io.IOException;
@@ -65,6 +66,11 @@ public final class RecordJson {
   /** A record or a map of records as a report has it, for views that show it as it is. */
   public static JsonObject of(Object value) {
     return MAPPER.convertValue(value, JsonObject.class);
+  }
+
+  /** The same for a list of records. */
+  public static JsonArray list(List<?> values) {
+    return MAPPER.convertValue(values, JsonArray.class);
   }
 
   static <T> T read(JsonObject json, Class<T> type) {

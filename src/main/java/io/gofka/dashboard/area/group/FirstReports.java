@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.Role;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.report.ReportedGroup;
 
 /**
  * Whether the brokers have reported since a view was opened, so that what is missing isn't there.
@@ -16,6 +17,6 @@ record FirstReports(long openedMs) {
     return cluster.nowMs() > openedMs + PATIENCE_MS
         || cluster.nodes().values().stream()
             .filter(node -> node.roles().contains(Role.BROKER))
-            .allMatch(node -> node.heardAtMs() > 0 && node.report().has(GroupSource.SECTION));
+            .allMatch(node -> node.heardAtMs() > 0 && node.report().has(ReportedGroup.SECTION));
   }
 }

@@ -7,11 +7,14 @@ import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.coordinator.group.story.Numbers;
 import io.gofka.coordinator.group.story.Observed.Assigned;
 import io.gofka.coordinator.group.story.Observed.Member;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedGroup;
+import io.gofka.dashboard.report.ReportedGroup.News;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -22,38 +25,34 @@ final class GroupDetails {
 
   private GroupDetails() {}
 
-  static JsonObject of(String groupId, GroupStory story) {
-    JsonObject who = new JsonObject();
+  static ReportedGroup add(ReportedGroup group, String groupId, GroupStory story, List<News> news) {
+    Map<String, ReportedGroup.Member> who = new LinkedHashMap<>();
     story.members().stream()
         .sorted(Comparator.comparing(member -> member.who().memberId()))
         .forEach(member -> who.put(member.who().memberId(), member(story.type(), member)));
-    return new JsonObject()
-        .put("who", who)
-        .put("named", new JsonArray(story.namedTopics().stream().sorted().toList()))
-        .put("history", HistoryJson.of(groupId, story, true));
+    return group.withDetails(
+        who,
+        story.namedTopics().stream().sorted().toList(),
+        HistoryJson.of(groupId, story, true),
+        news);
   }
 
-  private static JsonObject member(GroupType type, Member member) {
-    JsonObject partitions = new JsonObject();
+  private static ReportedGroup.Member member(GroupType type, Member member) {
+    Map<String, List<Integer>> partitions = new LinkedHashMap<>();
     member
         .owned()
         .partitions()
-        .forEach(
-            (topic, numbers) ->
-                partitions.put(topic, new JsonArray(numbers.stream().sorted().toList())));
+        .forEach((topic, numbers) -> partitions.put(topic, numbers.stream().sorted().toList()));
     String has = line(member.owned());
     String target = line(member.target());
-    JsonObject shown =
-        new JsonObject()
-            .put("client", ClientName.shown(member.who().clientId()))
-            .put("host", member.who().host())
-            .put("instance", member.who().instanceId())
-            .put("partitions", partitions)
-            .put("has", has);
-    if (type != GroupType.CLASSIC) {
-      shown.put("epoch", member.epoch());
-    }
-    return target.equals(has) ? shown : shown.put("target", target);
+    return new ReportedGroup.Member(
+        ClientName.shown(member.who().clientId()),
+        member.who().host(),
+        member.who().instanceId(),
+        partitions,
+        has,
+        type == GroupType.CLASSIC ? Optional.empty() : Optional.of(member.epoch()),
+        target.equals(has) ? Optional.empty() : Optional.of(target));
   }
 
   private static String line(Assigned assigned) {

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.dashboard.report.ReportedGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 
@@ -26,8 +27,8 @@ public final class GroupFigures {
   }
 
   /** The same with what the coordinator reports: its type, and whether it leaves something out. */
-  static JsonObject of(GroupLag group, JsonObject report) {
-    JsonObject figures = of(group).put("type", report.getString("type", ""));
+  static JsonObject of(GroupLag group, ReportedGroup report) {
+    JsonObject figures = of(group).put("type", report.type());
     UnownedGroup.of(group.group(), report)
         .ifPresent(unowned -> figures.put("unread", unowned.words()));
     return figures;

@@ -1,10 +1,10 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.LeaderReports;
+import io.gofka.dashboard.report.ReportedGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -84,9 +84,9 @@ public final class GroupLags {
   }
 
   /** What the coordinator reports of a group. */
-  JsonObject report(String group) {
+  ReportedGroup report(String group) {
     TrackedGroup known = groups.get(group);
-    return known == null ? new JsonObject() : known.report();
+    return known == null ? ReportedGroup.UNKNOWN : known.report();
   }
 
   private void refresh() {
@@ -103,13 +103,12 @@ public final class GroupLags {
   }
 
   private void takeReports() {
-    Map<String, JsonObject> reports = new HashMap<>();
+    Map<String, ReportedGroup> reports = new HashMap<>();
     List<NodeState> nodes = new ArrayList<>(cluster.nodes().values());
     // While a group moves to another coordinator, two nodes may report it: the living one knows.
     nodes.sort(Comparator.comparing(node -> node.lost().isEmpty()));
     for (NodeState node : nodes) {
-      node.section("groups")
-          .forEach(group -> reports.put(group.getKey(), (JsonObject) group.getValue()));
+      reports.putAll(node.section(ReportedGroup.SECTION));
     }
     boolean same = groups.keySet().equals(reports.keySet());
     groups.keySet().retainAll(reports.keySet());

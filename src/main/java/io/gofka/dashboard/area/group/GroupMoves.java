@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.client.Gofka;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.Position;
@@ -10,7 +9,6 @@ import io.gofka.client.admin.PartitionReset;
 import io.gofka.client.admin.PlannedReset;
 import io.gofka.client.admin.ResetTarget;
 import io.gofka.dashboard.DashboardContext;
-import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -19,6 +17,8 @@ import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.report.LeaderReports;
+import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;

@@ -2,8 +2,8 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
-import io.gofka.dashboard.report.LeaderReports.LogState;
 import io.gofka.dashboard.area.group.LogEnds.Point;
+import io.gofka.dashboard.report.LeaderReports.LogState;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -8,13 +8,15 @@ import io.gofka.coordinator.group.share.DescribeShareOffsets;
 import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.coordinator.group.story.StoryText;
 import io.gofka.coordinator.group.story.Unowned;
+import io.gofka.dashboard.report.ReportedGroup;
+import io.gofka.dashboard.report.ReportedGroup.News;
+import io.gofka.dashboard.report.ReportedGroup.Position;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -28,10 +30,13 @@ import java.util.Set;
 final class GroupReport {
   private final IdentityHashMap<Object, Map<String, Followed>> coordinators =
       new IdentityHashMap<>();
-  private final Map<String, JsonObject> shown = new HashMap<>();
-  private final Map<String, JsonObject> details = new HashMap<>();
+  private final Map<String, ReportedGroup> shown = new HashMap<>();
+
+  /** The groups in {@link #shown} whose details were asked for, and have come. */
+  private final Set<String> detailed = new HashSet<>();
+
   private final ShareStarts shares = new ShareStarts();
-  private JsonObject section = new JsonObject();
+  private Map<String, ReportedGroup> section = Map.of();
 
   /** Takes over what has changed. */
   void onFollowed(List<Part> parts, ClusterImage image) {
@@ -41,14 +46,14 @@ final class GroupReport {
           coordinators.computeIfAbsent(part.coordinator(), another -> new HashMap<>());
       for (Followed group : part.changed()) {
         groups.put(group.groupId(), group);
-        JsonObject next = show(group, image);
+        ReportedGroup next = show(group, image);
         if (group.type().equals(GroupType.SHARE.toString())) {
-          next.put("positions", shares.of(group.groupId()));
+          next = next.withPositions(shares.of(group.groupId()));
         } else {
           shares.remove(group.groupId());
         }
         shown.put(group.groupId(), next);
-        details.remove(group.groupId());
+        detailed.remove(group.groupId());
       }
       part.gone().forEach(groups::remove);
       part.gone().forEach(this::remove);
@@ -70,7 +75,7 @@ final class GroupReport {
 
   private void remove(String groupId) {
     shown.remove(groupId);
-    details.remove(groupId);
+    detailed.remove(groupId);
     shares.remove(groupId);
   }
 
@@ -82,15 +87,15 @@ final class GroupReport {
   void onShareOffsets(List<DescribeShareOffsets.Result> results, long nowMs) {
     List<String> changed = shares.onAnswer(results, nowMs);
     for (String groupId : changed) {
-      shown.put(groupId, shown.get(groupId).copy().put("positions", shares.of(groupId)));
+      shown.put(groupId, shown.get(groupId).withPositions(shares.of(groupId)));
     }
     if (!changed.isEmpty()) {
       rebuild();
     }
   }
 
-  private static JsonObject show(Followed group, ClusterImage image) {
-    JsonObject positions = new JsonObject();
+  private static ReportedGroup show(Followed group, ClusterImage image) {
+    Map<String, Map<Integer, Position>> positions = new LinkedHashMap<>();
     group.offsets().entrySet().stream()
         .sorted(Map.Entry.comparingByKey())
         .forEach(
@@ -104,44 +109,46 @@ final class GroupReport {
               if (!same) {
                 return; // The offset is of an earlier topic with this name.
               }
-              if (!positions.containsKey(topic)) {
-                positions.put(topic, new JsonObject());
-              }
               positions
-                  .getJsonObject(topic)
+                  .computeIfAbsent(topic, first -> new LinkedHashMap<>())
                   .put(
-                      String.valueOf(entry.getKey().partition()),
-                      new JsonObject()
-                          .put("offset", entry.getValue().offset())
-                          .put("at", entry.getValue().timestampMs()));
+                      entry.getKey().partition(),
+                      new Position(
+                          entry.getValue().offset(),
+                          entry.getValue().timestampMs(),
+                          Optional.empty()));
             });
-    JsonObject shown =
-        new JsonObject()
-            .put("type", group.type())
-            .put("state", group.state())
-            .put("protocol", group.protocolType())
-            .put("members", group.members())
-            .put("positions", positions);
+    return new ReportedGroup(
+        group.type(),
+        group.state(),
+        group.protocolType(),
+        group.members(),
+        positions,
+        unowned(group));
+  }
+
+  private static Optional<ReportedGroup.Unowned> unowned(Followed group) {
     Unowned unowned = group.unowned();
-    if (!unowned.isEmpty()) {
-      GroupType type = GroupType.valueOf(group.type().toUpperCase(Locale.ROOT));
-      shown.put(
-          "unowned",
-          new JsonObject()
-              .put("count", unowned.count())
-              .put("text", StoryText.unowned(type, unowned)));
+    if (unowned.isEmpty()) {
+      return Optional.empty();
     }
-    return shown;
+    GroupType type = GroupType.valueOf(group.type().toUpperCase(Locale.ROOT));
+    return Optional.of(
+        new ReportedGroup.Unowned(unowned.count(), StoryText.unowned(type, unowned)));
   }
 
   /** Those of these groups that are here and whose details have to be asked for. */
   List<String> missingDetails(Set<String> wanted) {
-    boolean fewer = details.keySet().retainAll(wanted);
-    if (fewer) {
+    List<String> unwanted = detailed.stream().filter(groupId -> !wanted.contains(groupId)).toList();
+    for (String groupId : unwanted) {
+      detailed.remove(groupId);
+      shown.put(groupId, shown.get(groupId).withoutDetails());
+    }
+    if (!unwanted.isEmpty()) {
       rebuild();
     }
     return wanted.stream()
-        .filter(groupId -> shown.containsKey(groupId) && !details.containsKey(groupId))
+        .filter(groupId -> shown.containsKey(groupId) && !detailed.contains(groupId))
         .toList();
   }
 
@@ -149,37 +156,29 @@ final class GroupReport {
     for (GroupStory.Told group : groups) {
       String groupId = group.groupId();
       if (shown.containsKey(groupId) && group.story().isPresent()) {
-        details.put(
-            groupId, GroupDetails.of(groupId, group.story().get()).put("news", news(groupId)));
+        detailed.add(groupId);
+        shown.put(
+            groupId,
+            GroupDetails.add(shown.get(groupId), groupId, group.story().get(), news(groupId)));
       }
     }
     rebuild();
   }
 
-  private JsonArray news(String groupId) {
-    JsonArray news = new JsonArray();
-    coordinators.values().stream()
+  private List<News> news(String groupId) {
+    return coordinators.values().stream()
         .flatMap(groups -> Optional.ofNullable(groups.get(groupId)).stream())
         .flatMap(known -> known.news().stream())
-        .forEach(
-            event ->
-                news.add(
-                    new JsonObject().put("at", event.timestampMs()).put("text", event.text())));
-    return news;
+        .map(event -> new News(event.timestampMs(), event.text()))
+        .toList();
   }
 
   private void rebuild() {
-    JsonObject next = new JsonObject();
-    shown.forEach(
-        (groupId, group) -> {
-          JsonObject more = details.get(groupId);
-          next.put(groupId, more == null ? group : group.copy().mergeIn(more));
-        });
-    section = next;
+    section = new HashMap<>(shown);
   }
 
   /** The whole section; the same object until something changes. */
-  JsonObject section() {
+  Map<String, ReportedGroup> section() {
     return section;
   }
 }

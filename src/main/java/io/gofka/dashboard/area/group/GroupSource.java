@@ -7,16 +7,17 @@ import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /** The groups that this node coordinates. */
-final class GroupSource implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("groups") {};
+final class GroupSource implements ReportSource<Map<String, ReportedGroup>> {
 
   /** Per partition of {@code __consumer_offsets} and reading. */
   private static final int MAX_CHANGED = 200;
@@ -34,12 +35,12 @@ final class GroupSource implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<Map<String, ReportedGroup>> section() {
+    return ReportedGroup.SECTION;
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<String, ReportedGroup>> read(JsonObject interest) {
     Set<String> names = interest.getJsonObject("names", new JsonObject()).fieldNames();
     return bus.request(GroupAddresses.GROUP_FOLLOW, new FollowGroups(!begun, MAX_CHANGED))
         .compose(

@@ -4,7 +4,9 @@ import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.vertx.core.json.JsonArray;
@@ -44,7 +46,9 @@ final class GroupView implements View {
     this.page = page;
     this.reports = new FirstReports(cluster.nowMs());
     this.interest =
-        cluster.interest("groups", new JsonObject().put("names", new JsonObject().put(name, true)));
+        cluster.interest(
+            ReportedGroup.SECTION.name(),
+            new JsonObject().put("names", new JsonObject().put(name, true)));
   }
 
   @Override
@@ -54,8 +58,8 @@ final class GroupView implements View {
       return new JsonObject().put("known", reports.haveCome(cluster));
     }
     GroupLag group = found.get();
-    JsonObject report = lags.report(name);
-    Members members = Members.of(report.getJsonObject("who", new JsonObject()), group);
+    ReportedGroup report = lags.report(name);
+    Members members = Members.of(report.who().orElse(Map.of()), group);
     SortedMap<TopicPartition, Optional<PartitionLag>> partitions = new TreeMap<>();
     members.assigned().forEach(partition -> partitions.put(partition, Optional.empty()));
     group.partitions().forEach((partition, lag) -> partitions.put(partition, Optional.of(lag)));
@@ -76,7 +80,7 @@ final class GroupView implements View {
             });
     JsonObject figures = GroupFigures.of(group, report);
     if (seesHistory(report)) {
-      figures.put("history", report.getJsonObject("history"));
+      figures.put("history", report.history().orElseThrow());
     } else {
       members.shown().forEach(member -> ((JsonObject) member.getValue()).remove("target"));
     }
@@ -96,16 +100,15 @@ final class GroupView implements View {
         .put(
             "news",
             caller.mayOnEvery(Operation.DESCRIBE, ResourceType.TOPIC)
-                ? report.getJsonArray("news", new JsonArray())
+                ? RecordJson.list(report.news().orElse(List.of()))
                 : new JsonArray())
         .put("runs", runsHere());
   }
 
   /** History and targets can name topics that the group doesn't read now. */
-  private boolean seesHistory(JsonObject report) {
-    return report.containsKey("history")
-        && report.getJsonArray("named").stream()
-            .allMatch(topic -> caller.seesTopic((String) topic));
+  private boolean seesHistory(ReportedGroup report) {
+    return report.history().isPresent()
+        && report.named().filter(topics -> topics.stream().allMatch(caller::seesTopic)).isPresent();
   }
 
   private boolean runsHere() {

@@ -2,14 +2,13 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
-import io.vertx.core.json.JsonArray;
+import io.gofka.dashboard.report.ReportedGroup;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** The members of a group: what people call them, and how far each of them is behind. */
 final class Members {
@@ -18,7 +17,8 @@ final class Members {
 
   private static final int ID_END = 4;
 
-  private record Member(String id, String name, JsonObject who, long records, long behindMs) {}
+  private record Member(
+      String id, String name, ReportedGroup.Member who, long records, long behindMs) {}
 
   private final Map<TopicPartition, String> names = new HashMap<>();
   private final Map<TopicPartition, Integer> readers = new HashMap<>();
@@ -29,15 +29,15 @@ final class Members {
   /**
    * @param who as the coordinator reports it
    */
-  static Members of(JsonObject who, GroupLag group) {
+  static Members of(Map<String, ReportedGroup.Member> who, GroupLag group) {
     Members members = new Members();
     Map<String, Integer> uses = new HashMap<>();
-    who.forEach(one -> uses.merge(callName((JsonObject) one.getValue()), 1, Integer::sum));
+    who.values().forEach(one -> uses.merge(callName(one), 1, Integer::sum));
     List<Member> all =
-        who.stream()
+        who.entrySet().stream()
             .map(
                 one -> {
-                  JsonObject about = (JsonObject) one.getValue();
+                  ReportedGroup.Member about = one.getValue();
                   String name = callName(about);
                   return members.add(
                       one.getKey(),
@@ -53,21 +53,20 @@ final class Members {
   }
 
   /** Its fixed name, if it has one, or the name of its client. */
-  private static String callName(JsonObject member) {
-    String instance = member.getString("instance", "");
-    return instance.isEmpty() ? member.getString("client", "") : instance;
+  private static String callName(ReportedGroup.Member member) {
+    return member.instance().isEmpty() ? member.client() : member.instance();
   }
 
   private static String end(String memberId) {
     return memberId.substring(Math.max(0, memberId.length() - ID_END));
   }
 
-  private Member add(String id, String name, JsonObject about, GroupLag group) {
+  private Member add(String id, String name, ReportedGroup.Member about, GroupLag group) {
     long records = 0;
     long behindMs = 0;
-    for (Map.Entry<String, Object> topic : about.getJsonObject("partitions", new JsonObject())) {
-      for (Object number : (JsonArray) topic.getValue()) {
-        TopicPartition partition = new TopicPartition(topic.getKey(), ((Number) number).intValue());
+    for (Map.Entry<String, List<Integer>> topic : about.partitions().entrySet()) {
+      for (int number : topic.getValue()) {
+        TopicPartition partition = new TopicPartition(topic.getKey(), number);
         names.putIfAbsent(partition, name);
         readers.merge(partition, 1, Integer::sum);
         PartitionLag lag = group.partitions().get(partition);
@@ -81,19 +80,14 @@ final class Members {
   }
 
   private static JsonObject shown(Member member) {
-    JsonObject shown = new JsonObject();
-    Stream.of("has", "target", "epoch")
-        .filter(member.who::containsKey)
-        .forEach(field -> shown.put(field, member.who.getValue(field)));
+    JsonObject shown = new JsonObject().put("has", member.who.has());
+    member.who.target().ifPresent(target -> shown.put("target", target));
+    member.who.epoch().ifPresent(epoch -> shown.put("epoch", epoch));
     return shown
         .put("name", member.name)
-        .put("client", member.who.getString("client", ""))
-        .put("host", member.who.getString("host", ""))
-        .put(
-            "partitions",
-            member.who.getJsonObject("partitions", new JsonObject()).stream()
-                .mapToInt(topic -> ((JsonArray) topic.getValue()).size())
-                .sum())
+        .put("client", member.who.client())
+        .put("host", member.who.host())
+        .put("partitions", member.who.partitions().values().stream().mapToInt(List::size).sum())
         .put("records", member.records)
         .put("behind", GroupFigures.seconds(member.behindMs));
   }

@@ -2,11 +2,12 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.share.DescribeShareOffsets;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedGroup.Position;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,13 +21,13 @@ final class ShareStarts {
   private static final long PAUSE_MS = 1_000;
 
   /** As {@code positions} of the report; the group that was asked for longest ago is first. */
-  private final Map<String, JsonObject> positions = new LinkedHashMap<>();
+  private final Map<String, Map<String, Map<Integer, Position>>> positions = new LinkedHashMap<>();
 
   private long notBeforeMs = Long.MIN_VALUE;
 
   /** The positions of a share group, which is asked for from now on. */
-  JsonObject of(String groupId) {
-    return positions.computeIfAbsent(groupId, first -> new JsonObject());
+  Map<String, Map<Integer, Position>> of(String groupId) {
+    return positions.computeIfAbsent(groupId, first -> Map.of());
   }
 
   void remove(String groupId) {
@@ -60,9 +61,9 @@ final class ShareStarts {
     notBeforeMs = nowMs + PAUSE_MS;
     List<String> changed = new ArrayList<>();
     for (DescribeShareOffsets.Result result : results) {
-      JsonObject before = positions.get(result.groupId());
+      Map<String, Map<Integer, Position>> before = positions.get(result.groupId());
       if (before != null && result.error() == ErrorCode.NONE) {
-        JsonObject after = positions(result.offsets(), before, nowMs);
+        Map<String, Map<Integer, Position>> after = positions(result.offsets(), before, nowMs);
         if (!after.equals(before)) {
           positions.put(result.groupId(), after);
           changed.add(result.groupId());
@@ -72,35 +73,38 @@ final class ShareStarts {
     return changed;
   }
 
-  private static JsonObject positions(
-      List<DescribeShareOffsets.Offset> offsets, JsonObject before, long nowMs) {
-    JsonObject topics = new JsonObject();
+  private static Map<String, Map<Integer, Position>> positions(
+      List<DescribeShareOffsets.Offset> offsets,
+      Map<String, Map<Integer, Position>> before,
+      long nowMs) {
+    Map<String, Map<Integer, Position>> topics = new LinkedHashMap<>();
     for (DescribeShareOffsets.Offset offset : offsets) {
       String topic = offset.partition().topic();
-      String index = String.valueOf(offset.partition().partition());
-      JsonObject known = before.getJsonObject(topic, new JsonObject()).getJsonObject(index);
-      JsonObject position = offset.startOffset() < 0 ? null : position(offset, known, nowMs);
-      position = position == null && offset.error() != ErrorCode.NONE ? known : position;
-      if (position != null) {
-        if (!topics.containsKey(topic)) {
-          topics.put(topic, new JsonObject());
-        }
-        topics.getJsonObject(topic).put(index, position);
-      }
+      int index = offset.partition().partition();
+      Optional<Position> known =
+          Optional.ofNullable(before.getOrDefault(topic, Map.of()).get(index));
+      position(offset, known, nowMs)
+          .ifPresent(
+              position ->
+                  topics
+                      .computeIfAbsent(topic, first -> new LinkedHashMap<>())
+                      .put(index, position));
     }
     return topics;
   }
 
   /**
-   * @param known the position before; null if there was none
+   * @param known the position before, which stays while the partition's state can't be read
    */
-  private static JsonObject position(
-      DescribeShareOffsets.Offset offset, JsonObject known, long nowMs) {
-    boolean same = known != null && known.getLong("offset") == offset.startOffset();
-    JsonObject position =
-        new JsonObject()
-            .put("offset", offset.startOffset())
-            .put("at", same ? known.getLong("at") : nowMs);
-    return offset.lag() < 0 ? position : position.put("lag", offset.lag());
+  private static Optional<Position> position(
+      DescribeShareOffsets.Offset offset, Optional<Position> known, long nowMs) {
+    if (offset.startOffset() < 0) {
+      return offset.error() == ErrorCode.NONE ? Optional.empty() : known;
+    }
+    long atMs =
+        known.filter(same -> same.offset() == offset.startOffset()).map(Position::at).orElse(nowMs);
+    return Optional.of(
+        new Position(
+            offset.startOffset(), atMs, Optional.of(offset.lag()).filter(lag -> lag >= 0)));
   }
 }

@@ -1,11 +1,12 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.area.group.GroupLag.Trend;
+import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.LeaderReports.LogState;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedGroup;
+import io.gofka.dashboard.report.ReportedGroup.Position;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
@@ -25,7 +26,7 @@ final class TrackedGroup {
   private final ReadRate rate = new ReadRate();
   private final SortedMap<TopicPartition, GroupPosition> positions = new TreeMap<>();
   private SortedMap<TopicPartition, PartitionLag> known = new TreeMap<>();
-  private JsonObject report = new JsonObject();
+  private ReportedGroup report = ReportedGroup.UNKNOWN;
   private long firstMs;
   private Optional<GroupLag> lag = Optional.empty();
 
@@ -37,7 +38,7 @@ final class TrackedGroup {
     return positions.values();
   }
 
-  JsonObject report() {
+  ReportedGroup report() {
     return report;
   }
 
@@ -51,22 +52,21 @@ final class TrackedGroup {
   }
 
   /** Takes over what the coordinator reports, if that is something new. */
-  void onReport(JsonObject latest, long nowMs) {
-    if (latest.getMap() == report.getMap()) {
+  void onReport(ReportedGroup latest, long nowMs) {
+    if (latest.equals(report)) {
       return;
     }
     report = latest;
     SortedMap<TopicPartition, GroupPosition> before = new TreeMap<>(positions);
     positions.clear();
     long read = 0;
-    for (Map.Entry<String, Object> topic : latest.getJsonObject("positions", new JsonObject())) {
-      for (Map.Entry<String, Object> entry : (JsonObject) topic.getValue()) {
-        TopicPartition partition =
-            new TopicPartition(topic.getKey(), Integer.parseInt(entry.getKey()));
-        JsonObject committed = (JsonObject) entry.getValue();
+    for (Map.Entry<String, Map<Integer, Position>> topic : latest.positions().entrySet()) {
+      for (Map.Entry<Integer, Position> entry : topic.getValue().entrySet()) {
+        TopicPartition partition = new TopicPartition(topic.getKey(), entry.getKey());
+        Position committed = entry.getValue();
         GroupPosition position = before.getOrDefault(partition, new GroupPosition(partition));
-        read += position.onCommitted(committed.getLong("offset"), committed.getLong("at"));
-        position.limitRecords(committed.getLong("lag", Long.MAX_VALUE));
+        read += position.onCommitted(committed.offset(), committed.at());
+        position.limitRecords(committed.lag().orElse(Long.MAX_VALUE));
         positions.put(partition, position);
       }
     }
@@ -101,8 +101,8 @@ final class TrackedGroup {
     if (exact || nowMs > firstMs + GUESS_MS) {
       history.add(behindMs, nowMs);
     }
-    String state = report.getString("state", "");
-    int members = report.getInteger("members", 0);
+    String state = report.state();
+    int members = report.members();
     Trend trend =
         state.equals(EMPTY) || members == 0
             ? Trend.NO_MEMBERS
@@ -112,7 +112,7 @@ final class TrackedGroup {
             new GroupLag(
                 name,
                 state,
-                report.getString("protocol", ""),
+                report.protocol(),
                 members,
                 records,
                 behindMs,

@@ -2,7 +2,7 @@ package io.gofka.dashboard.area.group;
 
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedGroup;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -21,9 +21,8 @@ public record UnownedGroup(String group, int count, String text) {
     List<UnownedGroup> found = new ArrayList<>();
     for (NodeState node : cluster.nodes().values()) {
       if (node.lost().isEmpty()) {
-        node.section("groups")
-            .forEach(
-                group -> of(group.getKey(), (JsonObject) group.getValue()).ifPresent(found::add));
+        node.section(ReportedGroup.SECTION)
+            .forEach((group, report) -> of(group, report).ifPresent(found::add));
       }
     }
     found.sort(
@@ -34,11 +33,10 @@ public record UnownedGroup(String group, int count, String text) {
   /**
    * @param report the coordinator's
    */
-  static Optional<UnownedGroup> of(String group, JsonObject report) {
-    return Optional.ofNullable(report.getJsonObject("unowned"))
-        .map(
-            unowned ->
-                new UnownedGroup(group, unowned.getInteger("count"), unowned.getString("text")));
+  static Optional<UnownedGroup> of(String group, ReportedGroup report) {
+    return report
+        .unowned()
+        .map(unowned -> new UnownedGroup(group, unowned.count(), unowned.text()));
   }
 
   /** For the column with the states; names no topic. */

@@ -4,7 +4,10 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.ReportedGroup;
+import io.gofka.dashboard.report.ReportedGroup.Position;
 import io.vertx.core.json.JsonObject;
+import java.util.Map;
 
 /**
  * How far the groups have read one partition: {@code {groups: {name: offset}}}, each with the
@@ -15,30 +18,26 @@ final class PositionsView implements View {
 
   private final Cluster cluster;
   private final String topic;
-  private final String partition;
+  private final int partition;
 
   PositionsView(Cluster cluster, Query query) {
     this.cluster = cluster;
     this.topic = query.requiredText("topic");
-    this.partition = Long.toString(query.number("p", 0, 0, Integer.MAX_VALUE));
+    this.partition = (int) query.number("p", 0, 0, Integer.MAX_VALUE);
   }
 
   @Override
   public JsonObject show() {
     JsonObject found = new JsonObject();
     for (NodeState node : cluster.nodes().values()) {
-      JsonObject groups = node.section("groups");
-      for (String group : groups.fieldNames()) {
-        JsonObject position =
-            groups
-                .getJsonObject(group)
-                .getJsonObject("positions", new JsonObject())
-                .getJsonObject(topic, new JsonObject())
-                .getJsonObject(partition);
-        if (position != null && found.size() < MAX_GROUPS) {
-          found.put(group, position.getValue("offset"));
-        }
-      }
+      node.section(ReportedGroup.SECTION)
+          .forEach(
+              (group, report) -> {
+                Position position = report.positions().getOrDefault(topic, Map.of()).get(partition);
+                if (position != null && found.size() < MAX_GROUPS) {
+                  found.put(group, position.offset());
+                }
+              });
     }
     return new JsonObject().put("groups", found);
   }

@@ -3,8 +3,8 @@ package io.gofka.dashboard.area.topic;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedGroup;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,15 +24,13 @@ final class Readers {
   static Readers of(Cluster cluster) {
     Map<String, List<String>> byTopic = new HashMap<>();
     for (NodeState node : cluster.nodes().values()) {
-      JsonObject groups = node.section("groups");
-      for (String group : groups.fieldNames()) {
-        JsonObject positions = groups.getJsonObject(group).getJsonObject("positions");
-        if (positions != null) {
-          for (String topic : positions.fieldNames()) {
-            byTopic.computeIfAbsent(topic, first -> new ArrayList<>()).add(group);
-          }
-        }
-      }
+      node.section(ReportedGroup.SECTION)
+          .forEach(
+              (group, report) -> {
+                for (String topic : report.positions().keySet()) {
+                  byTopic.computeIfAbsent(topic, first -> new ArrayList<>()).add(group);
+                }
+              });
     }
     return new Readers(byTopic);
   }

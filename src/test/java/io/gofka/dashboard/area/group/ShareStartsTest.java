@@ -6,6 +6,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.group.share.DescribeShareOffsets.Offset;
 import io.gofka.coordinator.group.share.DescribeShareOffsets.Result;
+import io.gofka.dashboard.cluster.RecordJson;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -30,7 +31,8 @@ class ShareStartsTest {
     assertEquals(List.of(), answer(ErrorCode.COORDINATOR_NOT_AVAILABLE, -1, -1, 3_000));
 
     assertEquals(
-        "{\"jobs\":{\"0\":{\"offset\":10,\"at\":1000,\"lag\":5}}}", starts.of("g").encode());
+        "{\"jobs\":{\"0\":{\"offset\":10,\"at\":1000,\"lag\":5}}}",
+        RecordJson.of(starts.of("g")).encode());
   }
 
   @Test

@@ -3,24 +3,34 @@ package io.gofka.cli;
 import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Sentences;
 import io.gofka.client.Gofka;
-import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.HostPort;
 import io.smallrye.mutiny.TimeoutException;
 import io.smallrye.mutiny.Uni;
 import java.util.Map;
-import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.ParameterException;
 
 /** Gives a command a client, and says in a sentence why it has failed. */
 public final class ClientConnection extends ConnectionOptions {
+  private static final int CONNECT_TIMEOUT_MS = 5_000;
+
   /** What a command does with the client. It may wait. */
   @FunctionalInterface
   public interface Task {
     /** Returns the exit code. */
     int run(Gofka kafka);
+  }
+
+  /** The same for {@link #administer}. */
+  @FunctionalInterface
+  public interface AdminTask {
+    int run(ClientAdmin admin) throws InterruptedException;
   }
 
   /** Runs a command, and returns its exit code. */
@@ -32,14 +42,51 @@ public final class ClientConnection extends ConnectionOptions {
    * @param properties for the client, by their Kafka names
    */
   public int use(Map<String, ?> properties, Task task) {
+    ClientBuilder client = client();
+    return Reachability.problem(addresses(), timeout())
+        .map(problem -> fail(CommandError.unanswered(Kind.UNREACHABLE, problem)))
+        .orElseGet(() -> run(client, properties, task));
+  }
+
+  /**
+   * Runs a command about nodes, replicas or access. {@code --timeout} limits each of its requests,
+   * and the node is told that limit, so the command needs none of its own for an answer.
+   */
+  public int administer(AdminTask task) {
+    return run(
+        client(),
+        Map.of(
+            "socket.connection.setup.timeout.ms",
+            CONNECT_TIMEOUT_MS,
+            "request.timeout.ms",
+            timeout().toMillis()),
+        kafka -> {
+          try {
+            return task.run(ClientAdmin.of(kafka));
+          } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return ServerRunner.FAILURE;
+          }
+        });
+  }
+
+  /** The same for a command with one question. It fails at once if no node accepts a connection. */
+  public <T> int ask(Function<ClientAdmin, Uni<T>> question, Consumer<T> onAnswer) {
+    return administer(
+        admin -> {
+          onAnswer.accept(
+              admin.connect().chain(() -> question.apply(admin)).await().indefinitely());
+          return 0;
+        });
+  }
+
+  private ClientBuilder client() {
     String bootstrap =
         addresses().stream().map(HostPort::toString).collect(Collectors.joining(","));
-    ClientBuilder client = new ClientBuilder(bootstrap).security(security());
-    Optional<String> unreachable = Reachability.problem(addresses(), timeout());
-    if (unreachable.isPresent()) {
-      return fail(
-          new CommandError("UNREACHABLE", "The cluster can't be reached: " + unreachable.get()));
-    }
+    return new ClientBuilder(bootstrap).security(security());
+  }
+
+  private int run(ClientBuilder client, Map<String, ?> properties, Task task) {
     try (Gofka kafka = client.properties(clientProperties()).properties(properties).connect()) {
       return task.run(kafka);
     } catch (ParameterException mistake) {
@@ -65,33 +112,8 @@ public final class ClientConnection extends ConnectionOptions {
 
   /** What users and programs are told of a failure. */
   public CommandError error(Throwable cause) {
-    if (cause instanceof TimeoutException) {
-      return new CommandError("TIMED_OUT", "No answer within " + timeout().toSeconds() + " s");
-    }
-    if (cause instanceof GofkaException failure) {
-      String code = failure.code().orElse(kind(failure));
-      return new CommandError(code, withRemedy(code, Sentences.begin(failure.getMessage())));
-    }
-    return new CommandError("BUG", "Bug in Gofka: " + cause);
-  }
-
-  /** Brokers often refuse a request with nothing but the code. */
-  private static String withRemedy(String code, String message) {
-    if (!code.endsWith("_AUTHORIZATION_FAILED")) {
-      return message;
-    }
-    return message
-        + (message.endsWith(".") ? "" : ".")
-        + " The user lacks a permission; an administrator can give it with 'gofka acls allow'.";
-  }
-
-  private static String kind(GofkaException failure) {
-    if (failure instanceof GofkaException.Unavailable unavailable) {
-      return unavailable.outcomeUnknown() ? "TIMED_OUT" : "UNREACHABLE";
-    }
-    if (failure instanceof GofkaException.AccessDenied) {
-      return "TLS_REFUSED"; // All others have a code.
-    }
-    return failure instanceof GofkaException.BadData ? "BAD_DATA" : "REFUSED";
+    return cause instanceof TimeoutException
+        ? new CommandError("TIMED_OUT", "No answer within " + timeout().toSeconds() + " s")
+        : CommandError.of(cause);
   }
 }

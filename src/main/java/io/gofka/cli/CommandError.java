@@ -1,5 +1,11 @@
 package io.gofka.cli;
 
+import io.gofka.cli.text.Sentences;
+import io.gofka.client.GofkaException;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 
@@ -16,6 +22,56 @@ public record CommandError(String code, String message) {
 
   /** Code for a mistake in the command line. */
   static final String USAGE = "USAGE";
+
+  /** The code and the sentence for a failure of the client. */
+  static CommandError of(Throwable cause) {
+    if (cause instanceof GofkaException failure) {
+      String code = failure.code().orElse(kind(failure));
+      return new CommandError(code, withRemedy(code, Sentences.begin(failure.getMessage())));
+    }
+    if (cause instanceof ApiException refused) {
+      String code = refused.errorCode().toString();
+      return new CommandError(code, code + ": " + refused.getMessage());
+    }
+    return cause instanceof ClientException failure
+        ? unanswered(failure.kind(), failure.getMessage())
+        : new CommandError("BUG", "Bug in Gofka: " + cause);
+  }
+
+  static CommandError unanswered(Kind kind, String problem) {
+    return new CommandError(
+        kind == Kind.LOGIN_REFUSED ? ErrorCode.SASL_AUTHENTICATION_FAILED.toString() : kind.name(),
+        switch (kind) {
+          case UNREACHABLE -> "The cluster can't be reached: " + problem;
+          case TIMED_OUT ->
+              "No answer: %s. The cluster may have lost the majority of its controllers."
+                  .formatted(problem);
+          case DISCONNECTED -> "No answer: " + problem;
+          case UNSUPPORTED -> "The node doesn't support this request: " + problem;
+          case LOGIN_REFUSED, TLS_REFUSED -> problem;
+          case UNREADABLE -> "The node's answer can't be read: " + problem;
+        });
+  }
+
+  /** Brokers often refuse a request with nothing but the code. */
+  private static String withRemedy(String code, String message) {
+    if (!code.endsWith("_AUTHORIZATION_FAILED")) {
+      return message;
+    }
+    return message
+        + (message.endsWith(".") ? "" : ".")
+        + " The user lacks a permission; an administrator can give it with 'gofka acls allow'.";
+  }
+
+  private static String kind(GofkaException failure) {
+    if (failure instanceof GofkaException.Unavailable unavailable) {
+      return unavailable.outcomeUnknown() ? "TIMED_OUT" : "UNREACHABLE";
+    }
+    if (failure instanceof GofkaException.AccessDenied) {
+      return "TLS_REFUSED"; // All others have a code.
+    }
+    return failure instanceof GofkaException.BadData ? "BAD_DATA" : "REFUSED";
+  }
 
   public void print(PrintWriter errors, boolean json) {
     errors.println(json ? json().encode() : message);

@@ -2,9 +2,9 @@
  * The command line. {@link GofkaCommand} reads it, {@link CommandList} has all commands, whose
  * classes are in the folders below; {@link ServerRunner} starts a node and stops it on a signal.
  *
- * <p>A command about topics, groups or records has a {@link ClientConnection}, which gives it a
- * client, waits for answers, and turns failures into sentences and exit codes. {@link PlanOptions}
- * ask before something is done that can't be undone.
+ * <p>Every command about a cluster has a {@link ClientConnection}, which gives it a client, waits
+ * for answers, and turns failures into sentences and exit codes. {@link PlanOptions} ask before
+ * something is done that can't be undone.
  *
  * <p>{@code topic}, {@code group}, {@code transaction}, {@code config}, {@code perf}, {@code
  * chaos}, {@code certs}, {@code demo} and {@code completion} have the commands of these names;

@@ -28,6 +28,7 @@ import io.gofka.protocol.message.ListPartitionReassignmentsResponse;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import io.gofka.protocol.message.MetadataResponse;
+import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.gofka.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.vertx.core.Vertx;
@@ -147,6 +148,17 @@ public final class ScriptedPartitions {
                         .replicaNodes(ids)
                         .isrNodes(ids)));
     MetadataResponse response = new MetadataResponse();
+    for (DescribeClusterBroker broker : cluster().brokers()) {
+      if (!broker.isFenced()) {
+        response
+            .brokers()
+            .add(
+                new MetadataResponseBroker()
+                    .nodeId(broker.brokerId())
+                    .host(broker.host())
+                    .port(broker.port()));
+      }
+    }
     response.topics().add(topic);
     return response;
   }

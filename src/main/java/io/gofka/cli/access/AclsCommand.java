@@ -1,11 +1,14 @@
 package io.gofka.cli.access;
 
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.access.AclResources.Resource;
-import io.gofka.cli.cluster.ClusterConnection;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.admin.Acl;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.common.ErrorCode;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -47,14 +50,14 @@ public final class AclsCommand implements Callable<Integer> {
   private static final String OPERATIONS =
       "producer, consumer, or operations such as read,write,describe-configs.";
 
-  @Mixin private ClusterConnection connection;
+  @Mixin private ClientConnection connection;
 
   @Override
   public Integer call() {
-    return connection.ask(admin -> admin.acls().list(), acls -> print(acls, connection));
+    return connection.ask(ClientAdmin::acls, acls -> print(acls, connection));
   }
 
-  private static void print(List<Acl> acls, ClusterConnection connection) {
+  private static void print(List<Acl> acls, ClientConnection connection) {
     if (connection.json() || acls.isEmpty()) {
       connection.print("There are no such ACLs.", json(acls));
     } else {
@@ -103,7 +106,7 @@ public final class AclsCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class ListAcls implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
     @Mixin private AclResources resources;
 
     @Parameters(arity = "0..1", paramLabel = "PRINCIPAL", description = PRINCIPAL)
@@ -112,7 +115,7 @@ public final class AclsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
       return connection.ask(
-          admin -> admin.acls().list(),
+          ClientAdmin::acls,
           acls -> print(acls.stream().filter(this::applies).toList(), connection));
     }
 
@@ -127,7 +130,7 @@ public final class AclsCommand implements Callable<Integer> {
 
   /** What {@code allow} and {@code deny} share. */
   abstract static class Add implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
     @Mixin private AclResources resources;
 
     @Parameters(index = "0", paramLabel = "PRINCIPAL", description = PRINCIPAL)
@@ -156,7 +159,7 @@ public final class AclsCommand implements Callable<Integer> {
           connection.checked(
               () -> AclWords.acls(principal, host, allows(), words, resources.all()));
       return connection.ask(
-          admin -> admin.acls().create(acls),
+          admin -> admin.createAcls(acls),
           done -> {
             print(acls, connection);
             if (allows() && !connection.json() && AclWords.lacksGroup(words, resources.all())) {
@@ -199,7 +202,7 @@ public final class AclsCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class Remove implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
     @Mixin private AclResources resources;
     @Mixin private PlanOptions plan;
 
@@ -223,20 +226,22 @@ public final class AclsCommand implements Callable<Integer> {
       List<Acl> found = new ArrayList<>();
       int code =
           connection.ask(
-              admin -> admin.acls().list(),
-              acls -> acls.stream().filter(this::isMeant).forEach(found::add));
+              ClientAdmin::acls, acls -> acls.stream().filter(this::isMeant).forEach(found::add));
       if (code != 0) {
         return code;
       }
       if (found.isEmpty()) {
-        return connection.notFound("There are no such ACLs; 'gofka acls' lists all.");
+        return connection.fail(
+            new CommandError(
+                ErrorCode.RESOURCE_NOT_FOUND.toString(),
+                "There are no such ACLs; 'gofka acls' lists all."));
       }
       if (!plan.confirms(connection, out -> show(found, out))) {
         connection.print(PlanOptions.UNCHANGED, json(found).put("removed", false));
         return 0;
       }
       return connection.ask(
-          admin -> admin.acls().delete(found),
+          admin -> admin.deleteAcls(found),
           done -> connection.print("Done.", json(found).put("removed", true)));
     }
 

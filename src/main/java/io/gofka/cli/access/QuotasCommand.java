@@ -1,13 +1,13 @@
 package io.gofka.cli.access;
 
+import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
-import io.gofka.cli.cluster.ClusterConnection;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.admin.QuotaAdmin;
-import io.gofka.client.admin.QuotaAdmin.Quota;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.Quota;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.vertx.core.Future;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -49,18 +49,18 @@ public final class QuotasCommand implements Callable<Integer> {
   private static final String WHOM =
       "Whom it is for: " + QuotaWords.ENTITIES + "; a user and a client id may be combined. ";
 
-  @Mixin private ClusterConnection connection;
+  @Mixin private ClientConnection connection;
 
   @Override
   public Integer call() {
     return list(connection);
   }
 
-  private static int list(ClusterConnection connection) {
-    return connection.ask(admin -> admin.quotas().list(), quotas -> print(quotas, connection));
+  private static int list(ClientConnection connection) {
+    return connection.ask(ClientAdmin::quotas, quotas -> print(quotas, connection));
   }
 
-  private static void print(List<Quota> unsorted, ClusterConnection connection) {
+  private static void print(List<Quota> unsorted, ClientConnection connection) {
     List<Quota> quotas =
         unsorted.stream().sorted(Comparator.comparing(it -> QuotaWords.text(it.entity()))).toList();
     if (connection.json() || quotas.isEmpty()) {
@@ -93,7 +93,7 @@ public final class QuotasCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class ListQuotas implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
 
     @Override
     public Integer call() {
@@ -108,7 +108,7 @@ public final class QuotasCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class Change implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
 
     @Parameters(
         arity = "1..*",
@@ -121,7 +121,7 @@ public final class QuotasCommand implements Callable<Integer> {
       QuotaWords given = connection.checked(() -> QuotaWords.of(words));
       Quota quota = new Quota(given.entity(), connection.checked(given::values));
       return connection.ask(
-          admin -> admin.quotas().set(quota), done -> print(List.of(quota), connection));
+          admin -> admin.setQuota(quota), done -> print(List.of(quota), connection));
     }
   }
 
@@ -132,7 +132,7 @@ public final class QuotasCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class Remove implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
 
     @Parameters(
         arity = "1..*",
@@ -144,17 +144,17 @@ public final class QuotasCommand implements Callable<Integer> {
     public Integer call() {
       QuotaWords given = connection.checked(() -> QuotaWords.of(words));
       return connection.ask(
-          admin -> remove(admin.quotas(), given),
+          admin -> remove(admin, given),
           removed ->
               connection.print(
                   QuotaWords.text(given.entity()) + ": removed " + String.join(", ", removed) + ".",
                   new JsonObject().put("removed", new JsonArray(removed))));
     }
 
-    private static Future<List<String>> remove(QuotaAdmin admin, QuotaWords given) {
+    private static Uni<List<String>> remove(ClientAdmin admin, QuotaWords given) {
       return admin
-          .list()
-          .compose(
+          .quotas()
+          .chain(
               quotas -> {
                 List<String> set =
                     quotas.stream()
@@ -170,7 +170,7 @@ public final class QuotasCommand implements Callable<Integer> {
                               ? " has no quota"
                               : " has only " + String.join(", ", set)));
                 }
-                return admin.remove(given.entity(), meant).map(meant);
+                return admin.removeQuota(given.entity(), meant).replaceWith(meant);
               });
     }
   }

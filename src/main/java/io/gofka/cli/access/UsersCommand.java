@@ -1,10 +1,11 @@
 package io.gofka.cli.access;
 
+import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
-import io.gofka.cli.cluster.ClusterConnection;
 import io.gofka.cli.login.Passwords;
 import io.gofka.cli.text.TextTable;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Scram;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -43,18 +44,18 @@ import picocli.CommandLine.Parameters;
 public final class UsersCommand implements Callable<Integer> {
   public static final String SUMMARY = "List, add and remove users, and change their passwords.";
 
-  @Mixin private ClusterConnection connection;
+  @Mixin private ClientConnection connection;
 
   @Override
   public Integer call() {
     return list(connection);
   }
 
-  private static int list(ClusterConnection connection) {
-    return connection.ask(admin -> admin.users().list(), users -> print(users, connection));
+  private static int list(ClientConnection connection) {
+    return connection.ask(ClientAdmin::users, users -> print(users, connection));
   }
 
-  private static void print(Map<String, Map<Scram, Integer>> users, ClusterConnection connection) {
+  private static void print(Map<String, Map<Scram, Integer>> users, ClientConnection connection) {
     PrintWriter out = connection.out();
     if (connection.json()) {
       JsonArray all = new JsonArray();
@@ -87,7 +88,7 @@ public final class UsersCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class ListUsers implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
 
     @Override
     public Integer call() {
@@ -103,7 +104,7 @@ public final class UsersCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class SetPassword implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
 
     @Parameters(paramLabel = "USER", description = "Name of the user.")
     private String user;
@@ -132,7 +133,7 @@ public final class UsersCommand implements Callable<Integer> {
       connection.security(); // Asks for the caller's own password first.
       String password = connection.checked(() -> Passwords.newOne(user, Optional.ofNullable(file)));
       return connection.ask(
-          admin -> admin.users().setPassword(user, password, iterations),
+          admin -> admin.setPassword(user, password, iterations),
           done ->
               connection.print(
                   "The password of user '" + user + "' is set.",
@@ -147,7 +148,7 @@ public final class UsersCommand implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class Remove implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
     @Mixin private PlanOptions plan;
 
     @Parameters(paramLabel = "USER", description = "Name of the user.")
@@ -161,7 +162,7 @@ public final class UsersCommand implements Callable<Integer> {
         return 0;
       }
       return connection.ask(
-          admin -> admin.users().remove(user),
+          admin -> admin.removeUser(user),
           done -> connection.print("User '" + user + "' is removed.", json.put("removed", true)));
     }
   }

@@ -1,5 +1,6 @@
 package io.gofka.cli.cluster;
 
+import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.balance.BalancePlan;
@@ -8,36 +9,30 @@ import io.gofka.cli.balance.ClusterLoad;
 import io.gofka.cli.balance.ClusterLoad.Member;
 import io.gofka.cli.balance.ClusterLoad.Participation;
 import io.gofka.cli.balance.ClusterLoad.Placement;
-import io.gofka.client.admin.ClusterAdmin;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.ClusterDescription;
 import io.gofka.client.admin.ClusterDescription.Broker;
 import io.gofka.client.admin.ClusterDescription.Node;
-import io.gofka.client.admin.PartitionState;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code gofka cluster balance}: distributes partitions evenly over the brokers. */
 @Command(
@@ -55,8 +50,7 @@ final class BalanceCommand implements Callable<Integer> {
   /** Maximum time after Ctrl-C to cancel the moves under way. */
   private static final long STOP_TIMEOUT_MS = 30_000;
 
-  @Spec private CommandSpec spec;
-  @Mixin private ClusterConnection connection;
+  @Mixin private ClientConnection connection;
 
   @Option(names = "--dry-run", description = "Show the plan without moving anything.")
   private boolean dryRun;
@@ -99,48 +93,32 @@ final class BalanceCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (throttleMib < 0 || throttleMib > Long.MAX_VALUE / BYTES_PER_MIB) {
-      throw new ParameterException(
-          spec.commandLine(), "--throttle takes MiB per second, or 0 for no limit");
+      throw connection.mistake("--throttle takes MiB per second, or 0 for no limit");
     }
     if (batch < 1 || batch > MAX_BATCH) {
-      throw new ParameterException(spec.commandLine(), "--batch takes 1 to " + MAX_BATCH);
+      throw connection.mistake("--batch takes 1 to " + MAX_BATCH);
     }
     if (connection.json() && !dryRun) {
-      throw new ParameterException(spec.commandLine(), "--json requires --dry-run");
+      throw connection.mistake("--json requires --dry-run");
     }
-    if (cancel) {
-      PrintWriter out = spec.commandLine().getOut();
-      return connection.ask(
-          this::giveUpAll,
-          count -> out.println("Cancelled the moves of " + count + " partitions."));
-    }
-    return dryRun ? show() : carryOut();
+    return connection.administer(cancel ? this::cancelAll : dryRun ? this::show : this::carryOut);
   }
 
   // ---- The plan
 
-  private Integer show() {
-    PrintWriter out = spec.commandLine().getOut();
-    int[] impossible = {0};
-    int code =
-        connection.ask(
-            this::find,
-            found -> {
-              BalancePlan plan = BalancePlanner.plan(found.load);
-              BalanceReport report = found.report(plan);
-              if (connection.json()) {
-                out.println(report.json().encodePrettily());
-              } else {
-                report.print(out);
-                if (found.moving > 0) {
-                  out.println(
-                      found.moving
-                          + " partitions are already being moved and not part of the plan");
-                }
-              }
-              impossible[0] = print(report.obstacles());
-            });
-    return code == 0 ? impossible[0] : code;
+  private int show(ClientAdmin admin) {
+    PrintWriter out = connection.out();
+    Found found = find(admin);
+    BalanceReport report = found.report(BalancePlanner.plan(found.load));
+    if (connection.json()) {
+      out.println(report.json().encodePrettily());
+    } else {
+      report.print(out);
+      if (found.moving > 0) {
+        out.println(found.moving + " partitions are already being moved and not part of the plan");
+      }
+    }
+    return print(report.obstacles());
   }
 
   /** The exit code. */
@@ -149,46 +127,14 @@ final class BalanceCommand implements Callable<Integer> {
       return 0;
     }
     String separator = connection.json() ? "; " : System.lineSeparator();
-    new CommandError("IMPOSSIBLE", String.join(separator, obstacles))
-        .print(spec.commandLine().getErr(), connection.json());
-    return ServerRunner.FAILURE;
+    return connection.fail(new CommandError("IMPOSSIBLE", String.join(separator, obstacles)));
   }
 
-  private Future<Found> find(ClusterAdmin admin) {
-    return admin
-        .describe()
-        .compose(
-            cluster ->
-                admin
-                    .partitions()
-                    .moving()
-                    .compose(
-                        moving ->
-                            admin
-                                .partitions()
-                                .describe()
-                                .compose(
-                                    partitions ->
-                                        admin
-                                            .partitions()
-                                            .sizes(reachable(cluster))
-                                            .map(
-                                                sizes ->
-                                                    found(cluster, moving, partitions, sizes)))));
-  }
-
-  private static List<Integer> reachable(ClusterDescription cluster) {
-    return cluster.nodes().stream()
-        .filter(node -> node.broker().filter(broker -> !broker.fenced()).isPresent())
-        .map(Node::id)
-        .toList();
-  }
-
-  private Found found(
-      ClusterDescription cluster,
-      Set<TopicPartition> moving,
-      List<PartitionState> partitions,
-      Map<TopicPartition, Long> sizes) {
+  private Found find(ClientAdmin admin) {
+    ClusterDescription cluster = admin.cluster().await().indefinitely();
+    Set<TopicPartition> moving = admin.moving().await().indefinitely();
+    List<PartitionLayout> partitions = admin.partitions().await().indefinitely();
+    Map<TopicPartition, Long> sizes = admin.partitionSizes().await().indefinitely();
     List<Member> members = new ArrayList<>();
     Set<Integer> unknown = new TreeSet<>(drained);
     for (Node node : cluster.nodes()) {
@@ -217,8 +163,8 @@ final class BalanceCommand implements Callable<Integer> {
             .toList();
     Map<TopicPartition, Integer> leaders = new HashMap<>();
     partitions.stream()
-        .filter(PartitionState::hasLeader)
-        .forEach(state -> leaders.put(state.partition(), state.leader()));
+        .filter(PartitionLayout::hasLeader)
+        .forEach(state -> leaders.put(state.partition(), state.leaderId()));
     return new Found(new ClusterLoad(members, placements), leaders, moving.size());
   }
 
@@ -231,63 +177,47 @@ final class BalanceCommand implements Callable<Integer> {
 
   // ---- Execution
 
-  private Integer carryOut() {
-    PrintWriter out = spec.commandLine().getOut();
-    AtomicReference<BalanceRun> run = new AtomicReference<>();
-    CountDownLatch over = new CountDownLatch(1);
-    Thread atCtrlC =
-        new Thread(
-            () -> {
-              Optional.ofNullable(run.get()).ifPresent(BalanceRun::stop);
-              await(over);
-            },
-            "gofka-stop-balancing");
-    Runtime.getRuntime().addShutdownHook(atCtrlC);
-    try {
-      int[] incomplete = {0};
-      AtomicReference<List<String>> obstacles = new AtomicReference<>(List.of());
-      int code =
-          connection.ask(
-              admin -> find(admin).compose(found -> begin(admin, found, run, obstacles, out)),
-              outcome -> incomplete[0] = Math.max(print(outcome, out), print(obstacles.get())));
-      return code == 0 ? incomplete[0] : code;
-    } finally {
-      over.countDown();
-      removeQuietly(atCtrlC);
-    }
-  }
-
-  private Future<BalanceRun.Outcome> begin(
-      ClusterAdmin admin,
-      Found found,
-      AtomicReference<BalanceRun> run,
-      AtomicReference<List<String>> obstacles,
-      PrintWriter out) {
+  private int carryOut(ClientAdmin admin) throws InterruptedException {
+    PrintWriter out = connection.out();
+    Found found = find(admin);
     if (found.moving > 0) {
-      return Future.failedFuture(
-          new ApiException(
-              ErrorCode.REASSIGNMENT_IN_PROGRESS,
-              found.moving
-                  + " partitions are already being moved; wait for them, or cancel the moves with"
-                  + " 'gofka cluster balance --cancel'"));
+      throw new ApiException(
+          ErrorCode.REASSIGNMENT_IN_PROGRESS,
+          found.moving
+              + " partitions are already being moved; wait for them, or cancel the moves with"
+              + " 'gofka cluster balance --cancel'");
     }
     BalancePlan plan = BalancePlanner.plan(found.load);
     BalanceReport report = found.report(plan);
-    obstacles.set(report.obstacles());
     report.print(out);
     out.flush();
     long rate = throttleMib == 0 ? BalanceRun.Settings.UNLIMITED : throttleMib * BYTES_PER_MIB;
-    BalanceRun next =
+    BalanceRun run =
         new BalanceRun(
-            Vertx.currentContext().owner(),
             admin,
             new BalanceRun.Settings(batch, rate),
             line -> {
               out.println(line);
               out.flush();
-            });
-    run.set(next);
-    return next.carryOut(plan);
+            },
+            Clock.SYSTEM);
+    CountDownLatch over = new CountDownLatch(1);
+    Thread atCtrlC =
+        new Thread(
+            () -> {
+              run.stop();
+              await(over);
+            },
+            "gofka-stop-balancing");
+    Runtime.getRuntime().addShutdownHook(atCtrlC);
+    try {
+      return Math.max(print(run.carryOut(plan), out), print(report.obstacles()));
+    } catch (ApiException | ClientException failure) {
+      return connection.fail(connection.error(failure)); // Before Ctrl-C may end the process.
+    } finally {
+      over.countDown();
+      removeQuietly(atCtrlC);
+    }
   }
 
   /** The exit code. */
@@ -320,54 +250,30 @@ final class BalanceCommand implements Callable<Integer> {
     }
   }
 
-  private Future<Integer> giveUpAll(ClusterAdmin admin) {
-    return admin
-        .partitions()
-        .moving()
-        .compose(
-            moving -> {
-              Map<TopicPartition, Optional<List<Integer>>> none = new HashMap<>();
-              moving.forEach(partition -> none.put(partition, Optional.empty()));
-              Future<Void> givenUp =
-                  moving.isEmpty()
-                      ? Future.succeededFuture()
-                      : admin.partitions().reassign(none).compose(BalanceCommand::refusal);
-              return givenUp.compose(done -> releaseAll(admin)).map(done -> moving.size());
-            });
+  /** Removes all throttles, because a run that was killed may have left some without moves. */
+  private int cancelAll(ClientAdmin admin) {
+    admin.connect().await().indefinitely();
+    Set<TopicPartition> moving = admin.moving().await().indefinitely();
+    if (!moving.isEmpty()) {
+      BalanceRun.cancel(admin, moving).forEach(BalanceCommand::requireEnded);
+    }
+    List<Integer> brokers =
+        admin.cluster().await().indefinitely().nodes().stream()
+            .filter(node -> node.broker().isPresent())
+            .map(Node::id)
+            .toList();
+    Set<String> topics =
+        admin.partitions().await().indefinitely().stream()
+            .map(each -> each.partition().topic())
+            .collect(Collectors.toSet());
+    admin.removeThrottle(topics, brokers).await().indefinitely();
+    connection.out().println("Cancelled the moves of " + moving.size() + " partitions.");
+    return 0;
   }
 
-  /** A run that was killed may have left throttles without moves. */
-  private static Future<Void> releaseAll(ClusterAdmin admin) {
-    return admin
-        .describe()
-        .compose(
-            cluster ->
-                admin
-                    .partitions()
-                    .describe()
-                    .compose(
-                        partitions -> {
-                          Set<String> topics = new HashSet<>();
-                          partitions.forEach(state -> topics.add(state.partition().topic()));
-                          List<Integer> brokers =
-                              cluster.nodes().stream()
-                                  .filter(node -> node.broker().isPresent())
-                                  .map(Node::id)
-                                  .toList();
-                          return admin.throttle().remove(topics, brokers);
-                        }));
-  }
-
-  private static Future<Void> refusal(Map<TopicPartition, ApiException> refusals) {
-    return refusals.entrySet().stream()
-        .filter(one -> one.getValue().errorCode() != ErrorCode.NO_REASSIGNMENT_IN_PROGRESS)
-        .findFirst()
-        .<Future<Void>>map(
-            one ->
-                Future.failedFuture(
-                    new ApiException(
-                        one.getValue().errorCode(),
-                        one.getKey() + ": " + one.getValue().getMessage())))
-        .orElse(Future.succeededFuture());
+  private static void requireEnded(TopicPartition partition, ApiException refusal) {
+    if (refusal.errorCode() != ErrorCode.NO_REASSIGNMENT_IN_PROGRESS) {
+      throw new ApiException(refusal.errorCode(), partition + ": " + refusal.getMessage());
+    }
   }
 }

@@ -3,14 +3,12 @@ package io.gofka.cli.cluster;
 import io.gofka.cli.balance.BalancePlan;
 import io.gofka.cli.balance.BalancePlan.Move;
 import io.gofka.cli.text.Bytes;
-import io.gofka.client.admin.ClusterAdmin;
-import io.gofka.client.admin.ReplicationThrottle.Copy;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.MovingPartition;
+import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +25,7 @@ import java.util.function.Consumer;
  * elects the new preferred leaders. When it is stopped, moves under way are cancelled, so that
  * every partition is at its old or its new place. Throttles are removed in any case.
  *
- * <p>Confined to one Vert.x context, except for {@link #stop}.
+ * <p>Confined to the thread of the command, which it blocks, except for {@link #stop}.
  */
 final class BalanceRun {
   /**
@@ -57,8 +55,7 @@ final class BalanceRun {
   /** Time between progress messages for a long batch. */
   static final long PROGRESS_MS = 5_000;
 
-  private final Vertx vertx;
-  private final ClusterAdmin admin;
+  private final ClientAdmin admin;
   private final Settings settings;
   private final Consumer<String> progress;
   private final Map<TopicPartition, String> refused = new TreeMap<>();
@@ -69,17 +66,9 @@ final class BalanceRun {
 
   /**
    * @param progress receives messages for users
-   */
-  BalanceRun(Vertx vertx, ClusterAdmin admin, Settings settings, Consumer<String> progress) {
-    this(vertx, admin, settings, progress, Clock.SYSTEM);
-  }
-
-  /**
    * @param clock only its monotonic time is used
    */
-  BalanceRun(
-      Vertx vertx, ClusterAdmin admin, Settings settings, Consumer<String> progress, Clock clock) {
-    this.vertx = vertx;
+  BalanceRun(ClientAdmin admin, Settings settings, Consumer<String> progress, Clock clock) {
     this.admin = admin;
     this.settings = settings;
     this.progress = progress;
@@ -91,24 +80,14 @@ final class BalanceRun {
     stopped = true;
   }
 
-  Future<Outcome> carryOut(BalancePlan plan) {
+  Outcome carryOut(BalancePlan plan) throws InterruptedException {
     List<List<Move>> batches = plan.batches(settings.maxPartitions());
-    Future<Void> done = Future.succeededFuture();
-    for (int i = 0; i < batches.size(); i++) {
-      List<Move> batch = batches.get(i);
-      int number = i + 1;
-      done =
-          done.compose(
-              before -> {
-                if (stopped) {
-                  return Future.succeededFuture();
-                }
-                progress.accept(title(number, batches.size(), batch));
-                toldMs = clock.nowMs();
-                return carryOut(batch);
-              });
+    for (int i = 0; i < batches.size() && !stopped; i++) {
+      progress.accept(title(i + 1, batches.size(), batches.get(i)));
+      toldMs = clock.nowMs();
+      carryOut(batches.get(i));
     }
-    return done.map(all -> new Outcome(moved, refused, stopped));
+    return new Outcome(moved, refused, stopped);
   }
 
   private String title(int number, int count, List<Move> batch) {
@@ -137,51 +116,51 @@ final class BalanceRun {
     }
   }
 
-  private Future<Void> carryOut(List<Move> batch) {
-    List<Move> copying = batch.stream().filter(move -> !move.added().isEmpty()).toList();
-    if (!settings.limited() || copying.isEmpty()) {
-      return move(batch);
-    }
-    List<Copy> copies =
-        copying.stream()
-            .map(move -> new Copy(move.partition(), move.from(), move.added()))
+  private void carryOut(List<Move> batch) throws InterruptedException {
+    List<MovingPartition> copying =
+        batch.stream()
+            .filter(move -> !move.added().isEmpty())
+            .map(move -> new MovingPartition(move.partition(), move.from(), move.added()))
             .toList();
-    return admin
-        .throttle()
-        .set(copies, settings.bytesPerSecond())
-        .compose(held -> move(batch))
-        .eventually(() -> release(copies));
+    if (!settings.limited() || copying.isEmpty()) {
+      move(batch);
+      return;
+    }
+    try {
+      admin.throttle(copying, settings.bytesPerSecond()).await().indefinitely();
+      move(batch);
+    } finally {
+      release(copying);
+    }
   }
 
-  private Future<Void> release(List<Copy> copies) {
+  /** A failure here must not hide how the batch has ended. */
+  private void release(List<MovingPartition> copying) {
     Set<String> topics = new TreeSet<>();
     Set<Integer> brokers = new TreeSet<>();
-    for (Copy copy : copies) {
-      topics.add(copy.partition().topic());
-      brokers.addAll(copy.from());
-      brokers.addAll(copy.added());
+    for (MovingPartition move : copying) {
+      topics.add(move.partition().topic());
+      brokers.addAll(move.from());
+      brokers.addAll(move.added());
     }
-    return admin.throttle().remove(topics, brokers);
+    admin.removeThrottle(topics, brokers).onFailure().recoverWithNull().await().indefinitely();
   }
 
-  private Future<Void> move(List<Move> batch) {
+  private void move(List<Move> batch) throws InterruptedException {
     Map<TopicPartition, Optional<List<Integer>>> targets = new HashMap<>();
-    Map<TopicPartition, Move> under = new TreeMap<>();
+    Map<TopicPartition, Move> underWay = new TreeMap<>();
     for (Move move : batch) {
       targets.put(move.partition(), Optional.of(move.to()));
-      under.put(move.partition(), move);
+      underWay.put(move.partition(), move);
     }
-    return admin
-        .partitions()
-        .reassign(targets)
-        .onSuccess(
-            refusals -> {
-              note(refusals);
-              under.keySet().removeAll(refusals.keySet());
-            })
-        .compose(begun -> untilNoneMoves(under, under.size()))
-        .compose(ended -> verify(batch))
-        .compose(there -> elect(there));
+    Map<TopicPartition, ApiException> refusals = admin.reassign(targets).await().indefinitely();
+    note(refusals);
+    underWay.keySet().removeAll(refusals.keySet());
+    awaitMoves(underWay);
+    List<TopicPartition> there = verify(batch);
+    if (!there.isEmpty()) {
+      note(admin.electPreferred(there).await().indefinitely());
+    }
   }
 
   private void note(Map<TopicPartition, ApiException> refusals) {
@@ -189,81 +168,60 @@ final class BalanceRun {
         (partition, why) -> refused.put(partition, why.errorCode() + ": " + why.getMessage()));
   }
 
-  private Future<Void> untilNoneMoves(Map<TopicPartition, Move> under, int all) {
-    return admin
-        .partitions()
-        .moving()
-        .compose(
-            moving -> {
-              Map<TopicPartition, Move> left = new TreeMap<>(under);
-              left.keySet().retainAll(moving);
-              if (left.isEmpty()) {
-                return Future.succeededFuture();
-              }
-              if (stopped) {
-                progress.accept("Cancelling the moves of " + left.size() + " partitions");
-                return cancel(left);
-              }
-              maybeReportProgress(left.size(), all);
-              return pause().compose(later -> untilNoneMoves(left, all));
-            });
+  private void awaitMoves(Map<TopicPartition, Move> underWay) throws InterruptedException {
+    Map<TopicPartition, Move> left = new TreeMap<>(underWay);
+    while (true) {
+      left.keySet().retainAll(admin.moving().await().indefinitely());
+      if (left.isEmpty()) {
+        return;
+      }
+      if (stopped) {
+        progress.accept("Cancelling the moves of " + left.size() + " partitions");
+        undo(left);
+        return;
+      }
+      maybeReportProgress(left.size(), underWay.size());
+      Thread.sleep(POLL_MS);
+    }
   }
 
   /**
    * Moves that have completed meanwhile needn't be cancelled. For the others, the cluster has lost
    * the original order of the replicas and so the preferred leader, which is restored here.
    */
-  private Future<Void> cancel(Map<TopicPartition, Move> left) {
-    Map<TopicPartition, Optional<List<Integer>>> none = new HashMap<>();
-    left.keySet().forEach(partition -> none.put(partition, Optional.empty()));
-    return admin
-        .partitions()
-        .reassign(none)
-        .compose(
-            ended -> {
-              Map<TopicPartition, Optional<List<Integer>>> before = new HashMap<>();
-              left.forEach((partition, move) -> before.put(partition, Optional.of(move.from())));
-              before.keySet().removeAll(ended.keySet());
-              return before.isEmpty()
-                  ? Future.succeededFuture()
-                  : admin.partitions().reassign(before);
-            })
-        .mapEmpty();
+  private void undo(Map<TopicPartition, Move> left) {
+    Map<TopicPartition, Optional<List<Integer>>> before = new HashMap<>();
+    left.forEach((partition, move) -> before.put(partition, Optional.of(move.from())));
+    before.keySet().removeAll(cancel(admin, left.keySet()).keySet());
+    if (!before.isEmpty()) {
+      admin.reassign(before).await().indefinitely();
+    }
   }
 
-  private Future<Void> pause() {
-    Promise<Void> over = Promise.promise();
-    vertx.setTimer(POLL_MS, id -> over.complete());
-    return over.future();
+  /** Cancels moves, and returns those that the cluster has not cancelled, with the reasons. */
+  static Map<TopicPartition, ApiException> cancel(ClientAdmin admin, Set<TopicPartition> moving) {
+    Map<TopicPartition, Optional<List<Integer>>> none = new HashMap<>();
+    moving.forEach(partition -> none.put(partition, Optional.empty()));
+    return admin.reassign(none).await().indefinitely();
   }
 
   /** A move may have been cancelled by another client, or its topic deleted. */
-  private Future<List<TopicPartition>> verify(List<Move> batch) {
-    return admin
-        .partitions()
-        .describe()
-        .map(
-            states -> {
-              Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
-              states.forEach(state -> replicas.put(state.partition(), state.replicas()));
-              List<TopicPartition> there = new ArrayList<>();
-              for (Move move : batch) {
-                List<Integer> now = replicas.get(move.partition());
-                if (move.to().equals(now)) {
-                  there.add(move.partition());
-                } else if (!stopped) {
-                  String where = now == null ? "it was deleted" : "it is on " + now;
-                  refused.putIfAbsent(move.partition(), where + ", not on " + move.to());
-                }
-              }
-              moved += there.size();
-              return there;
-            });
-  }
-
-  private Future<Void> elect(List<TopicPartition> there) {
-    return there.isEmpty()
-        ? Future.succeededFuture()
-        : admin.partitions().electPreferred(there).onSuccess(this::note).mapEmpty();
+  private List<TopicPartition> verify(List<Move> batch) {
+    Map<TopicPartition, List<Integer>> replicas = new HashMap<>();
+    for (PartitionLayout layout : admin.partitions().await().indefinitely()) {
+      replicas.put(layout.partition(), layout.replicas());
+    }
+    List<TopicPartition> there = new ArrayList<>();
+    for (Move move : batch) {
+      List<Integer> now = replicas.get(move.partition());
+      if (move.to().equals(now)) {
+        there.add(move.partition());
+      } else if (!stopped) {
+        String where = now == null ? "it was deleted" : "it is on " + now;
+        refused.putIfAbsent(move.partition(), where + ", not on " + move.to());
+      }
+    }
+    moved += there.size();
+    return there;
   }
 }

@@ -1,17 +1,24 @@
 package io.gofka.cli.cluster;
 
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
 import io.gofka.cli.text.TextTable;
-import io.gofka.client.admin.BrokerLoad;
-import io.gofka.client.admin.ClusterAdmin;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.ClusterDescription;
 import io.gofka.client.admin.ClusterDescription.Broker;
-import io.vertx.core.Future;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.Failures;
+import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,8 +31,11 @@ public final class BrokersCommand implements Callable<Integer> {
   public static final String SUMMARY =
       "Show the brokers of a cluster and their numbers of partitions.";
 
+  /** Time between two requests of {@code --wait}. */
+  private static final int PAUSE_MS = 1_000;
+
   @Spec private CommandSpec spec;
-  @Mixin private ClusterConnection connection;
+  @Mixin private ClientConnection connection;
 
   private record Line(int id, Optional<String> name, Broker broker, BrokerLoad load) {
     /** A broker without replicas doesn't matter: it may have left for good. */
@@ -49,33 +59,49 @@ public final class BrokersCommand implements Callable<Integer> {
     }
     return waitSeconds == 0
         ? connection.ask(BrokersCommand::lines, this::show)
-        : connection.askUntil(
-            Duration.ofSeconds(waitSeconds),
-            BrokersCommand::lines,
-            lines -> lines.stream().allMatch(Line::isInSync),
-            this::show,
-            "Not all replicas are in sync after " + waitSeconds + " s.");
+        : connection.administer(this::awaitInSync);
   }
 
-  private static Future<List<Line>> lines(ClusterAdmin admin) {
-    return admin
-        .describe()
-        .compose(
-            cluster ->
-                admin
-                    .brokerLoads()
-                    .map(
-                        loads ->
-                            cluster.nodes().stream()
-                                .filter(node -> node.broker().isPresent())
-                                .map(
-                                    node ->
-                                        new Line(
-                                            node.id(),
-                                            node.name(),
-                                            node.broker().get(),
-                                            loads.getOrDefault(node.id(), BrokerLoad.NONE)))
-                                .toList()));
+  /** Shows the last answer. While nodes restart, there may be none for a while. */
+  private int awaitInSync(ClientAdmin admin) throws InterruptedException {
+    long endMs = Clock.SYSTEM.nowMs() + TimeUnit.SECONDS.toMillis(waitSeconds);
+    while (true) {
+      boolean last = Clock.SYSTEM.nowMs() >= endMs;
+      try {
+        List<Line> lines = lines(admin).await().indefinitely();
+        boolean inSync = lines.stream().allMatch(Line::isInSync);
+        if (inSync || last) {
+          show(lines);
+          return inSync
+              ? 0
+              : connection.fail(
+                  new CommandError(
+                      "TIMED_OUT", "Not all replicas are in sync after " + waitSeconds + " s."));
+        }
+      } catch (ClientException | ApiException unanswered) {
+        if (last || Failures.isDenied(unanswered)) {
+          throw unanswered;
+        }
+      }
+      Thread.sleep(PAUSE_MS);
+    }
+  }
+
+  private static Uni<List<Line>> lines(ClientAdmin admin) {
+    return admin.cluster().chain(cluster -> admin.partitions().map(all -> linesOf(cluster, all)));
+  }
+
+  private static List<Line> linesOf(ClusterDescription cluster, List<PartitionLayout> partitions) {
+    return cluster.nodes().stream()
+        .filter(node -> node.broker().isPresent())
+        .map(
+            node ->
+                new Line(
+                    node.id(),
+                    node.name(),
+                    node.broker().get(),
+                    BrokerLoad.of(node.id(), partitions)))
+        .toList();
   }
 
   private void show(List<Line> lines) {

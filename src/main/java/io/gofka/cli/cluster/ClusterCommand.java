@@ -1,7 +1,9 @@
 package io.gofka.cli.cluster;
 
+import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.text.TextTable;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.ClusterDescription;
 import io.gofka.client.admin.ClusterDescription.Broker;
 import io.gofka.client.admin.ClusterDescription.Controller;
@@ -45,13 +47,13 @@ public final class ClusterCommand implements Callable<Integer> {
   private static final String UNKNOWN = "-";
 
   @Spec private CommandSpec spec;
-  @Mixin private ClusterConnection connection;
+  @Mixin private ClientConnection connection;
 
   @Override
   public Integer call() {
     PrintWriter out = spec.commandLine().getOut();
     return connection.ask(
-        admin -> admin.describe(),
+        ClientAdmin::cluster,
         cluster -> {
           if (connection.json()) {
             out.println(json(cluster).encodePrettily());
@@ -252,7 +254,7 @@ public final class ClusterCommand implements Callable<Integer> {
       description = "Make a running controller a voter of the metadata quorum.",
       optionListHeading = "%nOptions:%n")
   static final class AddController implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
     @Mixin private Voter voter;
 
     @Override
@@ -269,7 +271,7 @@ public final class ClusterCommand implements Callable<Integer> {
       description = "Remove a controller from the voters, before you shut it down for good.",
       optionListHeading = "%nOptions:%n")
   static final class RemoveController implements Callable<Integer> {
-    @Mixin private ClusterConnection connection;
+    @Mixin private ClientConnection connection;
     @Mixin private Voter voter;
 
     @Override

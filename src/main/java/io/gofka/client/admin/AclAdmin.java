@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The access control lists of a cluster. Every change may be repeated. */
-public final class AclAdmin {
+final class AclAdmin {
   private static final byte ANY = 1;
   private static final byte DENY = 2;
   private static final byte ALLOW = 3;
@@ -30,8 +30,7 @@ public final class AclAdmin {
     this.cluster = cluster;
   }
 
-  /** All of them, in {@link Acl#ORDER}. */
-  public Future<List<Acl>> list() {
+  Future<List<Acl>> list() {
     DescribeAclsRequest all =
         new DescribeAclsRequest()
             .resourceTypeFilter(ANY)
@@ -66,7 +65,7 @@ public final class AclAdmin {
     return acls;
   }
 
-  public Future<Void> create(List<Acl> acls) {
+  Future<Void> create(List<Acl> acls) {
     var request = new CreateAclsRequest().creations(acls.stream().map(AclAdmin::creation).toList());
     return cluster
         .ask(new Call<>(ApiKey.CREATE_ACLS, version -> request, CreateAclsResponse.class))
@@ -90,8 +89,7 @@ public final class AclAdmin {
         .permissionType(acl.allows() ? ALLOW : DENY);
   }
 
-  /** Deletes exactly these. */
-  public Future<Void> delete(List<Acl> acls) {
+  Future<Void> delete(List<Acl> acls) {
     var request = new DeleteAclsRequest().filters(acls.stream().map(AclAdmin::filter).toList());
     return cluster
         .ask(new Call<>(ApiKey.DELETE_ACLS, version -> request, DeleteAclsResponse.class))

@@ -112,9 +112,20 @@ final class AdminCalls {
   static void check(short code, String what, String explanation) {
     ErrorCode error = ErrorCode.of(code);
     if (error != ErrorCode.NONE) {
-      throw new ApiException(
-          error, what + ": " + Objects.requireNonNullElse(explanation, error.toString()));
+      throw new ApiException(error, what + ": " + reason(error, explanation));
     }
+  }
+
+  /** The same where the command tells what is refused. */
+  static void check(short code, String explanation) {
+    ErrorCode error = ErrorCode.of(code);
+    if (error != ErrorCode.NONE) {
+      throw new ApiException(error, reason(error, explanation));
+    }
+  }
+
+  static String reason(ErrorCode error, String explanation) {
+    return Objects.requireNonNullElse(explanation, error.toString());
   }
 
   /** The only answer to a question about one thing. */

@@ -15,23 +15,38 @@ import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.client.Setting;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.value.TopicToCreate;
+import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
+import io.gofka.common.Scram;
+import io.gofka.common.TopicPartition;
 import io.gofka.protocol.GroupHistoryField;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.UUID;
 
-/** An {@link Admin}: passes each call to the part that does it. */
+/**
+ * The one way to administer a cluster: an {@link Admin}, and what the command line and the
+ * dashboard need beyond it. Passes each call to the part that does it.
+ *
+ * <p>Operations on topics, groups and transactions fail with a {@link GofkaException}. Those on
+ * nodes, replicas and access fail with the client's own {@link ApiException} or {@link
+ * ClientException}, because the error codes of their commands name each {@link
+ * ClientException.Kind}.
+ */
 public final class ClientAdmin implements Admin {
-  private final Cluster cluster;
   private final AdminCalls calls;
   private final ClientLoop loop;
   private final TopicReader topics;
@@ -47,9 +62,15 @@ public final class ClientAdmin implements Admin {
   private final GroupMembers members;
   private final TransactionReader transactions;
   private final TransactionEnding ending;
+  private final ClusterReader nodes;
+  private final Voters voters;
+  private final PartitionAdmin partitions;
+  private final ReplicationThrottle throttle;
+  private final UserAdmin users;
+  private final AclAdmin acls;
+  private final QuotaAdmin quotas;
 
   public ClientAdmin(Cluster cluster) {
-    this.cluster = cluster;
     this.calls = new AdminCalls(cluster);
     this.loop = cluster.loop();
     LogDirectories directories = new LogDirectories(calls);
@@ -71,6 +92,13 @@ public final class ClientAdmin implements Admin {
     TransactionCalls requests = new TransactionRequests(calls);
     this.transactions = new TransactionReader(requests, Clock.SYSTEM::timestampMs);
     this.ending = new TransactionEnding(requests);
+    this.nodes = new ClusterReader(cluster);
+    this.voters = new Voters(cluster, nodes);
+    this.partitions = new PartitionAdmin(cluster);
+    this.throttle = new ReplicationThrottle(calls);
+    this.users = new UserAdmin(cluster);
+    this.acls = new AclAdmin(cluster);
+    this.quotas = new QuotaAdmin(cluster);
   }
 
   /** The administration of a client that {@link Gofka#connect} or its builder has made. */
@@ -236,16 +264,127 @@ public final class ClientAdmin implements Admin {
     return loop.uni(() -> members.planRemoval(group, member));
   }
 
-  /** As {@link AclAdmin#create}. This and the next two are for the dashboard. */
-  public Uni<Void> createAcls(List<Acl> acls) {
-    return loop.uni(() -> new AclAdmin(cluster).create(acls));
+  // ---- Nodes
+
+  /** Connects to the first address that answers. Unlike most operations, it tries only once. */
+  public Uni<Void> connect() {
+    return loop.untranslated(calls.cluster()::connect);
   }
 
-  public Uni<Void> deleteAcls(List<Acl> acls) {
-    return loop.uni(() -> new AclAdmin(cluster).delete(acls));
+  /** The nodes with their roles and states. */
+  public Uni<ClusterDescription> cluster() {
+    return loop.untranslated(nodes::describe);
   }
 
+  /**
+   * Makes a controller that follows the metadata log a voter.
+   *
+   * @param id numeric id of the controller
+   * @param directoryId id of its metadata directory; empty for the one that the leader knows
+   */
+  public Uni<Void> addController(int id, Optional<UUID> directoryId) {
+    return loop.untranslated(() -> voters.add(id, directoryId));
+  }
+
+  /**
+   * Removes a controller from the voters.
+   *
+   * @param id numeric id of the controller
+   * @param directoryId id of its metadata directory; empty for the one that has the vote
+   */
+  public Uni<Void> removeController(int id, Optional<UUID> directoryId) {
+    return loop.untranslated(() -> voters.remove(id, directoryId));
+  }
+
+  // ---- Replicas
+
+  /** All partitions, by topic and index. During a move, they have old and new replicas. */
+  public Uni<List<PartitionLayout>> partitions() {
+    return loop.untranslated(topics::partitions);
+  }
+
+  /** Bytes of the largest replica of each partition; missing if none of its brokers answers. */
+  public Uni<Map<TopicPartition, Long>> partitionSizes() {
+    return loop.untranslated(topics::sizes);
+  }
+
+  /** The partitions that are being moved. */
+  public Uni<Set<TopicPartition>> moving() {
+    return loop.untranslated(partitions::moving);
+  }
+
+  /**
+   * Starts moves of partitions. Completes when they have started, with the refused ones and the
+   * reasons.
+   *
+   * @param targets new replicas of each partition, the preferred leader first; empty cancels its
+   *     move
+   */
+  public Uni<Map<TopicPartition, ApiException>> reassign(
+      Map<TopicPartition, Optional<List<Integer>>> targets) {
+    return loop.untranslated(() -> partitions.reassign(targets));
+  }
+
+  /** Elects the preferred leaders, where these are in sync. Completes with the refusals. */
+  public Uni<Map<TopicPartition, ApiException>> electPreferred(List<TopicPartition> of) {
+    return loop.untranslated(() -> partitions.electPreferred(of));
+  }
+
+  /**
+   * Limits the rate of moves, and replaces earlier limits for their topics and brokers.
+   *
+   * @param bytesPerSecond maximum rate at which each broker sends and receives data of these
+   *     partitions
+   */
+  public Uni<Void> throttle(List<MovingPartition> moves, long bytesPerSecond) {
+    return loop.untranslated(() -> throttle.set(moves, bytesPerSecond));
+  }
+
+  public Uni<Void> removeThrottle(Collection<String> topics, Collection<Integer> brokers) {
+    return loop.untranslated(() -> throttle.remove(topics, brokers));
+  }
+
+  // ---- Access
+
+  /** Each user with its SCRAM mechanisms and their iterations. */
+  public Uni<SortedMap<String, Map<Scram, Integer>>> users() {
+    return loop.untranslated(users::list);
+  }
+
+  /** Adds a user or changes its password, for all mechanisms. Only salted passwords are sent. */
   public Uni<Void> setPassword(String user, String password, int iterations) {
-    return loop.uni(() -> new UserAdmin(cluster).setPassword(user, password, iterations));
+    return loop.untranslated(() -> users.setPassword(user, password, iterations));
+  }
+
+  /** Removes all passwords of a user. Fails with RESOURCE_NOT_FOUND when it has none. */
+  public Uni<Void> removeUser(String user) {
+    return loop.untranslated(() -> users.remove(user));
+  }
+
+  /** All of them, in {@link Acl#ORDER}. */
+  public Uni<List<Acl>> acls() {
+    return loop.untranslated(acls::list);
+  }
+
+  public Uni<Void> createAcls(List<Acl> added) {
+    return loop.untranslated(() -> acls.create(added));
+  }
+
+  /** Deletes exactly these. */
+  public Uni<Void> deleteAcls(List<Acl> deleted) {
+    return loop.untranslated(() -> acls.delete(deleted));
+  }
+
+  public Uni<List<Quota>> quotas() {
+    return loop.untranslated(quotas::list);
+  }
+
+  /** Other limits of the entity stay as they are. */
+  public Uni<Void> setQuota(Quota quota) {
+    return loop.untranslated(() -> quotas.set(quota));
+  }
+
+  public Uni<Void> removeQuota(Map<String, Optional<String>> entity, List<String> limits) {
+    return loop.untranslated(() -> quotas.remove(entity, limits));
   }
 }

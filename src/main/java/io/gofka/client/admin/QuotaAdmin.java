@@ -16,19 +16,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The quotas of clients (KIP-546). Every change may be repeated. */
-public final class QuotaAdmin {
+final class QuotaAdmin {
   private static final String WHAT = "the quotas";
-
-  /**
-   * The limits of one kind of clients.
-   *
-   * @param entity names by their types: user, client-id or ip; empty for the default of that type
-   */
-  public record Quota(Map<String, Optional<String>> entity, SortedMap<String, Double> limits) {}
 
   private final Cluster cluster;
 
@@ -36,7 +28,7 @@ public final class QuotaAdmin {
     this.cluster = cluster;
   }
 
-  public Future<List<Quota>> list() {
+  Future<List<Quota>> list() {
     return cluster
         .ask(
             new Call<>(
@@ -63,8 +55,7 @@ public final class QuotaAdmin {
     return quotas;
   }
 
-  /** Other limits of the entity stay as they are. */
-  public Future<Void> set(Quota quota) {
+  Future<Void> set(Quota quota) {
     return alter(
         quota.entity(),
         quota.limits().entrySet().stream()
@@ -72,7 +63,7 @@ public final class QuotaAdmin {
             .toList());
   }
 
-  public Future<Void> remove(Map<String, Optional<String>> entity, Collection<String> limits) {
+  Future<Void> remove(Map<String, Optional<String>> entity, Collection<String> limits) {
     return alter(entity, limits.stream().map(key -> new OpData().key(key).remove(true)).toList());
   }
 

@@ -3,11 +3,8 @@ package io.gofka.client.admin;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
-import io.gofka.client.connection.Cluster;
-import io.gofka.client.connection.NodeConnections;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
@@ -28,14 +25,12 @@ import java.util.TreeSet;
 
 /**
  * Limits the rate at which partitions are copied during a move, with Kafka's settings for it
- * (KIP-73): a rate for each broker, and for each topic the replicas that it applies to. Returned by
- * {@link ClusterAdmin#throttle}.
+ * (KIP-73): a rate for each broker, and for each topic the replicas that it applies to.
  *
- * <p>As in Kafka, requests about a broker's settings go to that broker, at the address from the
- * last {@link ClusterAdmin#describe}. Brokers without an address are skipped, because they copy
- * nothing.
+ * <p>As in Kafka, requests about a broker's settings go to that broker, at the address that the
+ * cluster has told last. Brokers without an address are skipped, because they copy nothing.
  */
-public final class ReplicationThrottle {
+final class ReplicationThrottle {
   private static final String LEADER_RATE = "leader.replication.throttled.rate";
   private static final String FOLLOWER_RATE = "follower.replication.throttled.rate";
   private static final String LEADER_REPLICAS = "leader.replication.throttled.replicas";
@@ -48,44 +43,23 @@ public final class ReplicationThrottle {
   private static final Set<ErrorCode> GONE =
       Set.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, ErrorCode.BROKER_ID_NOT_REGISTERED);
 
-  /**
-   * A partition that is being moved.
-   *
-   * @param from brokers that have a replica, each of which may be the leader
-   * @param added brokers that get a new replica
-   */
-  public record Copy(TopicPartition partition, List<Integer> from, List<Integer> added) {
-    public Copy {
-      from = List.copyOf(from);
-      added = List.copyOf(added);
-    }
+  private final AdminCalls calls;
+
+  ReplicationThrottle(AdminCalls calls) {
+    this.calls = calls;
   }
 
-  private final Cluster cluster;
-  private final NodeConnections toNodes;
-
-  ReplicationThrottle(Cluster cluster, NodeConnections toNodes) {
-    this.cluster = cluster;
-    this.toNodes = toNodes;
-  }
-
-  /**
-   * Sets the limit, and replaces earlier ones for these topics and brokers.
-   *
-   * @param bytesPerSecond maximum rate at which each broker sends and receives data of these
-   *     partitions
-   */
-  public Future<Void> set(Collection<Copy> copies, long bytesPerSecond) {
+  Future<Void> set(Collection<MovingPartition> moves, long bytesPerSecond) {
     SortedMap<String, SortedSet<String>> sending = new TreeMap<>();
     SortedMap<String, SortedSet<String>> taking = new TreeMap<>();
     Set<Integer> brokers = new TreeSet<>();
-    for (Copy copy : copies) {
-      String topic = copy.partition().topic();
-      int partition = copy.partition().partition();
-      copy.from().forEach(id -> put(sending, topic, partition + ":" + id));
-      copy.added().forEach(id -> put(taking, topic, partition + ":" + id));
-      brokers.addAll(copy.from());
-      brokers.addAll(copy.added());
+    for (MovingPartition move : moves) {
+      String topic = move.partition().topic();
+      int partition = move.partition().partition();
+      move.from().forEach(id -> put(sending, topic, partition + ":" + id));
+      move.added().forEach(id -> put(taking, topic, partition + ":" + id));
+      brokers.addAll(move.from());
+      brokers.addAll(move.added());
     }
     List<AlterConfigsResource> topics = new ArrayList<>();
     sending.forEach(
@@ -107,8 +81,7 @@ public final class ReplicationThrottle {
     replicas.computeIfAbsent(topic, name -> new TreeSet<>()).add(replica);
   }
 
-  /** Removes the limit. */
-  public Future<Void> remove(Collection<String> topics, Collection<Integer> brokers) {
+  Future<Void> remove(Collection<String> topics, Collection<Integer> brokers) {
     Optional<String> none = Optional.empty();
     List<AlterConfigsResource> resources = new ArrayList<>();
     for (String topic : new TreeSet<>(topics)) {
@@ -120,7 +93,7 @@ public final class ReplicationThrottle {
   private Future<Void> alterBrokers(Collection<Integer> brokers, Optional<String> rate) {
     Future<Void> all = Future.succeededFuture();
     for (int id : brokers) {
-      if (cluster.knows(id)) {
+      if (calls.cluster().knows(id)) {
         AlterConfigsResource resource =
             resource(BROKER, Integer.toString(id), LEADER_RATE, rate, FOLLOWER_RATE, rate);
         all = all.compose(before -> alterBroker(id, resource));
@@ -131,7 +104,7 @@ public final class ReplicationThrottle {
 
   private Future<Void> alterBroker(int id, AlterConfigsResource resource) {
     return check(
-            toNodes.send(
+            calls.send(
                 id,
                 new Call<>(
                     ApiKey.INCREMENTAL_ALTER_CONFIGS,
@@ -168,11 +141,13 @@ public final class ReplicationThrottle {
     return topics.isEmpty()
         ? Future.succeededFuture()
         : check(
-            cluster.ask(
-                new Call<>(
-                    ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                    version -> new IncrementalAlterConfigsRequest().resources(topics),
-                    IncrementalAlterConfigsResponse.class)));
+            calls
+                .cluster()
+                .ask(
+                    new Call<>(
+                        ApiKey.INCREMENTAL_ALTER_CONFIGS,
+                        version -> new IncrementalAlterConfigsRequest().resources(topics),
+                        IncrementalAlterConfigsResponse.class)));
   }
 
   /** A topic or a broker that was removed meanwhile needs no throttle. */
@@ -188,7 +163,7 @@ public final class ReplicationThrottle {
                       + Map.of(TOPIC, "topic ", BROKER, "broker ").get(resource.resourceType())
                       + resource.resourceName()
                       + ": "
-                      + PartitionAdmin.text(error, resource.errorMessage()));
+                      + AdminCalls.reason(error, resource.errorMessage()));
             }
           }
           return null;

@@ -75,6 +75,25 @@ final class TopicReader {
             : sizes.values().stream().mapToLong(Long::longValue).max());
   }
 
+  Future<List<PartitionLayout>> partitions() {
+    return calls
+        .cluster()
+        .allTopics()
+        .map(all -> all.values().stream().flatMap(topic -> topic.partitions().stream()).toList());
+  }
+
+  Future<Map<TopicPartition, Long>> sizes() {
+    return directories
+        .sizes(Optional.empty())
+        .map(
+            replicas -> {
+              Map<TopicPartition, Long> largest = new TreeMap<>();
+              replicas.forEach(
+                  (partition, sizes) -> largest.put(partition, Collections.max(sizes.values())));
+              return largest;
+            });
+  }
+
   Future<Map<Integer, Long>> offsets(String topic, Position position) {
     Place place = Place.of(position);
     return calls

@@ -27,15 +27,14 @@ import java.util.TreeMap;
  * The users that have SCRAM passwords (KIP-554). Kafka takes one mechanism of a user in a request,
  * so a change is a request for each mechanism.
  */
-public final class UserAdmin {
+final class UserAdmin {
   private final Cluster cluster;
 
   UserAdmin(Cluster cluster) {
     this.cluster = cluster;
   }
 
-  /** Each user with its mechanisms and their iterations. */
-  public Future<SortedMap<String, Map<Scram, Integer>>> list() {
+  Future<SortedMap<String, Map<Scram, Integer>>> list() {
     return cluster
         .ask(
             new Call<>(
@@ -61,8 +60,7 @@ public final class UserAdmin {
     return users;
   }
 
-  /** Adds a user or changes its password, for all mechanisms. Only salted passwords are sent. */
-  public Future<Void> setPassword(String user, String password, int iterations) {
+  Future<Void> setPassword(String user, String password, int iterations) {
     Future<Void> done = Future.succeededFuture();
     for (Scram scram : Scram.values()) {
       done =
@@ -89,8 +87,7 @@ public final class UserAdmin {
                         Unpooled.wrappedBuffer(scram.saltedPassword(password, salt, iterations)))));
   }
 
-  /** Removes all passwords of a user. Fails with RESOURCE_NOT_FOUND when it has none. */
-  public Future<Void> remove(String user) {
+  Future<Void> remove(String user) {
     return list()
         .compose(
             users -> {

@@ -13,6 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The event loop on which a client does everything: connections, batches, groups. Users call from
@@ -157,6 +158,15 @@ public final class ClientLoop {
    * translated by {@link Failures#toUser}.
    */
   public <T> Uni<T> uni(Supplier<Future<T>> question) {
+    return uni(question, Failures::toUser);
+  }
+
+  /** The same with the failures of the client as they are, which tell the cause more exactly. */
+  public <T> Uni<T> untranslated(Supplier<Future<T>> question) {
+    return uni(question, UnaryOperator.identity());
+  }
+
+  private <T> Uni<T> uni(Supplier<Future<T>> question, UnaryOperator<Throwable> translation) {
     return Uni.createFrom()
         .emitter(
             emitter -> {
@@ -176,7 +186,7 @@ public final class ClientLoop {
                                         if (result.succeeded()) {
                                           emitter.complete(result.result());
                                         } else {
-                                          emitter.fail(Failures.toUser(result.cause()));
+                                          emitter.fail(translation.apply(result.cause()));
                                         }
                                       })));
             });

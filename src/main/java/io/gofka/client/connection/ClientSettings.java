@@ -94,37 +94,4 @@ public record ClientSettings(
   public static ClientSettings defaults() {
     return DEFAULTS;
   }
-
-  /** The same settings with other time-outs. */
-  public ClientSettings withTimeouts(int connectMs, int requestMs) {
-    return new ClientSettings(
-        clientId,
-        connectMs,
-        requestMs,
-        maxInFlight,
-        maxWaiting,
-        maxResponseBytes,
-        reconnects,
-        retries,
-        metadataMaxAgeMs,
-        rebootstrapMs,
-        maxIdleMs,
-        security);
-  }
-
-  public ClientSettings withSecurity(ClientSecurity other) {
-    return new ClientSettings(
-        clientId,
-        connectTimeoutMs,
-        requestTimeoutMs,
-        maxInFlight,
-        maxWaiting,
-        maxResponseBytes,
-        reconnects,
-        retries,
-        metadataMaxAgeMs,
-        rebootstrapMs,
-        maxIdleMs,
-        other);
-  }
 }

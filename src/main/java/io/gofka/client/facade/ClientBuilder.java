@@ -2,7 +2,6 @@ package io.gofka.client.facade;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.ClientSecurity;
-import io.gofka.client.connection.ClientSettings;
 import io.gofka.client.connection.Login;
 import io.gofka.common.HostPort;
 import io.vertx.core.Context;
@@ -82,18 +81,6 @@ public final class ClientBuilder implements Gofka.Builder {
     return ClientProperties.sections().values().stream()
         .flatMap(List::stream)
         .anyMatch(property -> property.name().equals(name));
-  }
-
-  /**
-   * For connections without a client around them.
-   *
-   * @throws IllegalArgumentException when a property is wrong
-   */
-  public static ClientSettings connectionSettings(Map<String, ?> kafkaProperties) {
-    GivenProperties given = new GivenProperties(kafkaProperties);
-    ClientSettings settings = ClientProperties.read(given).connections();
-    given.refuseMistakes();
-    return settings;
   }
 
   @Override

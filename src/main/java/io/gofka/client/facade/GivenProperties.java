@@ -12,10 +12,6 @@ final class GivenProperties {
   private final ClientSecurity security;
   private final Map<String, String> mistakes = new LinkedHashMap<>();
 
-  GivenProperties(Map<String, ?> values) {
-    this(values, ClientSecurity.NONE);
-  }
-
   GivenProperties(Map<String, ?> values, ClientSecurity security) {
     this.values = new TreeMap<>(values);
     this.security = security;

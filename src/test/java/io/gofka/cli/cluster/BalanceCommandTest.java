@@ -8,12 +8,12 @@ import io.gofka.cli.CommandLineCalls;
 import io.gofka.cli.ScriptedPartitions;
 import io.gofka.cli.balance.BalancePlan;
 import io.gofka.cli.balance.BalancePlan.Move;
-import io.gofka.client.admin.ClusterAdmin;
-import io.gofka.client.connection.ClientSettings;
+import io.gofka.client.Gofka;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.common.Clock;
 import io.gofka.common.ManualClock;
 import io.gofka.protocol.ApiKey;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.StringWriter;
@@ -221,21 +221,11 @@ class BalanceCommandTest {
     clock.advanceWithEachRead(BalanceRun.PROGRESS_MS * 2 / 3);
     List<String> told = new CopyOnWriteArrayList<>();
     BalancePlan plan = movesToThree(2);
-    Promise<BalanceRun.Outcome> done = Promise.promise();
-    vertx.runOnContext(
-        started ->
-            ClusterAdmin.connect(vertx, List.of(cluster.node.address()), ClientSettings.defaults())
-                .compose(
-                    admin ->
-                        new BalanceRun(
-                                vertx,
-                                admin,
-                                new BalanceRun.Settings(2, BalanceRun.Settings.UNLIMITED),
-                                told::add,
-                                clock)
-                            .carryOut(plan))
-                .onComplete(done));
-    assertEquals(2, await(done.future()).moved());
+    try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
+      var settings = new BalanceRun.Settings(2, BalanceRun.Settings.UNLIMITED);
+      BalanceRun run = new BalanceRun(ClientAdmin.of(kafka), settings, told::add, clock);
+      assertEquals(2, run.carryOut(plan).moved());
+    }
     assertEquals(
         List.of("Batch 1 of 1: 2 partitions, 20 B to copy", "  0 of 2 partitions are moved"), told);
   }
@@ -266,26 +256,18 @@ class BalanceCommandTest {
     cluster.pollsUntilDone = 1_000_000;
     BalancePlan plan = movesToThree(4);
     Map<Integer, List<Integer>> before = Map.copyOf(cluster.replicas);
-    Promise<BalanceRun.Outcome> done = Promise.promise();
-    vertx.runOnContext(
-        started ->
-            ClusterAdmin.connect(vertx, List.of(cluster.node.address()), ClientSettings.defaults())
-                .compose(
-                    admin -> {
-                      BalanceRun run =
-                          new BalanceRun(vertx, admin, new BalanceRun.Settings(2, 100), line -> {});
-                      vertx.setPeriodic(
-                          1,
-                          id -> {
-                            if (cluster.mostAtOnce == 2) {
-                              run.stop();
-                            }
-                          });
-                      return run.carryOut(plan);
-                    })
-                .onComplete(done));
-    BalanceRun.Outcome outcome = await(done.future());
-    assertEquals(new BalanceRun.Outcome(0, Map.of(), true), outcome);
+    try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
+      var settings = new BalanceRun.Settings(2, 100);
+      BalanceRun run = new BalanceRun(ClientAdmin.of(kafka), settings, line -> {}, Clock.SYSTEM);
+      vertx.setPeriodic(
+          1,
+          id -> {
+            if (cluster.mostAtOnce == 2) {
+              run.stop();
+            }
+          });
+      assertEquals(new BalanceRun.Outcome(0, Map.of(), true), run.carryOut(plan));
+    }
     assertEquals(2, cluster.givenUp.size());
     assertEquals(before, cluster.replicas);
     assertEquals(Map.of(), cluster.settings);

@@ -3,22 +3,20 @@ package io.gofka.client.admin;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.client.Gofka;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
-import io.gofka.client.connection.ClientSettings;
 import io.gofka.client.connection.ScriptedNode;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.util.List;
+import java.time.Duration;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -26,28 +24,11 @@ import org.junit.jupiter.api.Timeout;
 /** What becomes of a question when the node that was asked goes away. */
 @Timeout(60)
 class PartitionAdminTest {
-  private static final ClientSettings SETTINGS =
-      ClientSettings.defaults().withTimeouts(20_000, 20_000);
-
   private final Vertx vertx = Vertx.vertx();
 
   @AfterEach
   void stop() throws Exception {
-    await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    try {
-      return future.toCompletionStage().toCompletableFuture().get(40, TimeUnit.SECONDS);
-    } catch (ExecutionException failed) {
-      throw (Exception) failed.getCause();
-    }
-  }
-
-  private <T> T on(Supplier<Future<T>> action) throws Exception {
-    Promise<T> done = Promise.promise();
-    vertx.runOnContext(started -> action.get().onComplete(done));
-    return await(done.future());
+    vertx.close().await(40, TimeUnit.SECONDS);
   }
 
   private ScriptedNode node(ApiKey offered, Consumer<Asked> script) throws Exception {
@@ -66,12 +47,12 @@ class PartitionAdminTest {
     asked.answer(new ListPartitionReassignmentsResponse().errorMessage(null));
   }
 
-  private Set<?> moving(ScriptedNode... nodes) throws Exception {
-    return on(
-        () ->
-            ClusterAdmin.connect(
-                    vertx, List.of(nodes).stream().map(ScriptedNode::address).toList(), SETTINGS)
-                .compose(admin -> admin.partitions().moving().eventually(admin::close)));
+  private static Set<?> moving(ScriptedNode... nodes) {
+    String bootstrap =
+        Stream.of(nodes).map(node -> node.address().toString()).collect(Collectors.joining(","));
+    try (Gofka kafka = Gofka.connect(bootstrap)) {
+      return ClientAdmin.of(kafka).moving().await().atMost(Duration.ofSeconds(40));
+    }
   }
 
   @Test

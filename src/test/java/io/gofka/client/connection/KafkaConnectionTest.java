@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.client.admin.ClusterAdmin;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
@@ -325,14 +324,15 @@ class KafkaConnectionTest {
     HostPort nobody = new HostPort("127.0.0.1", 1);
     HostPort noOneElse = new HostPort("127.0.0.1", 2);
     ClientSettings settings = settings(LONG_MS, 5, 5);
-    await(
-        onContextRaw(() -> ClusterAdmin.connect(vertx, List.of(nobody, node.address()), settings)));
+    await(onContextRaw(() -> connectToAny(List.of(nobody, node.address()), settings)));
     ClientException failed =
-        assertFails(
-            Kind.UNREACHABLE,
-            () -> ClusterAdmin.connect(vertx, List.of(nobody, noOneElse), settings));
+        assertFails(Kind.UNREACHABLE, () -> connectToAny(List.of(nobody, noOneElse), settings));
     assertTrue(failed.getMessage().startsWith("127.0.0.1:1: "), failed.getMessage());
     assertTrue(failed.getMessage().contains("; 127.0.0.1:2: "), failed.getMessage());
+  }
+
+  private Future<Void> connectToAny(List<HostPort> bootstrap, ClientSettings settings) {
+    return new Cluster(new ClientLoop(vertx, context), bootstrap, settings).connect();
   }
 
   private <T> Future<T> onContextRaw(Supplier<Future<T>> action) {

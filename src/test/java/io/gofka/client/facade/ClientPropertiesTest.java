@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
+import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientSettings;
 import io.gofka.client.connection.ClientSettings.Pauses;
 import io.gofka.client.fetch.FetchSettings;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 class ClientPropertiesTest {
   private static ClientConfig read(Map<String, ?> properties) {
-    GivenProperties given = new GivenProperties(properties);
+    GivenProperties given = new GivenProperties(properties, ClientSecurity.NONE);
     ClientConfig config = ClientProperties.read(given);
     given.refuseMistakes();
     return config;

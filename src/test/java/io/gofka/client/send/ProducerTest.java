@@ -77,7 +77,9 @@ class ProducerTest {
     loop = new ClientLoop(vertx, ((VertxInternal) vertx).createEventLoopContext());
     var cluster =
         new Cluster(
-            loop, nodes.addresses(), ClientSettings.defaults().withTimeouts(10_000, 10_000));
+            loop,
+            nodes.addresses(),
+            new ClientSettings("gofka", 10_000, 10_000, 5, 1_000, 100 << 20));
     return new Producer(
         cluster, new SendSettings(5, 16_384, BUFFER_BYTES, 50_000, deliveryTimeoutMs, compression));
   }

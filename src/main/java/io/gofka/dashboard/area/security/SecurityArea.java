@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.security;
 
 import io.gofka.client.admin.Acl;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.Failures;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
 import io.gofka.dashboard.Area;
@@ -131,7 +132,10 @@ public final class SecurityArea implements Area {
   private Future<JsonObject> change(
       Arguments asked, String undone, Function<ClientAdmin, Uni<Void>> command) {
     return client
-        .ask(asked.caller(), undone, gofka -> command.apply(ClientAdmin.of(gofka)))
+        .ask(
+            asked.caller(),
+            undone,
+            gofka -> command.apply(ClientAdmin.of(gofka)).onFailure().transform(Failures::toUser))
         .map(done -> new JsonObject());
   }
 

@@ -1,0 +1,110 @@
+package io.gofka.client.admin;
+
+import io.gofka.client.admin.ClusterDescription.Controller;
+import io.gofka.client.admin.ClusterDescription.Node;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.Cluster;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.AddRaftVoterRequest;
+import io.gofka.protocol.message.AddRaftVoterResponse;
+import io.gofka.protocol.message.RemoveRaftVoterRequest;
+import io.gofka.protocol.message.RemoveRaftVoterResponse;
+import io.vertx.core.Future;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+
+/** Changes the voters of the metadata quorum (KIP-853). Each request is sent only once. */
+final class Voters {
+  /**
+   * How much longer the client waits than the node, so that it receives the node's own time-out
+   * error.
+   */
+  private static final int ANSWER_MARGIN_MS = 5_000;
+
+  private final Cluster cluster;
+  private final ClusterReader nodes;
+
+  Voters(Cluster cluster, ClusterReader nodes) {
+    this.cluster = cluster;
+    this.nodes = nodes;
+  }
+
+  Future<Void> add(int id, Optional<UUID> directoryId) {
+    return nodes
+        .describe()
+        .compose(
+            found -> {
+              AddRaftVoterRequest request =
+                  new AddRaftVoterRequest()
+                      .clusterId(found.clusterId())
+                      .timeoutMs(cluster.settings().requestTimeoutMs())
+                      .voterId(id)
+                      .voterDirectoryId(
+                          directoryId.orElseGet(
+                              () ->
+                                  directoryOf(
+                                      found, id, "follows the metadata log; start it first")));
+              return cluster.askOnce(
+                  new Call<>(
+                      ApiKey.ADD_RAFT_VOTER,
+                      version -> request,
+                      AddRaftVoterResponse.class,
+                      ANSWER_MARGIN_MS));
+            })
+        .map(
+            response -> {
+              AdminCalls.check(response.errorCode(), response.errorMessage());
+              return null;
+            });
+  }
+
+  Future<Void> remove(int id, Optional<UUID> directoryId) {
+    return nodes
+        .describe()
+        .compose(
+            found -> {
+              RemoveRaftVoterRequest request =
+                  new RemoveRaftVoterRequest()
+                      .clusterId(found.clusterId())
+                      .voterId(id)
+                      .voterDirectoryId(
+                          directoryId.orElseGet(
+                              () -> voterOf(found, id, "is known to the cluster")));
+              return cluster.askOnce(
+                  new Call<>(
+                      ApiKey.REMOVE_RAFT_VOTER, version -> request, RemoveRaftVoterResponse.class));
+            })
+        .map(
+            response -> {
+              AdminCalls.check(response.errorCode(), response.errorMessage());
+              return null;
+            });
+  }
+
+  private static UUID directoryOf(ClusterDescription cluster, int id, String lacking) {
+    return controllerOf(cluster, id, lacking).directoryId();
+  }
+
+  /**
+   * The directory whose vote is removed: that of a lost vote if there is one, because the
+   * controller then runs with a directory without a vote.
+   */
+  private static UUID voterOf(ClusterDescription cluster, int id, String lacking) {
+    Controller controller = controllerOf(cluster, id, lacking);
+    return controller.lostVote().orElse(controller.directoryId());
+  }
+
+  private static Controller controllerOf(ClusterDescription cluster, int id, String lacking) {
+    return cluster
+        .node(id)
+        .flatMap(Node::controller)
+        .orElseThrow(
+            () ->
+                new ApiException(
+                    ErrorCode.VOTER_NOT_FOUND,
+                    String.format(Locale.ROOT, "no controller %d %s", id, lacking)));
+  }
+}

@@ -4,13 +4,13 @@ import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.command.ReplicasFailed;
-import io.gofka.metadata.command.ReplicasFailed.Replica;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
@@ -85,11 +85,15 @@ public final class FailedReplicasVerticle extends VerticleBase {
     if (pausing || unusable.isEmpty() || self.isEmpty()) {
       return;
     }
-    List<Replica> replicas =
+    List<ReplicasFailedCommandPartition> replicas =
         unusable.values().stream()
             .flatMap(List::stream)
             .filter(this::othersMayLead)
-            .map(partition -> new Replica(partition.topicId(), partition.partition()))
+            .map(
+                partition ->
+                    new ReplicasFailedCommandPartition()
+                        .topicId(partition.topicId())
+                        .partition(partition.partition()))
             .toList();
     if (replicas.isEmpty()) {
       return;
@@ -108,7 +112,10 @@ public final class FailedReplicasVerticle extends VerticleBase {
     ForwardingVerticle.ask(
             bus,
             Commands.REPLICAS_FAILED,
-            new ReplicasFailed(brokerId, self.get().epoch(), replicas),
+            new ReplicasFailedCommand()
+                .brokerId(brokerId)
+                .brokerEpoch(self.get().epoch())
+                .partitions(replicas),
             Principal.ANONYMOUS)
         .onFailure(
             cause ->

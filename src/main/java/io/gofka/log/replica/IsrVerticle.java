@@ -3,7 +3,6 @@ package io.gofka.log.replica;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
-import io.gofka.metadata.command.AlterPartition;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerImage;
@@ -12,6 +11,9 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSync;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
@@ -70,28 +72,37 @@ public final class IsrVerticle extends VerticleBase {
         .epoch();
   }
 
-  private AlterPartition command(ChangeIsrs wanted, long brokerEpoch) {
-    return new AlterPartition(
-        brokerId, brokerEpoch, wanted.changes().stream().map(IsrVerticle::change).toList());
+  private AlterPartitionCommand command(ChangeIsrs wanted, long brokerEpoch) {
+    return new AlterPartitionCommand()
+        .brokerId(brokerId)
+        .brokerEpoch(brokerEpoch)
+        .partitions(wanted.changes().stream().map(IsrVerticle::change).toList());
   }
 
-  private static AlterPartition.Change change(IsrChange change) {
-    return new AlterPartition.Change(
-        change.topicId(),
-        change.partition(),
-        change.leaderEpoch(),
-        change.partitionEpoch(),
-        change.isr().stream()
-            .map(each -> new AlterPartition.InSync(each.brokerId(), each.brokerEpoch()))
-            .toList(),
-        change.leaderRecoveryState());
+  private static AlterPartitionCommandPartition change(IsrChange change) {
+    return new AlterPartitionCommandPartition()
+        .topicId(change.topicId())
+        .partition(change.partition())
+        .leaderEpoch(change.leaderEpoch())
+        .partitionEpoch(change.partitionEpoch())
+        .isr(
+            change.isr().stream()
+                .map(
+                    each ->
+                        new AlterPartitionCommandInSync()
+                            .brokerId(each.brokerId())
+                            .brokerEpoch(each.brokerEpoch()))
+                .toList())
+        .leaderRecoveryState(change.leaderRecoveryState().code());
   }
 
-  private Future<List<ErrorCode>> ask(AlterPartition command) {
+  private Future<List<ErrorCode>> ask(AlterPartitionCommand command) {
     return ForwardingVerticle.ask(
             bus,
             new CommandRequest<>(
                 Commands.ALTER_PARTITION, command, Principal.ANONYMOUS, TIMEOUT_MS))
-        .map(results -> results.stream().map(AlterPartition.Result::error).toList());
+        .map(
+            reply ->
+                reply.partitions().stream().map(each -> ErrorCode.of(each.errorCode())).toList());
   }
 }

@@ -23,8 +23,7 @@ import java.util.function.Supplier;
  * <p>Thread-safe. Returned buffers are on the heap and need no release. Buffers passed in are read
  * from their reader index to their end and not modified.
  *
- * @param <Q> the request: of Kafka's protocol, or a record of this package for commands that only
- *     nodes send
+ * @param <Q> the request: a generated message, or a record that is converted to one
  * @param <R> the reply; {@link Void} when it has no content
  */
 public final class Command<Q, R> {
@@ -48,8 +47,13 @@ public final class Command<Q, R> {
   record Form<T, M extends ApiMessage>(
       MessageReader<M> reader, Function<T, M> toMessage, Function<M, T> toContent) {
     /** For values that are messages themselves. */
+    static <M extends ApiMessage> Form<M, M> of(MessageReader<M> reader) {
+      return new Form<>(reader, message -> message, message -> message);
+    }
+
+    /** The same for the request or the response of a Kafka API. */
     @SuppressWarnings("unchecked") // The generated readers of an API give its own messages.
-    private static <M extends ApiMessage> Form<M, ApiMessage> ofMessage(
+    private static <M extends ApiMessage> Form<M, ApiMessage> ofApi(
         MessageReader<ApiMessage> reader) {
       return new Form<>(reader, message -> message, message -> (M) message);
     }
@@ -99,8 +103,8 @@ public final class Command<Q, R> {
         api.id(),
         api.apiName(),
         new VersionRange((short) firstVersion, api.highestVersion()),
-        () -> Form.ofMessage(api::readRequest),
-        () -> Form.ofMessage(api::readResponse));
+        () -> Form.ofApi(api::readRequest),
+        () -> Form.ofApi(api::readResponse));
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.gofka.metadata.command;
 
+import io.gofka.metadata.command.Command.Form;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AddRaftVoterRequest;
@@ -13,6 +14,7 @@ import io.gofka.protocol.message.AlterConfigsResponse;
 import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
+import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsResponse;
 import io.gofka.protocol.message.AskToStopCommand;
@@ -37,6 +39,7 @@ import io.gofka.protocol.message.RegisterControllerCommand;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
@@ -175,10 +178,18 @@ public final class Commands {
           () -> RegistrationForms.NUMERIC_ID);
 
   /**
-   * Change the ISR of partitions, requested by their leader; one result for each partition, in the
-   * same order. STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED.
+   * Change the ISR of partitions, requested by their leader (KIP-497, KIP-903). Refused as a whole
+   * with STALE_BROKER_EPOCH or BROKER_ID_NOT_REGISTERED.
+   *
+   * <p>One result for each partition, in the same order: its new state, or NOT_CONTROLLER,
+   * FENCED_LEADER_EPOCH, INVALID_UPDATE_VERSION, INELIGIBLE_REPLICA, INVALID_REQUEST,
+   * UNKNOWN_TOPIC_ID, UNKNOWN_TOPIC_OR_PARTITION; NEW_LEADER_ELECTED when the ISR was accepted and
+   * another broker leads.
+   *
+   * <p>Every accepted change increases the partition epoch, even if the ISR stays the same: so at
+   * most one of several requests with the same epoch is accepted.
    */
-  public static final Command<AlterPartition, List<AlterPartition.Result>> ALTER_PARTITION =
+  public static final Command<AlterPartitionCommand, AlterPartitionReply> ALTER_PARTITION =
       Command.ofNodes(
           FIRST_OWN + 2,
           "AlterPartition",
@@ -186,13 +197,21 @@ public final class Commands {
           () -> LeaderForms.ALTER_PARTITION,
           () -> LeaderForms.ALTERED);
 
-  /** Report replicas that a broker can't use. STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED. */
-  public static final Command<ReplicasFailed, Void> REPLICAS_FAILED =
+  /**
+   * Report replicas that a running broker can't use, because a disk has failed. It is removed from
+   * their ISR and as their leader if another replica is in sync. Otherwise nothing changes, because
+   * no other replica has all records. Later it can rejoin the ISR like any follower that has caught
+   * up.
+   *
+   * <p>Kafka does this for whole log directories (KIP-112, KIP-858). STALE_BROKER_EPOCH,
+   * BROKER_ID_NOT_REGISTERED; deleted partitions are ignored.
+   */
+  public static final Command<ReplicasFailedCommand, Void> REPLICAS_FAILED =
       Command.ofNodes(
           FIRST_OWN + 3,
           "ReplicasFailed",
           ReplicasFailedCommand.HIGHEST_VERSION,
-          () -> LeaderForms.REPLICAS_FAILED,
+          () -> Form.of(ReplicasFailedCommand::read),
           () -> null);
 
   /** Ask whether a node may stop now; nothing is written to the log. */
@@ -223,9 +242,13 @@ public final class Commands {
    * Renew, shorten or remove a delegation token. DELEGATION_TOKEN_NOT_FOUND,
    * DELEGATION_TOKEN_OWNER_MISMATCH, DELEGATION_TOKEN_EXPIRED.
    */
-  public static final Command<TokenExpiry, DelegationTokenImage> SET_TOKEN_EXPIRY =
+  public static final Command<TokenExpiryCommand, DelegationTokenImage> SET_TOKEN_EXPIRY =
       Command.ofNodes(
-          FIRST_OWN + 7, "TokenExpiry", 0, () -> UserForms.EXPIRY, () -> UserForms.TOKEN);
+          FIRST_OWN + 7,
+          "TokenExpiry",
+          0,
+          () -> Form.of(TokenExpiryCommand::read),
+          () -> UserForms.TOKEN);
 
   private static final Map<Short, Command<?, ?>> BY_ID = new HashMap<>();
 

@@ -13,10 +13,10 @@
  *
  * <ol>
  *   <li>Add a constant to {@link io.gofka.metadata.command.Commands}, and to the list at its end.
- *       For a request of Kafka's protocol that is all. A command that only nodes send also needs a
- *       record for its content, schemas for request and reply in {@code
- *       src/main/resources/schemas}, and the conversion between them; {@link
- *       io.gofka.metadata.command.ReplicasFailed} is a small example.
+ *       For a request of Kafka's protocol that is all. A command that only nodes send also needs
+ *       schemas for request and reply in {@code src/main/resources/schemas}, and uses their
+ *       generated classes; {@link io.gofka.metadata.command.Commands#REPLICAS_FAILED} is a small
+ *       example.
  *   <li>Decide it: add a branch to {@code MetadataDecisions.steps}, which calls a method in one of
  *       the {@code …Decisions} classes.
  *   <li>Send it: API handlers call {@code BrokerContext.askController}, verticles send a {@link

@@ -3,10 +3,6 @@ package io.gofka.metadata.decision;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.metadata.command.AlterPartition;
-import io.gofka.metadata.command.AlterPartition.Change;
-import io.gofka.metadata.command.AlterPartition.InSync;
-import io.gofka.metadata.command.ReplicasFailed;
 import io.gofka.metadata.decision.PartitionChange.Election;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -14,12 +10,18 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSync;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
+import io.gofka.protocol.message.AlterPartitionReply;
+import io.gofka.protocol.message.AlterPartitionReply.AlterPartitionReplyPartition;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.ElectLeadersRequest.TopicPartitions;
 import io.gofka.protocol.message.ElectLeadersResponse;
 import io.gofka.protocol.message.ElectLeadersResponse.PartitionResult;
 import io.gofka.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ReplicasFailedCommand;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -43,18 +45,18 @@ final class LeaderDecisions {
    *
    * @throws ApiException STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED
    */
-  Decision<List<AlterPartition.Result>> alter(ClusterImage image, AlterPartition command) {
+  Decision<AlterPartitionReply> alter(ClusterImage image, AlterPartitionCommand command) {
     checkProcess(image, command.brokerId(), command.brokerEpoch());
     List<MetadataRecord> records = new ArrayList<>();
-    List<AlterPartition.Result> results = new ArrayList<>();
+    List<AlterPartitionReplyPartition> results = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
-    for (Change change : command.partitions()) {
+    for (AlterPartitionCommandPartition change : command.partitions()) {
       ErrorCode error =
           seen.add(List.of(change.topicId(), change.partition()))
               ? mistake(image, command.brokerId(), change)
               : ErrorCode.INVALID_REQUEST;
       if (error != ErrorCode.NONE) {
-        results.add(AlterPartition.Result.refused(change, error));
+        results.add(refused(change, error));
         continue;
       }
       TopicImage topic = image.topicsById().get(change.topicId());
@@ -64,17 +66,40 @@ final class LeaderDecisions {
       PartitionImage now =
           new PartitionChange(state, topicRules.of(image, topic.name()))
               .withIsr(
-                  change.isr().stream().map(InSync::brokerId).toList(),
-                  change.leaderRecoveryState())
+                  change.isr().stream().map(AlterPartitionCommandInSync::brokerId).toList(),
+                  LeaderRecoveryState.of(change.leaderRecoveryState()))
               .result()
               .orElseGet(() -> PartitionChange.withNextPartitionEpoch(state));
       records.add(ToRecord.partitionChange(topic.id(), change.partition(), now));
       results.add(
           now.leader() == command.brokerId()
-              ? AlterPartition.Result.of(change, now)
-              : AlterPartition.Result.refused(change, ErrorCode.NEW_LEADER_ELECTED));
+              ? accepted(change, now)
+              : refused(change, ErrorCode.NEW_LEADER_ELECTED));
     }
-    return new Decision<>(records, results);
+    return new Decision<>(records, new AlterPartitionReply().partitions(results));
+  }
+
+  private static AlterPartitionReplyPartition accepted(
+      AlterPartitionCommandPartition change, PartitionImage state) {
+    return new AlterPartitionReplyPartition()
+        .topicId(change.topicId())
+        .partition(change.partition())
+        .leader(state.leader())
+        .leaderEpoch(state.leaderEpoch())
+        .partitionEpoch(state.partitionEpoch())
+        .isr(state.isr())
+        .leaderRecoveryState(state.leaderRecoveryState().code());
+  }
+
+  private static AlterPartitionReplyPartition refused(
+      AlterPartitionCommandPartition change, ErrorCode error) {
+    return new AlterPartitionReplyPartition()
+        .topicId(change.topicId())
+        .partition(change.partition())
+        .errorCode(error.code())
+        .leader(PartitionImage.NO_LEADER)
+        .leaderEpoch(-1)
+        .partitionEpoch(-1);
   }
 
   /**
@@ -82,10 +107,10 @@ final class LeaderDecisions {
    *
    * @throws ApiException STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED
    */
-  Decision<Void> giveUp(ClusterImage image, ReplicasFailed command) {
+  Decision<Void> giveUp(ClusterImage image, ReplicasFailedCommand command) {
     checkProcess(image, command.brokerId(), command.brokerEpoch());
     List<MetadataRecord> records = new ArrayList<>();
-    for (ReplicasFailed.Replica replica : command.replicas().stream().distinct().toList()) {
+    for (var replica : command.partitions().stream().distinct().toList()) {
       TopicImage topic = image.topicsById().get(replica.topicId());
       if (topic == null
           || replica.partition() < 0
@@ -131,7 +156,8 @@ final class LeaderDecisions {
     }
   }
 
-  private static ErrorCode mistake(ClusterImage image, int brokerId, Change change) {
+  private static ErrorCode mistake(
+      ClusterImage image, int brokerId, AlterPartitionCommandPartition change) {
     TopicImage topic = image.topicsById().get(change.topicId());
     if (topic == null) {
       return ErrorCode.UNKNOWN_TOPIC_ID;
@@ -155,7 +181,7 @@ final class LeaderDecisions {
     }
     Set<Integer> ids = new HashSet<>();
     change.isr().forEach(inSync -> ids.add(inSync.brokerId()));
-    boolean recovering = change.leaderRecoveryState() == LeaderRecoveryState.RECOVERING;
+    boolean recovering = change.leaderRecoveryState() == LeaderRecoveryState.RECOVERING.code();
     if (ids.size() < change.isr().size()
         || !state.replicas().containsAll(ids)
         || !ids.contains(state.leader())
@@ -163,7 +189,7 @@ final class LeaderDecisions {
         || (recovering && state.leaderRecoveryState() == LeaderRecoveryState.RECOVERED)) {
       return ErrorCode.INVALID_REQUEST;
     }
-    for (InSync inSync : change.isr()) {
+    for (AlterPartitionCommandInSync inSync : change.isr()) {
       boolean sameProcess =
           inSync.brokerEpoch() == -1
               || image

@@ -1,11 +1,8 @@
 package io.gofka.metadata.decision;
 
-import io.gofka.metadata.command.AlterPartition;
 import io.gofka.metadata.command.FirstUsers;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterController;
-import io.gofka.metadata.command.ReplicasFailed;
-import io.gofka.metadata.command.TokenExpiry;
 import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
@@ -13,6 +10,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterConfigsRequest;
+import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.BrokerChangeRecord;
@@ -28,6 +26,8 @@ import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import java.util.List;
@@ -101,10 +101,10 @@ public final class MetadataDecisions {
     if (asked instanceof AlterClientQuotasRequest alter) {
       return atOnce(QuotaDecisions::alter, alter);
     }
-    if (asked instanceof AlterPartition alter) {
+    if (asked instanceof AlterPartitionCommand alter) {
       return atOnce(leaders::alter, alter);
     }
-    if (asked instanceof ReplicasFailed failed) {
+    if (asked instanceof ReplicasFailedCommand failed) {
       return atOnce(leaders::giveUp, failed);
     }
     if (asked instanceof AlterPartitionReassignmentsRequest alter) {
@@ -125,7 +125,7 @@ public final class MetadataDecisions {
     if (asked instanceof DelegationTokenImage token) {
       return atOnce(TokenDecisions::create, token);
     }
-    if (asked instanceof TokenExpiry expiry) {
+    if (asked instanceof TokenExpiryCommand expiry) {
       return atOnce(TokenDecisions::setExpiry, expiry);
     }
     if (asked instanceof AllocateProducerIdsRequest allocate) {

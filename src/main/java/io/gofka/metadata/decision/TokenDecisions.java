@@ -2,12 +2,12 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.metadata.command.TokenExpiry;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.TokenExpiryCommand;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -44,7 +44,7 @@ final class TokenDecisions {
   }
 
   /** Renews, shortens or removes a token; the reply has its new expiry. */
-  static Decision<DelegationTokenImage> setExpiry(ClusterImage image, TokenExpiry asked) {
+  static Decision<DelegationTokenImage> setExpiry(ClusterImage image, TokenExpiryCommand asked) {
     DelegationTokenImage token =
         image.delegationTokens().values().stream()
             .filter(each -> each.fingerprint().equals(asked.fingerprint()))

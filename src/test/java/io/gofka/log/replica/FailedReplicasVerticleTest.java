@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
-import io.gofka.metadata.command.ReplicasFailed;
-import io.gofka.metadata.command.ReplicasFailed.Replica;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -14,6 +12,8 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -46,7 +46,7 @@ class FailedReplicasVerticleTest {
   private final Vertx vertx = Vertx.vertx();
   private final Bus bus = new Bus(vertx);
   private final Context context = vertx.getOrCreateContext();
-  private final BlockingQueue<ReplicasFailed> told = new LinkedBlockingQueue<>();
+  private final BlockingQueue<ReplicasFailedCommand> told = new LinkedBlockingQueue<>();
   private volatile ClusterImage image = image(1, List.of(1, 2), List.of(1));
 
   @BeforeEach
@@ -57,7 +57,7 @@ class FailedReplicasVerticleTest {
             bus.serve(
                 CommandAddresses.ASK_CONTROLLER,
                 request -> {
-                  told.add((ReplicasFailed) request.asked());
+                  told.add((ReplicasFailedCommand) request.asked());
                   return Future.succeededFuture(new CommandResult<>(null, 1));
                 }));
     await(vertx.deployVerticle(new FailedReplicasVerticle(bus, 1, PROCESS, RETRY_MS)));
@@ -128,28 +128,39 @@ class FailedReplicasVerticleTest {
                 new ImageChange(next, List.of(), List.of(), Set.of())));
   }
 
-  private ReplicasFailed next() throws InterruptedException {
+  private ReplicasFailedCommand next() throws InterruptedException {
     return told.poll(30, TimeUnit.SECONDS);
   }
 
   @Test
   void failedReplicaIsGivenUpWhereOthersAreInSync() throws Exception {
     announceUnusable(0, 1, 9);
-    assertEquals(new ReplicasFailed(1, EPOCH, List.of(new Replica(TOPIC, 0))), next());
+    assertEquals(
+        new ReplicasFailedCommand()
+            .brokerId(1)
+            .brokerEpoch(EPOCH)
+            .partitions(List.of(new ReplicasFailedCommandPartition().topicId(TOPIC).partition(0))),
+        next());
   }
 
   @Test
   void itIsGivenUpLaterWhenOthersHaveCaughtUp() throws Exception {
     announceUnusable(1);
     become(image(2, List.of(1, 2), List.of(2, 1)));
-    assertEquals(List.of(new Replica(TOPIC, 1)), next().replicas());
+    assertEquals(
+        List.of(new ReplicasFailedCommandPartition().topicId(TOPIC).partition(1)),
+        next().partitions());
   }
 
   @Test
   void itIsToldAgainAsLongAsNothingHasComeOfIt() throws Exception {
     announceUnusable(0);
-    assertEquals(List.of(new Replica(TOPIC, 0)), next().replicas());
-    assertEquals(List.of(new Replica(TOPIC, 0)), next().replicas());
+    assertEquals(
+        List.of(new ReplicasFailedCommandPartition().topicId(TOPIC).partition(0)),
+        next().partitions());
+    assertEquals(
+        List.of(new ReplicasFailedCommandPartition().topicId(TOPIC).partition(0)),
+        next().partitions());
   }
 
   @Test
@@ -158,9 +169,10 @@ class FailedReplicasVerticleTest {
     next();
     become(image(2, List.of(1, 2), List.of(1, 2)));
     announceUnusable(1);
-    List<Replica> last = List.of();
-    while (!last.equals(List.of(new Replica(TOPIC, 1)))) {
-      last = next().replicas(); // Never null, and without the first one soon.
+    List<ReplicasFailedCommandPartition> last = List.of();
+    while (!last.equals(
+        List.of(new ReplicasFailedCommandPartition().topicId(TOPIC).partition(1)))) {
+      last = next().partitions(); // Never null, and without the first one soon.
     }
   }
 }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.replica.IsrChange.InSync;
-import io.gofka.metadata.command.AlterPartition;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
@@ -15,6 +14,11 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSync;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
+import io.gofka.protocol.message.AlterPartitionReply;
+import io.gofka.protocol.message.AlterPartitionReply.AlterPartitionReplyPartition;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
@@ -56,19 +60,23 @@ class IsrVerticleTest {
   void changesAreAskedForUnderTheEpochOfThisProcess() throws Exception {
     serve(PROCESS, ErrorCode.INELIGIBLE_REPLICA);
     assertEquals(List.of(ErrorCode.INELIGIBLE_REPLICA), ask());
-    AlterPartition command = (AlterPartition) asked.get(20, TimeUnit.SECONDS).asked();
+    AlterPartitionCommand command = (AlterPartitionCommand) asked.get(20, TimeUnit.SECONDS).asked();
     assertEquals(
-        new AlterPartition(
-            1,
-            77,
-            List.of(
-                new AlterPartition.Change(
-                    TOPIC,
-                    3,
-                    5,
-                    9,
-                    List.of(new AlterPartition.InSync(1, -1), new AlterPartition.InSync(2, 44)),
-                    LeaderRecoveryState.RECOVERED))),
+        new AlterPartitionCommand()
+            .brokerId(1)
+            .brokerEpoch(77)
+            .partitions(
+                List.of(
+                    new AlterPartitionCommandPartition()
+                        .topicId(TOPIC)
+                        .partition(3)
+                        .leaderEpoch(5)
+                        .partitionEpoch(9)
+                        .isr(
+                            List.of(
+                                new AlterPartitionCommandInSync().brokerId(1).brokerEpoch(-1),
+                                new AlterPartitionCommandInSync().brokerId(2).brokerEpoch(44)))
+                        .leaderRecoveryState(LeaderRecoveryState.RECOVERED.code()))),
         command);
   }
 
@@ -103,14 +111,22 @@ class IsrVerticleTest {
   }
 
   private Future<Void> serveController(ErrorCode answer) {
-    AlterPartition.Result result =
-        new AlterPartition.Result(
-            TOPIC, 3, answer, -1, -1, -1, List.of(), LeaderRecoveryState.RECOVERED);
+    AlterPartitionReplyPartition result =
+        new AlterPartitionReplyPartition()
+            .topicId(TOPIC)
+            .partition(3)
+            .errorCode(answer.code())
+            .leader(-1)
+            .leaderEpoch(-1)
+            .partitionEpoch(-1)
+            .isr(List.of())
+            .leaderRecoveryState(LeaderRecoveryState.RECOVERED.code());
     return bus.serve(
         CommandAddresses.ASK_CONTROLLER,
         request -> {
           asked.complete(request);
-          return Future.succeededFuture(new CommandResult<>(List.of(result), 1));
+          return Future.succeededFuture(
+              new CommandResult<>(new AlterPartitionReply().partitions(List.of(result)), 1));
         });
   }
 

@@ -10,8 +10,16 @@ import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.VersionRange;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSync;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
+import io.gofka.protocol.message.AlterPartitionReply;
+import io.gofka.protocol.message.AlterPartitionReply.AlterPartitionReplyPartition;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
+import io.gofka.protocol.message.TokenExpiryCommand;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -46,14 +54,17 @@ class CommandBytesTest {
       new DelegationTokenImage("t", "f", "User:o", "User:q", List.of("User:r", "User:s"), 1, 2, 3);
 
   private static List<Arguments> requests() {
-    AlterPartition.Change change =
-        new AlterPartition.Change(
-            TOPIC,
-            2,
-            3,
-            4,
-            List.of(new AlterPartition.InSync(1, 77), new AlterPartition.InSync(5, -1)),
-            LeaderRecoveryState.RECOVERING);
+    AlterPartitionCommandPartition change =
+        new AlterPartitionCommandPartition()
+            .topicId(TOPIC)
+            .partition(2)
+            .leaderEpoch(3)
+            .partitionEpoch(4)
+            .isr(
+                List.of(
+                    new AlterPartitionCommandInSync().brokerId(1).brokerEpoch(77),
+                    new AlterPartitionCommandInSync().brokerId(5).brokerEpoch(-1)))
+            .leaderRecoveryState(LeaderRecoveryState.RECOVERING.code());
     ScramCredentialUpsertion user =
         new ScramCredentialUpsertion()
             .name("u")
@@ -97,11 +108,15 @@ class CommandBytesTest {
         arguments(
             "alter-partition",
             Commands.ALTER_PARTITION,
-            new AlterPartition(1, 77, List.of(change))),
+            new AlterPartitionCommand().brokerId(1).brokerEpoch(77).partitions(List.of(change))),
         arguments(
             "replicas-failed",
             Commands.REPLICAS_FAILED,
-            new ReplicasFailed(1, 77, List.of(new ReplicasFailed.Replica(TOPIC, 2)))),
+            new ReplicasFailedCommand()
+                .brokerId(1)
+                .brokerEpoch(77)
+                .partitions(
+                    List.of(new ReplicasFailedCommandPartition().topicId(TOPIC).partition(2)))),
         arguments("ask-to-stop", Commands.ASK_TO_STOP, new AskToStop("n1", AskToStop.Kind.PERMIT)),
         arguments(
             "ask-to-stop.advice", Commands.ASK_TO_STOP, new AskToStop("n1", AskToStop.Kind.ADVICE)),
@@ -111,7 +126,13 @@ class CommandBytesTest {
             new FirstUsers(new AlterUserScramCredentialsRequest().upsertions(List.of(user)))),
         arguments("create-token", Commands.CREATE_TOKEN, TOKEN),
         arguments(
-            "token-expiry", Commands.SET_TOKEN_EXPIRY, new TokenExpiry("f", "User:r", 5, -1)));
+            "token-expiry",
+            Commands.SET_TOKEN_EXPIRY,
+            new TokenExpiryCommand()
+                .fingerprint("f")
+                .principal("User:r")
+                .timestampMs(5)
+                .periodMs(-1)));
   }
 
   private static List<Arguments> replies() {
@@ -124,16 +145,18 @@ class CommandBytesTest {
         arguments(
             "alter-partition",
             Commands.ALTER_PARTITION,
-            List.of(
-                new AlterPartition.Result(
-                    TOPIC,
-                    2,
-                    ErrorCode.NEW_LEADER_ELECTED,
-                    1,
-                    3,
-                    4,
-                    List.of(1, 5),
-                    LeaderRecoveryState.RECOVERING))),
+            new AlterPartitionReply()
+                .partitions(
+                    List.of(
+                        new AlterPartitionReplyPartition()
+                            .topicId(TOPIC)
+                            .partition(2)
+                            .errorCode(ErrorCode.NEW_LEADER_ELECTED.code())
+                            .leader(1)
+                            .leaderEpoch(3)
+                            .partitionEpoch(4)
+                            .isr(List.of(1, 5))
+                            .leaderRecoveryState(LeaderRecoveryState.RECOVERING.code())))),
         arguments("ask-to-stop", Commands.ASK_TO_STOP, AskToStop.Answer.GO),
         arguments("ask-to-stop.obstacle", Commands.ASK_TO_STOP, new AskToStop.Answer("wait")),
         arguments("token-expiry", Commands.SET_TOKEN_EXPIRY, TOKEN),

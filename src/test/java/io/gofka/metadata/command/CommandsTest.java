@@ -10,6 +10,10 @@ import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.RawTaggedField;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
+import io.gofka.protocol.message.AlterPartitionReply;
+import io.gofka.protocol.message.AlterPartitionReply.AlterPartitionReplyPartition;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
@@ -164,6 +168,23 @@ class CommandsTest {
     UnregisterBrokerRequest read = Commands.UNREGISTER_BROKER.decode(bytes, (short) 0);
     assertEquals(3, read.brokerId());
     assertEquals(Unpooled.wrappedBuffer(new byte[5_000]), read.unknownTaggedFields().get(0).data());
+  }
+
+  @Test
+  void unknownLeaderRecoveryStateIsRefusedInCommandAndReply() {
+    var alter = Commands.ALTER_PARTITION;
+    var change = new AlterPartitionCommandPartition().leaderRecoveryState((byte) 2);
+    ByteBuf asked =
+        alter.encode(new AlterPartitionCommand().partitions(List.of(change)), (short) 0);
+    assertEquals(
+        ErrorCode.INVALID_REQUEST,
+        assertThrows(ApiException.class, () -> alter.decode(asked, (short) 0)).errorCode());
+    var result = new AlterPartitionReplyPartition().leaderRecoveryState((byte) 2);
+    ByteBuf reply =
+        alter.encodeReply(new AlterPartitionReply().partitions(List.of(result)), (short) 0);
+    assertEquals(
+        ErrorCode.UNKNOWN_SERVER_ERROR,
+        assertThrows(ApiException.class, () -> alter.decodeReply(reply, (short) 0)).errorCode());
   }
 
   @Test

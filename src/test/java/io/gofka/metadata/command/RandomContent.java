@@ -105,17 +105,21 @@ final class RandomContent {
             && method.getParameterCount() == 1
             && !method.getName().equals("unknownTaggedFields")
             && !OLD_FIELDS.contains(type.getSimpleName() + "." + method.getName())) {
-          method.invoke(
-              message,
-              method.getName().equals("port")
-                  ? random.nextInt(65_536)
-                  : of(method.getGenericParameterTypes()[0]));
+          method.invoke(message, field(method));
         }
       }
       return message;
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException("no random " + type, e);
     }
+  }
+
+  private Object field(Method setter) {
+    return switch (setter.getName()) {
+      case "port" -> random.nextInt(65_536);
+      case "leaderRecoveryState" -> (byte) random.nextInt(2);
+      default -> of(setter.getGenericParameterTypes()[0]);
+    };
   }
 
   private Object record(Class<?> type) {

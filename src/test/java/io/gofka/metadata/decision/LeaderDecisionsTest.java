@@ -8,25 +8,28 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.metadata.command.AlterPartition;
-import io.gofka.metadata.command.AlterPartition.Change;
-import io.gofka.metadata.command.AlterPartition.InSync;
-import io.gofka.metadata.command.ReplicasFailed;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.AlterPartitionCommand;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandInSync;
+import io.gofka.protocol.message.AlterPartitionCommand.AlterPartitionCommandPartition;
+import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.ElectLeadersResponse;
 import io.gofka.protocol.message.ElectLeadersResponse.PartitionResult;
 import io.gofka.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
+import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
 import io.gofka.support.Requests;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,24 +59,44 @@ class LeaderDecisionsTest {
     return image.broker(broker).orElseThrow().epoch();
   }
 
-  private static List<InSync> inSync(ClusterImage image, int... ids) {
-    List<InSync> isr = new ArrayList<>();
+  private static List<AlterPartitionCommandInSync> inSync(ClusterImage image, int... ids) {
+    List<AlterPartitionCommandInSync> isr = new ArrayList<>();
     for (int id : ids) {
-      isr.add(new InSync(id, epoch(image, id)));
+      isr.add(new AlterPartitionCommandInSync().brokerId(id).brokerEpoch(epoch(image, id)));
     }
     return isr;
   }
 
-  private static Change wanted(
-      int leaderEpoch, int partitionEpoch, LeaderRecoveryState recovery, int... isr) {
-    return new Change(
-        Images.id("t"), 0, leaderEpoch, partitionEpoch, inSync(image(), isr), recovery);
+  private static AlterPartitionCommandPartition request(
+      UUID topicId,
+      int partition,
+      int leaderEpoch,
+      int partitionEpoch,
+      List<AlterPartitionCommandInSync> isr,
+      LeaderRecoveryState recovery) {
+    return new AlterPartitionCommandPartition()
+        .topicId(topicId)
+        .partition(partition)
+        .leaderEpoch(leaderEpoch)
+        .partitionEpoch(partitionEpoch)
+        .isr(isr)
+        .leaderRecoveryState(recovery.code());
   }
 
-  private Decision<List<AlterPartition.Result>> alter(int broker, Change... changes) {
+  private static AlterPartitionCommandPartition wanted(
+      int leaderEpoch, int partitionEpoch, LeaderRecoveryState recovery, int... isr) {
+    return request(Images.id("t"), 0, leaderEpoch, partitionEpoch, inSync(image(), isr), recovery);
+  }
+
+  private Decision<AlterPartitionReply> alter(
+      int broker, AlterPartitionCommandPartition... changes) {
     ClusterImage image = image();
     return decisions.alter(
-        image, new AlterPartition(broker, epoch(image, broker), List.of(changes)));
+        image,
+        new AlterPartitionCommand()
+            .brokerId(broker)
+            .brokerEpoch(epoch(image, broker))
+            .partitions(List.of(changes)));
   }
 
   @Test
@@ -81,8 +104,8 @@ class LeaderDecisionsTest {
     var decision = alter(1, wanted(3, 5, RECOVERED, 1, 2, 3));
     var expected = new PartitionImage(List.of(1, 2, 3), List.of(1, 2, 3), 1, 3, 6);
     assertEquals(List.of(change(0, expected)), decision.records());
-    var result = decision.reply().get(0);
-    assertEquals(ErrorCode.NONE, result.error());
+    var result = decision.reply().partitions().get(0);
+    assertEquals(ErrorCode.NONE.code(), result.errorCode());
     assertEquals(6, result.partitionEpoch());
     assertEquals(List.of(1, 2, 3), result.isr());
   }
@@ -91,24 +114,35 @@ class LeaderDecisionsTest {
   @Test
   void isrThatIsSoAlreadyMakesEarlierAttemptsVoid() {
     var decision = alter(1, wanted(3, 5, RECOVERED, 1, 2));
-    assertEquals(6, decision.reply().get(0).partitionEpoch());
+    assertEquals(6, decision.reply().partitions().get(0).partitionEpoch());
     ClusterImage image = Images.apply(image(), decision.records().get(0));
-    Change earlier = wanted(3, 5, RECOVERED, 1, 2, 3);
-    var late = decisions.alter(image, new AlterPartition(1, epoch(image, 1), List.of(earlier)));
-    assertEquals(ErrorCode.INVALID_UPDATE_VERSION, late.reply().get(0).error());
+    AlterPartitionCommandPartition earlier = wanted(3, 5, RECOVERED, 1, 2, 3);
+    var late =
+        decisions.alter(
+            image,
+            new AlterPartitionCommand()
+                .brokerId(1)
+                .brokerEpoch(epoch(image, 1))
+                .partitions(List.of(earlier)));
+    assertEquals(
+        ErrorCode.INVALID_UPDATE_VERSION.code(), late.reply().partitions().get(0).errorCode());
   }
 
   static Stream<Arguments> refusals() {
     ClusterImage image = image();
-    Change otherTopic = new Change(Images.id("u"), 0, 3, 5, List.of(), RECOVERED);
-    Change otherPartition = new Change(Images.id("t"), 2, 3, 5, List.of(), RECOVERED);
-    Change staleProcess =
-        new Change(
+    AlterPartitionCommandPartition otherTopic =
+        request(Images.id("u"), 0, 3, 5, List.of(), RECOVERED);
+    AlterPartitionCommandPartition otherPartition =
+        request(Images.id("t"), 2, 3, 5, List.of(), RECOVERED);
+    AlterPartitionCommandPartition staleProcess =
+        request(
             Images.id("t"),
             0,
             3,
             5,
-            List.of(new InSync(1, epoch(image, 1)), new InSync(3, epoch(image, 3) - 1)),
+            List.of(
+                new AlterPartitionCommandInSync().brokerId(1).brokerEpoch(epoch(image, 1)),
+                new AlterPartitionCommandInSync().brokerId(3).brokerEpoch(epoch(image, 3) - 1)),
             RECOVERED);
     return Stream.of(
         Arguments.of(1, otherTopic, ErrorCode.UNKNOWN_TOPIC_ID),
@@ -127,9 +161,10 @@ class LeaderDecisionsTest {
 
   @ParameterizedTest
   @MethodSource("refusals")
-  void refusedIsrChangesNothing(int broker, Change change, ErrorCode error) {
+  void refusedIsrChangesNothing(
+      int broker, AlterPartitionCommandPartition change, ErrorCode error) {
     var decision = alter(broker, change);
-    assertEquals(error, decision.reply().get(0).error());
+    assertEquals(error.code(), decision.reply().partitions().get(0).errorCode());
     assertEquals(List.of(), decision.records());
   }
 
@@ -141,18 +176,25 @@ class LeaderDecisionsTest {
     var decision =
         decisions.alter(
             image,
-            new AlterPartition(
-                1,
-                epoch(image, 1),
-                List.of(new Change(Images.id("t"), 0, 3, 5, inSync(image, 1, 2, 3), RECOVERED))));
-    assertEquals(ErrorCode.INELIGIBLE_REPLICA, decision.reply().get(0).error());
+            new AlterPartitionCommand()
+                .brokerId(1)
+                .brokerEpoch(epoch(image, 1))
+                .partitions(
+                    List.of(request(Images.id("t"), 0, 3, 5, inSync(image, 1, 2, 3), RECOVERED))));
+    assertEquals(
+        ErrorCode.INELIGIBLE_REPLICA.code(), decision.reply().partitions().get(0).errorCode());
   }
 
   @Test
   void earlierProcessOfABrokerIsNotHeard() {
     ClusterImage image = image();
-    AlterPartition stale = new AlterPartition(1, epoch(image, 1) - 1, List.of());
-    AlterPartition unknown = new AlterPartition(9, 1, List.of());
+    AlterPartitionCommand stale =
+        new AlterPartitionCommand()
+            .brokerId(1)
+            .brokerEpoch(epoch(image, 1) - 1)
+            .partitions(List.of());
+    AlterPartitionCommand unknown =
+        new AlterPartitionCommand().brokerId(9).brokerEpoch(1).partitions(List.of());
     assertEquals(
         ErrorCode.STALE_BROKER_EPOCH,
         assertThrows(ApiException.class, () -> decisions.alter(image, stale)).errorCode());
@@ -162,11 +204,17 @@ class LeaderDecisionsTest {
   }
 
   private Decision<Void> fail(ClusterImage image, int broker, int... partitions) {
-    List<ReplicasFailed.Replica> replicas = new ArrayList<>();
+    List<ReplicasFailedCommandPartition> replicas = new ArrayList<>();
     for (int partition : partitions) {
-      replicas.add(new ReplicasFailed.Replica(Images.id("t"), partition));
+      replicas.add(
+          new ReplicasFailedCommandPartition().topicId(Images.id("t")).partition(partition));
     }
-    return decisions.giveUp(image, new ReplicasFailed(broker, epoch(image, broker), replicas));
+    return decisions.giveUp(
+        image,
+        new ReplicasFailedCommand()
+            .brokerId(broker)
+            .brokerEpoch(epoch(image, broker))
+            .partitions(replicas));
   }
 
   /** Its process lives, so nobody fences it. */

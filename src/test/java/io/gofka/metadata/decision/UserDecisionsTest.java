@@ -8,7 +8,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Scram;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.command.FirstUsers;
-import io.gofka.metadata.command.TokenExpiry;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -23,6 +22,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -141,7 +141,14 @@ class UserDecisionsTest {
   }
 
   private long expire(String user, long nowMs, long periodMs) {
-    return apply(TokenDecisions.setExpiry(image, new TokenExpiry("t", user, nowMs, periodMs)))
+    return apply(
+            TokenDecisions.setExpiry(
+                image,
+                new TokenExpiryCommand()
+                    .fingerprint("t")
+                    .principal(user)
+                    .timestampMs(nowMs)
+                    .periodMs(periodMs)))
         .expiresMs();
   }
 

@@ -8,9 +8,9 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.command.TokenExpiry;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.platform.security.sasl.TokenKey;
+import io.gofka.protocol.message.TokenExpiryCommand;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.vertx.core.Future;
@@ -56,12 +56,12 @@ record TokenAccess(BrokerContext broker, Clock clock) {
   Future<Long> expireIn(ByteBuf hmac, long periodMs, RequestContext client) {
     requireLogin(client);
     key();
-    TokenExpiry expiry =
-        new TokenExpiry(
-            TokenKey.fingerprint(ByteBufUtil.getBytes(hmac)),
-            client.principal().toString(),
-            clock.timestampMs(),
-            periodMs);
+    TokenExpiryCommand expiry =
+        new TokenExpiryCommand()
+            .fingerprint(TokenKey.fingerprint(ByteBufUtil.getBytes(hmac)))
+            .principal(client.principal().toString())
+            .timestampMs(clock.timestampMs())
+            .periodMs(periodMs);
     return broker
         .askController(Commands.SET_TOKEN_EXPIRY, expiry, Command.DEFAULT_TIMEOUT_MS, client)
         .map(DelegationTokenImage::expiresMs);

@@ -75,6 +75,8 @@ public final class ScriptedPartitions {
   public final List<Integer> givenUp = new ArrayList<>();
   public Optional<Integer> refused = Optional.empty();
   public Optional<Integer> fenced = Optional.empty();
+  public Set<Integer> outOfSync = Set.of();
+  public ErrorCode listingOfMoves = ErrorCode.NONE;
   public int pollsUntilDone = 1;
   public volatile int mostAtOnce;
   public boolean everThrottled;
@@ -103,7 +105,7 @@ public final class ScriptedPartitions {
       case DESCRIBE_QUORUM -> quorum();
       case METADATA -> metadata();
       case DESCRIBE_LOG_DIRS -> sizes();
-      case LIST_PARTITION_REASSIGNMENTS -> moving();
+      case LIST_PARTITION_REASSIGNMENTS -> moving().errorCode(listingOfMoves.code());
       case ALTER_PARTITION_REASSIGNMENTS ->
           reassign((AlterPartitionReassignmentsRequest) asked.request());
       case ELECT_LEADERS -> elect((ElectLeadersRequest) asked.request());
@@ -146,7 +148,7 @@ public final class ScriptedPartitions {
                         .partitionIndex(index)
                         .leaderId(leaders.getOrDefault(index, ids.get(0)))
                         .replicaNodes(ids)
-                        .isrNodes(ids)));
+                        .isrNodes(ids.stream().filter(id -> !outOfSync.contains(id)).toList())));
     MetadataResponse response = new MetadataResponse();
     for (DescribeClusterBroker broker : cluster().brokers()) {
       if (!broker.isFenced()) {

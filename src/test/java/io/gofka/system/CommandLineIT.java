@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -191,6 +192,23 @@ class CommandLineIT {
     assertEquals(
         List.of("48", "51", "54", "57", "60"),
         sorted(shell.out("gofka consume " + topic + " --end -g " + group)));
+  }
+
+  @Test
+  void deletedRecordsAreNotCountedAsSkipped() throws Exception {
+    String topic = numbers("pruned", 30);
+    String reset = "gofka groups reset " + fresh("late") + " --topic " + topic;
+    shell.out(reset + " --to earliest --yes");
+    admin
+        .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(4)))
+        .all()
+        .get();
+
+    List<String> preview =
+        shell.out(reset + " --to latest --partition 0,1 --dry-run").lines().toList();
+
+    assertTrue(preview.get(0).endsWith(" 16 are skipped."), preview.get(0));
+    assertEquals("0 0 10 0 6", preview.get(2).strip().replaceAll(" +", " "));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.gofka.cli.access;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
+import io.gofka.cli.Listing;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.Quota;
@@ -10,6 +11,7 @@ import io.gofka.common.ErrorCode;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -63,18 +65,17 @@ public final class QuotasCommand implements Callable<Integer> {
   private static void print(List<Quota> unsorted, ClientConnection connection) {
     List<Quota> quotas =
         unsorted.stream().sorted(Comparator.comparing(it -> QuotaWords.text(it.entity()))).toList();
-    if (connection.json() || quotas.isEmpty()) {
-      JsonArray all = new JsonArray();
-      quotas.forEach(quota -> all.add(json(quota)));
-      connection.print("There are no quotas.", new JsonObject().put("quotas", all));
-      return;
-    }
+    new Listing<>("quotas", quotas, QuotasCommand::json)
+        .printTable(connection, QuotasCommand::table, "There are no quotas.");
+  }
+
+  private static void table(List<Quota> quotas, PrintWriter out) {
     TextTable table = new TextTable("FOR", "LIMIT", "VALUE");
     for (Quota quota : quotas) {
       String whom = QuotaWords.text(quota.entity());
       quota.limits().forEach((name, value) -> table.add(whom, name, QuotaWords.text(name, value)));
     }
-    table.print(connection.out());
+    table.print(out);
   }
 
   /** A default has the name null. */

@@ -2,6 +2,7 @@ package io.gofka.cli.cluster;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
+import io.gofka.cli.Listing;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.admin.ClusterDescription;
@@ -12,7 +13,6 @@ import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
@@ -21,9 +21,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code gofka brokers}: addresses, states and numbers of partitions of all brokers. */
 @Command(name = "brokers", description = BrokersCommand.SUMMARY, optionListHeading = "%nOptions:%n")
@@ -34,7 +32,6 @@ public final class BrokersCommand implements Callable<Integer> {
   /** Time between two requests of {@code --wait}. */
   private static final int PAUSE_MS = 1_000;
 
-  @Spec private CommandSpec spec;
   @Mixin private ClientConnection connection;
 
   private record Line(int id, Optional<String> name, Broker broker, BrokerLoad load) {
@@ -105,12 +102,7 @@ public final class BrokersCommand implements Callable<Integer> {
   }
 
   private void show(List<Line> lines) {
-    PrintWriter out = spec.commandLine().getOut();
-    if (connection.json()) {
-      out.println(json(lines).encodePrettily());
-    } else {
-      print(lines, out);
-    }
+    new Listing<>("brokers", lines, BrokersCommand::json).print(connection, BrokersCommand::print);
   }
 
   private static void print(List<Line> lines, PrintWriter out) {
@@ -131,21 +123,16 @@ public final class BrokersCommand implements Callable<Integer> {
     table.print(out);
   }
 
-  private static JsonObject json(List<Line> lines) {
-    JsonArray brokers = new JsonArray();
-    for (Line line : lines) {
-      brokers.add(
-          new JsonObject()
-              .put("id", line.id)
-              .put("name", line.name.orElse(null))
-              .put("host", line.broker.address().host())
-              .put("port", line.broker.address().port())
-              .put("rack", line.broker.rack().orElse(null))
-              .put("fenced", line.broker.fenced())
-              .put("leaders", line.load.leaders())
-              .put("replicas", line.load.replicas())
-              .put("outOfSync", line.load.outOfSync()));
-    }
-    return new JsonObject().put("brokers", brokers);
+  private static JsonObject json(Line line) {
+    return new JsonObject()
+        .put("id", line.id)
+        .put("name", line.name.orElse(null))
+        .put("host", line.broker.address().host())
+        .put("port", line.broker.address().port())
+        .put("rack", line.broker.rack().orElse(null))
+        .put("fenced", line.broker.fenced())
+        .put("leaders", line.load.leaders())
+        .put("replicas", line.load.replicas())
+        .put("outOfSync", line.load.outOfSync());
   }
 }

@@ -171,19 +171,7 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
     return group.type().name().toLowerCase(Locale.ROOT);
   }
 
-  static JsonObject json(List<GroupDetails> groups) {
-    JsonArray all = new JsonArray();
-    groups.forEach(group -> all.add(json(group, false)));
-    return new JsonObject().put("groups", all);
-  }
-
-  static JsonObject jsonDetailed(List<GroupReport> groups) {
-    JsonArray all = new JsonArray();
-    groups.forEach(report -> all.add(report.json()));
-    return new JsonObject().put("groups", all);
-  }
-
-  private JsonObject json() {
+  JsonObject jsonDetailed() {
     JsonArray partitions = new JsonArray();
     Map<TopicPartition, List<String>> owners = owners();
     for (PartitionLag partition : sorted()) {
@@ -206,7 +194,7 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
     return json;
   }
 
-  private static JsonObject json(GroupDetails group, boolean detailed) {
+  static JsonObject json(GroupDetails group, boolean detailed) {
     JsonObject json =
         new JsonObject()
             .put("group", group.name())

@@ -2,17 +2,18 @@ package io.gofka.cli.group;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
+import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
 import io.gofka.client.Gofka;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.Plan;
 import io.gofka.client.admin.ClientAdmin;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -51,10 +52,9 @@ public final class GroupsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
     return names.isEmpty()
-        ? list.run(connection, out)
-        : describe(connection, names, spec.subcommands().keySet(), out);
+        ? list.run(connection)
+        : describe(connection, names, spec.subcommands().keySet());
   }
 
   /** How to list. */
@@ -65,29 +65,23 @@ public final class GroupsCommand implements Callable<Integer> {
     @Option(names = "--lag", description = "Also show how far each group is behind.")
     private boolean withLag;
 
-    int run(ClientConnection connection, PrintWriter out) {
+    int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
             List<GroupDetails> groups = connection.await(kafka.admin().groupDetails());
             if (withLag) {
-              printWithLag(groups, connection, kafka, out);
-              return 0;
+              return printWithLag(groups, connection, kafka);
             }
-            if (connection.json()) {
-              out.println(GroupReport.json(groups).encodePrettily());
-            } else if (onlyNames) {
-              groups.forEach(group -> out.println(group.name()));
-            } else if (groups.isEmpty()) {
-              out.println("There are no consumer groups.");
-            } else {
-              GroupReport.printList(groups, out);
-            }
-            return 0;
+            var listing = new Listing<>("groups", groups, group -> GroupReport.json(group, false));
+            return onlyNames
+                ? listing.printNames(connection, group -> Stream.of(group.name()))
+                : listing.printTable(
+                    connection, GroupReport::printList, "There are no consumer groups.");
           });
     }
 
-    private static void printWithLag(
-        List<GroupDetails> groups, ClientConnection connection, Gofka kafka, PrintWriter out) {
+    private static int printWithLag(
+        List<GroupDetails> groups, ClientConnection connection, Gofka kafka) {
       List<GroupReport> reports =
           groups.stream()
               .map(
@@ -97,16 +91,13 @@ public final class GroupsCommand implements Callable<Integer> {
                           connection.await(kafka.admin().lag(group.name())),
                           Optional.empty()))
               .toList();
-      if (connection.json()) {
-        out.println(GroupReport.jsonDetailed(reports).encodePrettily());
-      } else {
-        GroupReport.printListWithLag(reports, out);
-      }
+      return new Listing<>("groups", reports, GroupReport::jsonDetailed)
+          .print(connection, GroupReport::printListWithLag);
     }
   }
 
   private static int describe(
-      ClientConnection connection, List<String> names, Set<String> commands, PrintWriter out) {
+      ClientConnection connection, List<String> names, Set<String> commands) {
     return connection.use(
         kafka -> {
           List<GroupReport> groups = new ArrayList<>();
@@ -117,17 +108,8 @@ public final class GroupsCommand implements Callable<Integer> {
                     connection.await(kafka.admin().lag(name)),
                     connection.await(ClientAdmin.of(kafka).history(name))));
           }
-          if (connection.json()) {
-            out.println(GroupReport.jsonDetailed(groups).encodePrettily());
-            return 0;
-          }
-          for (int i = 0; i < groups.size(); i++) {
-            if (i > 0) {
-              out.println();
-            }
-            groups.get(i).print(out);
-          }
-          return 0;
+          return new Listing<>("groups", groups, GroupReport::jsonDetailed)
+              .printEach(connection, GroupReport::print);
         });
   }
 
@@ -140,11 +122,10 @@ public final class GroupsCommand implements Callable<Integer> {
   static final class ListGroups implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private ListOptions list;
-    @Spec private CommandSpec spec;
 
     @Override
     public Integer call() {
-      return list.run(connection, spec.commandLine().getOut());
+      return list.run(connection);
     }
   }
 
@@ -155,14 +136,13 @@ public final class GroupsCommand implements Callable<Integer> {
       optionListHeading = "%nOptions:%n")
   static final class Describe implements Callable<Integer> {
     @Mixin private ClientConnection connection;
-    @Spec private CommandSpec spec;
 
     @Parameters(paramLabel = "GROUP", arity = "1..*", description = "Names of groups.")
     private List<String> names;
 
     @Override
     public Integer call() {
-      return describe(connection, names, Set.of(), spec.commandLine().getOut());
+      return describe(connection, names, Set.of());
     }
   }
 

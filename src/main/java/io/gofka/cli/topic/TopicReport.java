@@ -5,6 +5,8 @@ import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.TopicDescription.Partition;
+import io.gofka.client.admin.PartitionHealth;
+import io.gofka.common.TopicPartition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -12,6 +14,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Shows topics and their partitions. */
@@ -40,7 +43,11 @@ final class TopicReport {
 
   private TopicReport() {}
 
-  static void printList(List<TopicDescription> topics, PrintWriter out) {
+  /**
+   * @param moving partitions that are being reassigned
+   */
+  static void printList(
+      List<TopicDescription> topics, Set<TopicPartition> moving, PrintWriter out) {
     TextTable table =
         new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "SIZE", "STATE")
             .numbers("PARTITIONS", "REPLICAS", "SIZE");
@@ -50,7 +57,7 @@ final class TopicReport {
           Counts.text(topic.partitions().size()),
           replicas(topic),
           size(totalBytes(topic)),
-          state(topic));
+          state(topic, moving));
     }
     table.print(out);
   }
@@ -93,14 +100,27 @@ final class TopicReport {
   }
 
   /** What is wrong with a topic, the worst first. */
-  static String state(TopicDescription topic) {
-    long leaderless = topic.partitions().stream().filter(it -> it.leader().isEmpty()).count();
+  private static String state(TopicDescription topic, Set<TopicPartition> moving) {
+    long leaderless = count(topic, moving, PartitionHealth.LEADERLESS);
     if (leaderless > 0) {
       return Counts.of(leaderless, "partition") + " without leader";
     }
-    long behind =
-        topic.partitions().stream().filter(it -> it.inSync().size() < it.replicas().size()).count();
+    long behind = count(topic, moving, PartitionHealth.BEHIND);
     return behind > 0 ? Counts.of(behind, "partition") + " with replicas out of sync" : "ok";
+  }
+
+  /** How many partitions of a topic have this health. */
+  static long count(TopicDescription topic, Set<TopicPartition> moving, PartitionHealth health) {
+    return topic.partitions().stream()
+        .map(
+            it ->
+                PartitionHealth.of(
+                    it.leader().isPresent(),
+                    it.replicas(),
+                    it.inSync(),
+                    moving.contains(new TopicPartition(topic.name(), it.number()))))
+        .filter(health::equals)
+        .count();
   }
 
   private static String replicas(TopicDescription topic) {
@@ -130,29 +150,19 @@ final class TopicReport {
         : ids.stream().map(String::valueOf).collect(Collectors.joining(","));
   }
 
-  static JsonObject json(List<TopicDescription> topics) {
-    JsonArray all = new JsonArray();
-    topics.forEach(topic -> all.add(json(topic)));
-    return new JsonObject().put("topics", all);
-  }
-
-  static JsonObject jsonDetailed(List<Detailed> topics) {
-    JsonArray all = new JsonArray();
-    for (Detailed detailed : topics) {
-      JsonObject topic = json(detailed.topic());
-      for (Partition partition : detailed.topic().partitions()) {
-        topic
-            .getJsonArray("partitions")
-            .getJsonObject(detailed.topic().partitions().indexOf(partition))
-            .put("firstOffset", detailed.firstOf(partition))
-            .put("endOffset", detailed.endOf(partition));
-      }
-      all.add(topic);
+  static JsonObject jsonDetailed(Detailed detailed) {
+    JsonObject json = json(detailed.topic());
+    List<Partition> partitions = detailed.topic().partitions();
+    for (int i = 0; i < partitions.size(); i++) {
+      json.getJsonArray("partitions")
+          .getJsonObject(i)
+          .put("firstOffset", detailed.firstOf(partitions.get(i)))
+          .put("endOffset", detailed.endOf(partitions.get(i)));
     }
-    return new JsonObject().put("topics", all);
+    return json;
   }
 
-  private static JsonObject json(TopicDescription topic) {
+  static JsonObject json(TopicDescription topic) {
     JsonArray partitions = new JsonArray();
     for (Partition partition : topic.partitions()) {
       partitions.add(

@@ -2,14 +2,21 @@ package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
+import io.gofka.cli.Listing;
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.client.TopicDescription;
-import java.io.PrintWriter;
-import java.util.ArrayList;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.PartitionHealth;
+import io.gofka.client.connection.ClientException;
+import io.gofka.common.ApiException;
+import io.gofka.common.TopicPartition;
+import io.smallrye.mutiny.TimeoutException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +42,8 @@ import picocli.CommandLine.Spec;
 public final class TopicsCommand implements Callable<Integer> {
   public static final String SUMMARY = "List and describe topics; create and delete them.";
 
+  private static final Duration MOVES_TIMEOUT = Duration.ofSeconds(2);
+
   @Mixin private ClientConnection connection;
   @Mixin private ListOptions list;
 
@@ -48,10 +57,9 @@ public final class TopicsCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
     return names.isEmpty()
-        ? list.run(connection, out)
-        : describe(connection, names, spec.subcommands().keySet(), out);
+        ? list.run(connection)
+        : describe(connection, names, spec.subcommands().keySet());
   }
 
   /** What to list, and how. */
@@ -62,44 +70,48 @@ public final class TopicsCommand implements Callable<Integer> {
     @Option(names = "--names", description = "Print only the names, one a line.")
     private boolean onlyNames;
 
-    int run(ClientConnection connection, PrintWriter out) {
+    int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
             List<TopicDescription> topics =
                 connection.await(kafka.admin().topics()).stream()
                     .filter(topic -> internal || !topic.internal())
                     .toList();
-            if (connection.json()) {
-              out.println(TopicReport.json(topics).encodePrettily());
-            } else if (onlyNames) {
-              topics.forEach(topic -> out.println(topic.name()));
-            } else if (topics.isEmpty()) {
-              out.println("There are no topics yet. Create one: gofka topics create NAME");
-            } else {
-              TopicReport.printList(topics, out);
-            }
-            return 0;
+            var listing = new Listing<>("topics", topics, TopicReport::json);
+            return onlyNames
+                ? listing.printNames(connection, topic -> Stream.of(topic.name()))
+                : listing.printTable(
+                    connection,
+                    (all, out) -> TopicReport.printList(all, moving(kafka, all), out),
+                    "There are no topics yet. Create one: gofka topics create NAME");
           });
     }
   }
 
+  /**
+   * The partitions that are being moved; asked for only if replicas are out of sync. The list is
+   * printed without them when the user may not ask, or the controllers don't answer.
+   */
+  private static Set<TopicPartition> moving(Gofka kafka, List<TopicDescription> topics) {
+    if (topics.stream()
+        .allMatch(topic -> TopicReport.count(topic, Set.of(), PartitionHealth.BEHIND) == 0)) {
+      return Set.of();
+    }
+    try {
+      return ClientAdmin.of(kafka).moving().await().atMost(MOVES_TIMEOUT);
+    } catch (ApiException | ClientException | TimeoutException untold) {
+      return Set.of();
+    }
+  }
+
   private static int describe(
-      ClientConnection connection, List<String> names, Set<String> commands, PrintWriter out) {
+      ClientConnection connection, List<String> names, Set<String> commands) {
     return connection.use(
         kafka -> {
-          List<TopicReport.Detailed> topics = new ArrayList<>();
-          names.forEach(name -> topics.add(detailed(connection, kafka, name, commands)));
-          if (connection.json()) {
-            out.println(TopicReport.jsonDetailed(topics).encodePrettily());
-            return 0;
-          }
-          for (int i = 0; i < topics.size(); i++) {
-            if (i > 0) {
-              out.println();
-            }
-            TopicReport.print(topics.get(i), out);
-          }
-          return 0;
+          List<TopicReport.Detailed> topics =
+              names.stream().map(name -> detailed(connection, kafka, name, commands)).toList();
+          return new Listing<>("topics", topics, TopicReport::jsonDetailed)
+              .printEach(connection, TopicReport::print);
         });
   }
 
@@ -120,11 +132,10 @@ public final class TopicsCommand implements Callable<Integer> {
   static final class ListTopics implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private ListOptions list;
-    @Spec private CommandSpec spec;
 
     @Override
     public Integer call() {
-      return list.run(connection, spec.commandLine().getOut());
+      return list.run(connection);
     }
   }
 
@@ -135,14 +146,13 @@ public final class TopicsCommand implements Callable<Integer> {
       optionListHeading = "%nOptions:%n")
   static final class Describe implements Callable<Integer> {
     @Mixin private ClientConnection connection;
-    @Spec private CommandSpec spec;
 
     @Parameters(paramLabel = "TOPIC", arity = "1..*", description = "Names of topics.")
     private List<String> names;
 
     @Override
     public Integer call() {
-      return describe(connection, names, Set.of(), spec.commandLine().getOut());
+      return describe(connection, names, Set.of());
     }
   }
 }

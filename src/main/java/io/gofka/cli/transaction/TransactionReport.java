@@ -106,28 +106,18 @@ record TransactionReport(OpenTransaction open, List<Reader> readers) {
     return readers.stream().filter(each -> each.isBefore(part)).map(Reader::group).toList();
   }
 
-  static JsonObject json(List<OpenTransaction> all) {
-    JsonArray list = new JsonArray();
-    all.forEach(open -> list.add(json(open)));
-    return new JsonObject().put("transactions", list);
-  }
-
-  static JsonObject jsonDetailed(List<TransactionReport> reports) {
-    JsonArray list = new JsonArray();
-    for (TransactionReport report : reports) {
-      JsonObject json = json(report.open);
-      List<Partition> parts = report.open.partitions();
-      for (int i = 0; i < parts.size(); i++) {
-        json.getJsonArray("partitions")
-            .getJsonObject(i)
-            .put("groups", new JsonArray(report.groupsBefore(parts.get(i))));
-      }
-      list.add(json);
+  JsonObject jsonDetailed() {
+    JsonObject json = json(open);
+    List<Partition> parts = open.partitions();
+    for (int i = 0; i < parts.size(); i++) {
+      json.getJsonArray("partitions")
+          .getJsonObject(i)
+          .put("groups", new JsonArray(groupsBefore(parts.get(i))));
     }
-    return new JsonObject().put("transactions", list);
+    return json;
   }
 
-  private static JsonObject json(OpenTransaction open) {
+  static JsonObject json(OpenTransaction open) {
     JsonArray partitions = new JsonArray();
     for (Partition part : open.partitions()) {
       partitions.add(

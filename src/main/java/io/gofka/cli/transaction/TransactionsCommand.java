@@ -2,20 +2,18 @@ package io.gofka.cli.transaction;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
+import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
 import io.gofka.client.Admin;
 import io.gofka.client.GroupDescription;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.Plan;
-import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code gofka transactions}: all open transactions, or details of those that are named. */
 @Command(
@@ -36,12 +34,10 @@ public final class TransactionsCommand implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private ListOptions list;
   @Mixin private TransactionChoice choice;
-  @Spec private CommandSpec spec;
 
   @Override
   public Integer call() {
-    PrintWriter out = spec.commandLine().getOut();
-    return choice.isEmpty() ? list.run(connection, out) : describe(connection, choice, out);
+    return choice.isEmpty() ? list.run(connection) : describe(connection, choice);
   }
 
   /** How to list. */
@@ -54,32 +50,25 @@ public final class TransactionsCommand implements Callable<Integer> {
         description = "Only those that are open for over a minute, or that no coordinator knows.")
     private boolean onlyHanging;
 
-    int run(ClientConnection connection, PrintWriter out) {
+    int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
             List<OpenTransaction> open =
                 connection.await(kafka.admin().transactions()).stream()
                     .filter(each -> each.isHanging() || !onlyHanging)
                     .toList();
-            if (connection.json()) {
-              out.println(TransactionReport.json(open).encodePrettily());
-            } else if (onlyNames) {
-              open.stream()
-                  .flatMap(each -> each.transactionalId().stream())
-                  .distinct()
-                  .forEach(out::println);
-            } else if (open.isEmpty()) {
-              out.println(onlyHanging ? "No transaction hangs." : "No transaction is open.");
-            } else {
-              TransactionReport.printList(open, out);
-            }
-            return 0;
+            var listing = new Listing<>("transactions", open, TransactionReport::json);
+            return onlyNames
+                ? listing.printNames(connection, each -> each.transactionalId().stream())
+                : listing.printTable(
+                    connection,
+                    TransactionReport::printList,
+                    onlyHanging ? "No transaction hangs." : "No transaction is open.");
           });
     }
   }
 
-  private static int describe(
-      ClientConnection connection, TransactionChoice choice, PrintWriter out) {
+  private static int describe(ClientConnection connection, TransactionChoice choice) {
     return connection.use(
         kafka -> {
           Admin admin = kafka.admin();
@@ -92,17 +81,8 @@ public final class TransactionsCommand implements Callable<Integer> {
           }
           List<TransactionReport> reports =
               chosen.stream().map(each -> new TransactionReport(each, readers)).toList();
-          if (connection.json()) {
-            out.println(TransactionReport.jsonDetailed(reports).encodePrettily());
-            return 0;
-          }
-          for (int i = 0; i < reports.size(); i++) {
-            if (i > 0) {
-              out.println();
-            }
-            reports.get(i).print(out);
-          }
-          return 0;
+          return new Listing<>("transactions", reports, TransactionReport::jsonDetailed)
+              .printEach(connection, TransactionReport::print);
         });
   }
 
@@ -115,11 +95,10 @@ public final class TransactionsCommand implements Callable<Integer> {
   static final class ListTransactions implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private ListOptions list;
-    @Spec private CommandSpec spec;
 
     @Override
     public Integer call() {
-      return list.run(connection, spec.commandLine().getOut());
+      return list.run(connection);
     }
   }
 
@@ -132,12 +111,11 @@ public final class TransactionsCommand implements Callable<Integer> {
   static final class Describe implements Callable<Integer> {
     @Mixin private ClientConnection connection;
     @Mixin private TransactionChoice choice;
-    @Spec private CommandSpec spec;
 
     @Override
     public Integer call() {
       choice.require(connection);
-      return describe(connection, choice, spec.commandLine().getOut());
+      return describe(connection, choice);
     }
   }
 

@@ -377,6 +377,19 @@ class ClusterCommandTest {
   }
 
   @Test
+  void requestThatTheNodeDoesNotOfferHasACodeOfItsOwn() {
+    assertEquals(1, run("users", "--json"));
+    JsonObject error = new JsonObject(err.toString()).getJsonObject("error");
+    assertEquals("UNSUPPORTED", error.getString("code"));
+  }
+
+  @Test
+  void controllerGetsAsMuchTimeToJoinAsTheUserWaits() {
+    assertEquals(0, run("cluster", "add-controller", "4", "--timeout", "3600"), err::toString);
+    assertEquals(3_600_000, ((AddRaftVoterRequest) last().request()).timeoutMs());
+  }
+
+  @Test
   void hostThatNobodyKnowsIsNamedInPlainWords() {
     assertEquals(1, run("cluster", "--bootstrap", "no-such-host.invalid:9092"));
     assertEquals(

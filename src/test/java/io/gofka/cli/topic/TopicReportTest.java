@@ -38,7 +38,7 @@ class TopicReportTest {
 
   @Test
   void listTellsWhatIsWrongWithATopic() {
-    TopicReport.printList(List.of(BROKEN, ORDERS), new PrintWriter(out));
+    TopicReport.printList(List.of(BROKEN, ORDERS), Set.of(), new PrintWriter(out));
     assertEquals(
         """
         TOPIC   PARTITIONS  REPLICAS     SIZE  STATE
@@ -66,12 +66,7 @@ class TopicReportTest {
 
   @Test
   void programsGetNullForWhatIsUnknown() {
-    JsonObject partition =
-        TopicReport.json(List.of(BROKEN))
-            .getJsonArray("topics")
-            .getJsonObject(0)
-            .getJsonArray("partitions")
-            .getJsonObject(0);
+    JsonObject partition = TopicReport.json(BROKEN).getJsonArray("partitions").getJsonObject(0);
     assertEquals(
         "{\"partition\":0,\"leader\":null,\"replicas\":[1,2],\"inSync\":[],\"sizeBytes\":null}",
         partition.encode());

@@ -1,11 +1,13 @@
 package io.gofka.dashboard.area.figures;
 
+import io.gofka.dashboard.report.ReportedRaft.Replica;
 import io.gofka.protocol.NodeNames;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.DescribeQuorumResponse.PartitionData;
 import io.gofka.protocol.message.DescribeQuorumResponse.ReplicaState;
-import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** The nodes that follow the metadata without a vote, as the active controller describes them. */
 final class ObserverFigures {
@@ -14,7 +16,7 @@ final class ObserverFigures {
   /**
    * @param timestampMs wall clock
    */
-  static JsonObject of(DescribeQuorumResponse quorum, long timestampMs) {
+  static Map<String, Replica> of(DescribeQuorumResponse quorum, long timestampMs) {
     Map<Integer, String> names = NodeNames.in(quorum.unknownTaggedFields());
     PartitionData log = quorum.topics().get(0).partitions().get(0);
     long end =
@@ -22,24 +24,21 @@ final class ObserverFigures {
             .mapToLong(ReplicaState::logEndOffset)
             .max()
             .orElse(Long.MAX_VALUE);
-    JsonObject observers = new JsonObject();
+    Map<String, Replica> observers = new LinkedHashMap<>();
     for (ReplicaState observer : log.observers()) {
-      JsonObject described = new JsonObject();
-      if (observer.logEndOffset() >= 0) {
-        described.put("end", observer.logEndOffset());
-      }
-      if (observer.lastFetchTimestamp() >= 0) {
-        described.put("answeredMs", Math.max(0, timestampMs - observer.lastFetchTimestamp()));
-      }
-      if (observer.logEndOffset() >= end) {
-        described.put("behindMs", 0);
-      } else if (observer.lastCaughtUpTimestamp() >= 0) {
-        described.put("behindMs", Math.max(0, timestampMs - observer.lastCaughtUpTimestamp()));
-      }
       observers.put(
           names.getOrDefault(observer.replicaId(), Integer.toString(observer.replicaId())),
-          described);
+          new Replica(
+              Optional.of(observer.logEndOffset()).filter(offset -> offset >= 0),
+              agoMs(observer.lastFetchTimestamp(), timestampMs),
+              observer.logEndOffset() >= end
+                  ? Optional.of(0L)
+                  : agoMs(observer.lastCaughtUpTimestamp(), timestampMs)));
     }
     return observers;
+  }
+
+  private static Optional<Long> agoMs(long thenMs, long timestampMs) {
+    return thenMs < 0 ? Optional.empty() : Optional.of(Math.max(0, timestampMs - thenMs));
   }
 }

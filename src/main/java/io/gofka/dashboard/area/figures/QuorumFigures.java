@@ -1,12 +1,15 @@
 package io.gofka.dashboard.area.figures;
 
+import io.gofka.dashboard.report.ReportedRaft;
+import io.gofka.dashboard.report.ReportedRaft.Election;
+import io.gofka.dashboard.report.ReportedRaft.Replica;
 import io.gofka.metadata.raft.QuorumState;
-import io.gofka.metadata.raft.QuorumState.Replica;
 import io.gofka.metadata.raft.RaftReport;
 import io.gofka.metadata.raft.RaftReport.Elected;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The section {@code raft}.
@@ -24,46 +27,46 @@ final class QuorumFigures {
     this.originMs = originMs;
   }
 
-  JsonObject of(RaftReport report) {
+  ReportedRaft of(RaftReport report, Map<String, Replica> observers) {
     QuorumState quorum = report.quorum();
-    JsonObject voters = new JsonObject();
-    quorum.voters().voters().keySet().forEach(nodeId -> voters.put(nodeId, new JsonObject()));
-    for (Replica replica : quorum.replicas()) {
+    Map<String, Replica> voters = new LinkedHashMap<>();
+    quorum.voters().voters().keySet().forEach(nodeId -> voters.put(nodeId, Replica.UNKNOWN));
+    for (QuorumState.Replica replica : quorum.replicas()) {
       if (replica.voter()) {
         voters.put(replica.key().nodeId(), voter(replica, report));
       }
     }
-    return new JsonObject()
-        .put("state", quorum.role().name().toLowerCase(Locale.ROOT))
-        .put("term", quorum.term())
-        .put("leader", quorum.leaderNodeId())
-        .put("start", quorum.logStartIndex())
-        .put("end", quorum.logEndIndex())
-        .put("commit", quorum.highWatermark())
-        .put("snapshot", report.snapshotIndex() + 1)
-        .put("voters", voters)
-        .put("elections", new JsonArray(report.elections().stream().map(this::describe).toList()));
+    return new ReportedRaft(
+        quorum.role().name().toLowerCase(Locale.ROOT),
+        quorum.term(),
+        quorum.leaderNodeId(),
+        quorum.logStartIndex(),
+        quorum.logEndIndex(),
+        quorum.highWatermark(),
+        report.snapshotIndex() + 1,
+        voters,
+        report.elections().stream().map(this::describe).toList(),
+        observers);
   }
 
-  private JsonObject describe(Elected election) {
-    return new JsonObject()
-        .put("term", election.term())
-        .put("leader", election.leaderNodeId())
-        .put("at", originMs + election.atMs())
-        .put("ms", election.withoutLeaderMs())
-        .put("why", election.why());
+  private Election describe(Elected election) {
+    return new Election(
+        election.term(),
+        election.leaderNodeId(),
+        originMs + election.atMs(),
+        election.withoutLeaderMs(),
+        election.why());
   }
 
-  private static JsonObject voter(Replica replica, RaftReport report) {
-    JsonObject voter = new JsonObject().put("end", replica.logEndIndex());
-    if (replica.lastFetchMs() != QuorumState.NEVER_MS) {
-      voter.put("answeredMs", report.nowMs() - replica.lastFetchMs());
-    }
-    if (replica.logEndIndex() >= report.quorum().logEndIndex()) {
-      voter.put("behindMs", 0);
-    } else if (replica.lastCaughtUpMs() != QuorumState.NEVER_MS) {
-      voter.put("behindMs", report.nowMs() - replica.lastCaughtUpMs());
-    }
-    return voter;
+  private static Replica voter(QuorumState.Replica replica, RaftReport report) {
+    boolean hasAll = replica.logEndIndex() >= report.quorum().logEndIndex();
+    return new Replica(
+        Optional.of(replica.logEndIndex()),
+        agoMs(replica.lastFetchMs(), report),
+        hasAll ? Optional.of(0L) : agoMs(replica.lastCaughtUpMs(), report));
+  }
+
+  private static Optional<Long> agoMs(long atMs, RaftReport report) {
+    return atMs == QuorumState.NEVER_MS ? Optional.empty() : Optional.of(report.nowMs() - atMs);
   }
 }

@@ -4,6 +4,8 @@ import io.gofka.common.Clock;
 import io.gofka.common.Principal;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedRaft;
+import io.gofka.dashboard.report.ReportedRaft.Replica;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.CommandResult;
@@ -16,16 +18,16 @@ import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.Map;
 
 /** Reads the state of the quorum on controllers: the section {@code raft}. */
-final class QuorumShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("raft") {};
+final class QuorumShell implements ReportSource<ReportedRaft> {
   private static final int TIMEOUT_MS = 2_000;
 
   private final Bus bus;
   private final QuorumFigures figures =
       new QuorumFigures(Clock.SYSTEM.timestampMs() - Clock.SYSTEM.nowMs());
-  private JsonObject observers = new JsonObject();
+  private Map<String, Replica> observers = Map.of();
   private long observersAskedAtMs = Long.MIN_VALUE / 2;
 
   QuorumShell(Bus bus) {
@@ -33,23 +35,23 @@ final class QuorumShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<ReportedRaft> section() {
+    return ReportedRaft.SECTION;
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<ReportedRaft> read(JsonObject interest) {
     return bus.request(RaftAddresses.RAFT_REPORT, new RaftReport.Asked()).map(this::describe);
   }
 
-  private JsonObject describe(RaftReport report) {
+  private ReportedRaft describe(RaftReport report) {
     if (report.quorum().role() != Role.LEADER) {
-      observers = new JsonObject();
+      observers = Map.of();
     } else if (report.nowMs() - observersAskedAtMs >= Rate.WINDOW_MS) {
       observersAskedAtMs = report.nowMs();
       askForObservers();
     }
-    return figures.of(report).put("observers", observers);
+    return figures.of(report, observers);
   }
 
   /** The next report has them. It is no error if another node has just become the leader. */
@@ -70,7 +72,7 @@ final class QuorumShell implements ReportSource<JsonObject> {
 
   @Override
   public void rest() {
-    observers = new JsonObject();
+    observers = Map.of();
     observersAskedAtMs = Long.MIN_VALUE / 2;
   }
 }

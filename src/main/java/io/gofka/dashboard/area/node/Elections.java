@@ -1,8 +1,8 @@
 package io.gofka.dashboard.area.node;
 
 import io.gofka.dashboard.cluster.NodeState;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedRaft;
+import io.gofka.dashboard.report.ReportedRaft.Election;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -17,25 +17,24 @@ final class Elections {
   static final int MOST = 10;
 
   /** Of two reports, that of the node without a leader for longer knows more of it. */
-  private static final Comparator<JsonObject> KNOWS_LESS =
-      Comparator.comparing((JsonObject election) -> !election.getString("why", "").isEmpty())
-          .thenComparing(election -> election.getLong("ms", 0L));
+  private static final Comparator<Election> KNOWS_LESS =
+      Comparator.comparing((Election election) -> !election.why().isEmpty())
+          .thenComparingLong(Election::ms);
 
   private Elections() {}
 
-  /** {@code {term, leader, at, ms, why}} each, the newest first. */
-  static List<JsonObject> of(Collection<NodeState> nodes) {
-    SortedMap<Long, JsonObject> byTerm = new TreeMap<>(Comparator.reverseOrder());
+  /** The newest first. */
+  static List<Election> of(Collection<NodeState> nodes) {
+    SortedMap<Long, Election> byTerm = new TreeMap<>(Comparator.reverseOrder());
     for (NodeState node : nodes) {
-      for (Object entry : node.section("raft").getJsonArray("elections", new JsonArray())) {
-        JsonObject election = (JsonObject) entry;
+      for (Election election : node.section(ReportedRaft.SECTION).elections()) {
         byTerm.merge(
-            election.getLong("term", 0L),
+            election.term(),
             election,
             (known, other) -> KNOWS_LESS.compare(known, other) < 0 ? other : known);
       }
     }
-    List<JsonObject> newest = new ArrayList<>(byTerm.values());
+    List<Election> newest = new ArrayList<>(byTerm.values());
     return newest.subList(0, Math.min(MOST, newest.size()));
   }
 

@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.node;
 import io.gofka.common.Role;
 import io.gofka.dashboard.area.node.NodeCondition.Level;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedRaft;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -74,7 +75,7 @@ public record Members(
           all.recovering.add(name);
         }
       }
-      if (node.roles().contains(Role.CONTROLLER) || !node.section("raft").isEmpty()) {
+      if (node.roles().contains(Role.CONTROLLER) || node.report().has(ReportedRaft.SECTION)) {
         Member controller =
             new Member(
                 node,

@@ -3,7 +3,10 @@ package io.gofka.dashboard.area.node;
 import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.ReportedRaft;
+import io.gofka.dashboard.report.ReportedRaft.Election;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -83,25 +86,24 @@ final class RaftView implements View {
             .put("word", condition.word());
     condition.silentSinceMs().ifPresent(since -> row.put("since", since));
     quorum.end(node.nodeId()).ifPresent(end -> row.put("end", end));
-    if (node.lost().isEmpty()) {
-      NodeFigures.copy(node.section("raft"), row, "state", "end", "commit", "snapshot");
+    if (node.lost().isEmpty() && node.report().has(ReportedRaft.SECTION)) {
+      ReportedRaft raft = node.section(ReportedRaft.SECTION);
+      row.put("state", raft.state())
+          .put("end", raft.end())
+          .put("commit", raft.commit())
+          .put("snapshot", raft.snapshot());
     }
     return row;
   }
 
   private JsonArray elections(Collection<NodeState> nodes) {
     JsonArray elections = new JsonArray();
-    for (JsonObject election : Elections.of(nodes)) {
-      NodeState leader = cluster.nodes().get(election.getString("leader", ""));
+    for (Election election : Elections.of(nodes)) {
+      NodeState leader = cluster.nodes().get(election.leader());
       elections.add(
-          election
-              .copy()
-              .put("why", Elections.sentence(election.getString("why", ""), nodes))
-              .put(
-                  "name",
-                  leader == null
-                      ? election.getString("leader", "A controller")
-                      : "Controller " + leader.id()));
+          RecordJson.of(election)
+              .put("why", Elections.sentence(election.why(), nodes))
+              .put("name", leader == null ? election.leader() : "Controller " + leader.id()));
     }
     return elections;
   }

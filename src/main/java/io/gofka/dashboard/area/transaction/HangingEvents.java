@@ -46,7 +46,10 @@ final class HangingEvents {
 
   private static String text(ShownTransaction open) {
     return open.state() == State.ORPHANED
-        ? open.name() + " has left a transaction open in " + open.parts().get(0).partition() + "."
+        ? open.name()
+            + " has left a transaction open in "
+            + open.parts().get(0).topicPartition()
+            + "."
         : open.name() + " keeps a transaction open for more than a minute.";
   }
 }

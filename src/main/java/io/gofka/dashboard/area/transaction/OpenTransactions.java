@@ -4,14 +4,16 @@ import io.gofka.client.OpenTransaction.State;
 import io.gofka.coordinator.transaction.TransactionState;
 import io.gofka.dashboard.area.node.NodeName;
 import io.gofka.dashboard.area.transaction.ShownTransaction.Coordinated;
-import io.gofka.dashboard.area.transaction.ShownTransaction.Part;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedTransactions;
+import io.gofka.dashboard.report.ReportedTransactions.Coordinator;
+import io.gofka.dashboard.report.ReportedTransactions.Ended;
+import io.gofka.dashboard.report.ReportedTransactions.Open;
+import io.gofka.dashboard.report.ReportedTransactions.Part;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -45,7 +47,7 @@ final class OpenTransactions {
   record Picture(
       List<ShownTransaction> open,
       int count,
-      List<JsonObject> ended,
+      List<Ended> ended,
       List<String> silent,
       boolean unconfirmed) {}
 
@@ -59,36 +61,37 @@ final class OpenTransactions {
 
   Picture look() {
     long nowMs = cluster.nowMs();
-    Map<Integer, JsonObject> coordinators = new TreeMap<>();
+    Map<Integer, Coordinator> coordinators = new TreeMap<>();
     Map<String, Part> parts = new HashMap<>();
     List<String> silent = new ArrayList<>();
     for (NodeState node : cluster.nodes().values()) {
-      JsonObject section =
-          node.lost().isEmpty() ? node.section(TransactionReport.SECTION) : new JsonObject();
-      for (var reported : section.getJsonObject("partitions", new JsonObject())) {
-        parts.put(reported.getKey(), Part.read((JsonObject) reported.getValue()));
-      }
-      if (section.containsKey("coordinator")) {
-        coordinators.put(node.id(), section.getJsonObject("coordinator"));
+      Optional<ReportedTransactions> reported =
+          node.lost().isEmpty()
+              ? Optional.of(node.section(ReportedTransactions.SECTION))
+              : Optional.empty();
+      reported.map(ReportedTransactions::partitions).ifPresent(parts::putAll);
+      Optional<Coordinator> coordinator = reported.flatMap(ReportedTransactions::coordinator);
+      if (coordinator.isPresent()) {
+        coordinators.put(node.id(), coordinator.get());
       } else if (cluster.image().broker(node.id()).filter(it -> it.isActive()).isPresent()) {
         silent.add(NodeName.of(node));
       }
     }
     Map<Long, List<Part>> unowned =
         parts.values().stream()
-            .sorted(Comparator.comparingLong(Part::beganMs).thenComparing(Part::partition))
+            .sorted(Comparator.comparingLong(Part::beganMs).thenComparing(Part::topicPartition))
             .collect(Collectors.groupingBy(Part::producerId));
     Map<String, ShownTransaction> open = new HashMap<>();
     int leftOut = 0;
     long cutAtMs = Long.MAX_VALUE;
-    for (JsonObject coordinator : coordinators.values()) {
-      JsonObject listed = coordinator.getJsonObject("open", new JsonObject());
-      for (String id : listed.fieldNames()) {
-        // While it moves, two coordinators may report it.
-        open.computeIfAbsent(id, first -> claim(id, listed.getJsonObject(id), unowned));
-      }
-      leftOut += coordinator.getInteger("count", 0) - listed.size();
-      cutAtMs = Math.min(cutAtMs, coordinator.getLong("cutAt", Long.MAX_VALUE));
+    for (Coordinator coordinator : coordinators.values()) {
+      // While it moves, two coordinators may report it.
+      coordinator
+          .open()
+          .forEach(
+              (id, reported) -> open.computeIfAbsent(id, first -> claim(id, reported, unowned)));
+      leftOut += coordinator.count() - coordinator.open().size();
+      cutAtMs = Math.min(cutAtMs, coordinator.cutAt().orElse(Long.MAX_VALUE));
     }
     boolean complete = coordinators.keySet().containsAll(coordinatorIds(cluster.image()));
     List<ShownTransaction> all = new ArrayList<>(open.values());
@@ -110,25 +113,23 @@ final class OpenTransactions {
   }
 
   /** Takes the parts that belong to this transaction out of {@code unowned}. */
-  private ShownTransaction claim(String id, JsonObject reported, Map<Long, List<Part>> unowned) {
-    long producerId = reported.getLong("producer");
-    State state = state(reported.getString("state"));
-    JsonArray named = reported.getJsonArray("partitions", new JsonArray());
-    int count = reported.getInteger("count");
+  private ShownTransaction claim(String id, Open reported, Map<Long, List<Part>> unowned) {
+    long producerId = reported.producerId();
+    State state = state(reported.state());
+    List<String> named = reported.partitions();
+    int count = reported.numPartitions();
     boolean namesAll = state == State.ONGOING && named.size() == count;
     Map<Boolean, List<Part>> owned =
         unowned.getOrDefault(producerId, List.of()).stream()
             .collect(
                 Collectors.partitioningBy(
-                    part -> !namesAll || named.contains(part.partition().toString())));
+                    part -> !namesAll || named.contains(part.topicPartition().toString())));
     unowned.put(producerId, owned.get(false));
-    long beganMs = reported.getLong("began");
+    long beganMs = reported.beganMs();
     return new ShownTransaction(
-        Optional.of(
-            new Coordinated(
-                id, reported.getInteger("timeout"), reported.getString("client", ""), count)),
+        Optional.of(new Coordinated(id, reported.timeoutMs(), reported.client(), count)),
         producerId,
-        reported.getInteger("epoch"),
+        reported.epoch(),
         state,
         beganMs < 0 ? cluster.nowMs() : beganMs,
         owned.get(true));
@@ -175,11 +176,10 @@ final class OpenTransactions {
     return found;
   }
 
-  private static List<JsonObject> ended(Map<Integer, JsonObject> coordinators) {
+  private static List<Ended> ended(Map<Integer, Coordinator> coordinators) {
     return coordinators.values().stream()
-        .flatMap(each -> each.getJsonArray("ended", new JsonArray()).stream())
-        .map(JsonObject.class::cast)
-        .sorted(Comparator.comparing((JsonObject each) -> each.getLong("at")).reversed())
+        .flatMap(each -> each.ended().stream())
+        .sorted(Comparator.comparingLong(Ended::at).reversed())
         .limit(TransactionReport.MOST_ENDED)
         .toList();
   }

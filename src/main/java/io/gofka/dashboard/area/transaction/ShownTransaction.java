@@ -2,8 +2,7 @@ package io.gofka.dashboard.area.transaction;
 
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.OpenTransaction.State;
-import io.gofka.common.TopicPartition;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedTransactions.Part;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,32 +25,6 @@ record ShownTransaction(
    * @param numPartitions also those without records
    */
   record Coordinated(String transactionalId, int timeoutMs, String client, int numPartitions) {}
-
-  /** The transaction in one partition; times are since 1970. */
-  record Part(
-      TopicPartition partition,
-      long producerId,
-      int epoch,
-      long firstOffset,
-      long heldBack,
-      long beganMs,
-      long wroteMs) {
-    static Part read(JsonObject reported) {
-      return new Part(
-          new TopicPartition(reported.getString("topic"), reported.getInteger("partition")),
-          reported.getLong("producer"),
-          reported.getInteger("epoch"),
-          reported.getLong("first"),
-          reported.getLong("held"),
-          reported.getLong("began"),
-          reported.getLong("wrote"));
-    }
-
-    /** The same for as long as this transaction is open there. */
-    String key() {
-      return partition + " " + firstOffset;
-    }
-  }
 
   static String keyOfId(String transactionalId) {
     return "id:" + transactionalId;

@@ -3,29 +3,20 @@ package io.gofka.dashboard.area.transaction;
 import io.gofka.coordinator.transaction.MeasureTransactions.Ended;
 import io.gofka.coordinator.transaction.MeasureTransactions.Measures;
 import io.gofka.coordinator.transaction.TransactionDescription;
+import io.gofka.dashboard.report.ReportedTransactions;
+import io.gofka.dashboard.report.ReportedTransactions.Coordinator;
+import io.gofka.dashboard.report.ReportedTransactions.Part;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.FindOpenTransactions.Open;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 
-/**
- * The section {@code transactions} of a broker's report. Times are milliseconds since 1970.
- *
- * <ul>
- *   <li>{@code partitions: {"topic-0 7": {topic, partition, producer, epoch, first, held, began,
- *       wrote}}}: the oldest open transactions in the partitions that it leads
- *   <li>{@code coordinator}, missing while it loads: {@code {count, open: {id: {state, producer,
- *       epoch, timeout, began, client, count, partitions: ["topic-0"]}}, cutAt, ended: [{id,
- *       outcome, partitions, began, at}]}}. {@code open} has the oldest ones; {@code cutAt} is the
- *       begin of the first one that is left out.
- * </ul>
- */
+/** Makes the section {@code transactions} from what the coordinator and the log shards know. */
 final class TransactionReport {
-  static final String SECTION = "transactions";
   static final int MOST_IN_PARTITIONS = 500;
   static final int MOST_OPEN = 200;
   static final int MOST_PARTITIONS = 100;
@@ -33,72 +24,68 @@ final class TransactionReport {
 
   private TransactionReport() {}
 
-  static JsonObject section(Optional<Measures> coordinator, List<Found> shards) {
-    JsonObject partitions = new JsonObject();
+  static ReportedTransactions section(Optional<Measures> coordinator, List<Found> shards) {
+    Map<String, Part> partitions = new LinkedHashMap<>();
     shards.stream()
         .flatMap(shard -> shard.oldest().stream())
         .sorted(Comparator.comparingLong(Open::beganTimestampMs))
         .limit(MOST_IN_PARTITIONS)
-        .forEach(open -> partitions.put(open.partition() + " " + open.producerId(), write(open)));
-    JsonObject section = new JsonObject().put("partitions", partitions);
-    coordinator.ifPresent(measures -> section.put("coordinator", write(measures)));
-    return section;
+        .forEach(open -> partitions.put(open.partition() + " " + open.producerId(), part(open)));
+    return new ReportedTransactions(partitions, coordinator.map(TransactionReport::coordinator));
   }
 
-  private static JsonObject write(Open open) {
-    return new JsonObject()
-        .put("topic", open.partition().topic())
-        .put("partition", open.partition().partition())
-        .put("producer", open.producerId())
-        .put("epoch", (int) open.epoch())
-        .put("first", open.firstOffset())
-        .put("held", open.heldBack())
-        .put("began", open.beganTimestampMs())
-        .put("wrote", open.lastAppendTimestampMs());
+  private static Part part(Open open) {
+    return new Part(
+        open.partition().topic(),
+        open.partition().partition(),
+        open.producerId(),
+        open.epoch(),
+        open.firstOffset(),
+        open.heldBack(),
+        open.beganTimestampMs(),
+        open.lastAppendTimestampMs());
   }
 
-  private static JsonObject write(Measures measures) {
+  private static Coordinator coordinator(Measures measures) {
     List<TransactionDescription> oldestFirst =
         measures.open().stream()
             .sorted(Comparator.comparingLong(TransactionDescription::startTimestampMs))
             .toList();
-    JsonObject open = new JsonObject();
+    Map<String, ReportedTransactions.Open> open = new LinkedHashMap<>();
     oldestFirst.stream()
         .limit(MOST_OPEN)
-        .forEach(each -> open.put(each.transactionalId(), write(each)));
-    JsonArray ended = new JsonArray();
-    measures.ended().stream()
-        .skip(Math.max(0, measures.ended().size() - MOST_ENDED))
-        .forEach(each -> ended.add(write(each)));
-    JsonObject written =
-        new JsonObject().put("count", oldestFirst.size()).put("open", open).put("ended", ended);
-    return oldestFirst.size() > MOST_OPEN
-        ? written.put("cutAt", oldestFirst.get(MOST_OPEN).startTimestampMs())
-        : written;
+        .forEach(each -> open.put(each.transactionalId(), coordinated(each)));
+    return new Coordinator(
+        oldestFirst.size(),
+        open,
+        measures.ended().stream()
+            .skip(Math.max(0, measures.ended().size() - MOST_ENDED))
+            .map(TransactionReport::ended)
+            .toList(),
+        oldestFirst.stream()
+            .skip(MOST_OPEN)
+            .findFirst()
+            .map(TransactionDescription::startTimestampMs));
   }
 
-  private static JsonObject write(TransactionDescription open) {
-    JsonArray partitions = new JsonArray();
-    open.partitions().stream()
-        .limit(MOST_PARTITIONS)
-        .forEach(one -> partitions.add(one.toString()));
-    return new JsonObject()
-        .put("state", open.state().toString())
-        .put("producer", open.producer().producerId())
-        .put("epoch", (int) open.producer().epoch())
-        .put("timeout", open.timeoutMs())
-        .put("began", open.startTimestampMs())
-        .put("client", open.client())
-        .put("count", open.partitions().size())
-        .put("partitions", partitions);
+  private static ReportedTransactions.Open coordinated(TransactionDescription open) {
+    return new ReportedTransactions.Open(
+        open.state().toString(),
+        open.producer().producerId(),
+        open.producer().epoch(),
+        open.timeoutMs(),
+        open.startTimestampMs(),
+        open.client(),
+        open.partitions().size(),
+        open.partitions().stream().limit(MOST_PARTITIONS).map(Object::toString).toList());
   }
 
-  private static JsonObject write(Ended ended) {
-    return new JsonObject()
-        .put("id", ended.transactionalId())
-        .put("outcome", ended.outcome().name().toLowerCase(Locale.ROOT))
-        .put("partitions", ended.numPartitions())
-        .put("began", ended.startTimestampMs())
-        .put("at", ended.endTimestampMs());
+  private static ReportedTransactions.Ended ended(Ended ended) {
+    return new ReportedTransactions.Ended(
+        ended.transactionalId(),
+        ended.outcome().name().toLowerCase(Locale.ROOT),
+        ended.numPartitions(),
+        ended.startTimestampMs(),
+        ended.endTimestampMs());
   }
 }

@@ -6,6 +6,7 @@ import io.gofka.dashboard.area.figures.ShardsShell;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.dashboard.report.ReportedTransactions;
 import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.platform.bus.Bus;
@@ -14,8 +15,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /** Reads this node's {@link TransactionReport}. */
-final class TransactionSource implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>(TransactionReport.SECTION) {};
+final class TransactionSource implements ReportSource<ReportedTransactions> {
   private final Bus bus;
   private final ShardsShell shards;
 
@@ -25,8 +25,8 @@ final class TransactionSource implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<ReportedTransactions> section() {
+    return ReportedTransactions.SECTION;
   }
 
   @Override
@@ -35,7 +35,7 @@ final class TransactionSource implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<ReportedTransactions> read(JsonObject interest) {
     FindOpenTransactions question = new FindOpenTransactions(TransactionReport.MOST_IN_PARTITIONS);
     return bus.request(TransactionAddresses.TRANSACTION_MEASURE, new MeasureTransactions())
         .map(Optional::of)

@@ -5,9 +5,10 @@ import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.transaction.OpenTransactions.Picture;
 import io.gofka.dashboard.area.transaction.ShownTransaction.Coordinated;
-import io.gofka.dashboard.area.transaction.ShownTransaction.Part;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.ReportedTransactions.Part;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -72,7 +73,7 @@ final class TransactionsView implements View {
         .put("order", order)
         .put("rows", rows)
         .put("details", details)
-        .put("ended", new JsonArray(picture.ended()));
+        .put("ended", RecordJson.list(picture.ended()));
   }
 
   private static JsonObject row(ShownTransaction open, long nowMs) {
@@ -104,8 +105,8 @@ final class TransactionsView implements View {
     for (Part part : shown) {
       parts.add(
           new JsonObject()
-              .put("topic", part.partition().topic())
-              .put("partition", part.partition().partition())
+              .put("topic", part.topic())
+              .put("partition", part.partition())
               .put("first", Long.toString(part.firstOffset()))
               .put("held", part.heldBack())
               .put("began", part.beganMs()));
@@ -126,7 +127,7 @@ final class TransactionsView implements View {
   private static Optional<String> standing(GroupLag group, List<Part> parts) {
     boolean reads = false;
     for (Part part : parts) {
-      PartitionLag position = group.partitions().get(part.partition());
+      PartitionLag position = group.partitions().get(part.topicPartition());
       if (position != null && position.offset() > part.firstOffset()) {
         return Optional.of("passed");
       }

@@ -35,7 +35,7 @@ class ElectionsTest {
     assertEquals(
         "[3 , 2 Controller 1 did not answer., 1 The cluster started.]",
         Elections.of(cluster.nodes.values()).stream()
-            .map(one -> one.getLong("term") + " " + one.getString("why"))
+            .map(one -> one.term() + " " + one.why())
             .toList()
             .toString());
   }
@@ -48,7 +48,7 @@ class ElectionsTest {
     }
     controller(1, many);
     assertEquals(Elections.MOST, Elections.of(cluster.nodes.values()).size());
-    assertEquals(49, Elections.of(cluster.nodes.values()).get(0).getLong("term"));
+    assertEquals(49, Elections.of(cluster.nodes.values()).get(0).term());
   }
 
   @Test

@@ -11,6 +11,8 @@ import io.gofka.coordinator.transaction.TransactionState;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.area.group.GroupWorld;
 import io.gofka.dashboard.cluster.ClusterEvent;
+import io.gofka.dashboard.cluster.RecordJson;
+import io.gofka.dashboard.report.ReportedTransactions;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.metadata.image.TopicImage;
@@ -50,9 +52,9 @@ class TransactionsViewTest {
   }
 
   private void report(Optional<Measures> coordinator, Open... written) {
-    JsonObject section =
+    ReportedTransactions section =
         TransactionReport.section(coordinator, List.of(new Found(List.of(written), 0, 0)));
-    world.section(TransactionReport.SECTION, new JsonObject(section.encode()));
+    world.section("transactions", new JsonObject(RecordJson.of(section).encode()));
   }
 
   /** Key, state and held back records of each row. */

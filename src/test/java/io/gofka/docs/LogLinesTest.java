@@ -9,14 +9,19 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Holds the log lines in docs/monitoring.md against the code that writes them. */
+/** Holds the log lines and messages that the pages quote against the code that writes them. */
 class LogLinesTest {
-  private static final Path PAGE = Path.of("docs/monitoring.md");
+  /** Code in a cell, after its level if it is a log line. */
+  private static final Pattern QUOTATION = Pattern.compile("(?:(INFO|WARN|ERROR) )?`([^`]+)`");
+
+  private static final Pattern COMMENT = Pattern.compile("(?m)^ *(?:/\\*|\\*|//).*$");
 
   /** Between the parts of a text that goes over several lines of code. */
   private static final Pattern JOINT = Pattern.compile("\"\\s*\\+\\s*\"");
@@ -24,19 +29,55 @@ class LogLinesTest {
   private static final Pattern LEVEL =
       Pattern.compile("\\b(?:LOG|log)\\.(trace|debug|info|warn|error)\\(");
 
+  private static List<String> sources;
+
+  @BeforeAll
+  static void readSources() throws IOException {
+    sources = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
+        String code = COMMENT.matcher(Files.readString(file)).replaceAll("");
+        sources.add(JOINT.matcher(code).replaceAll(""));
+      }
+    }
+  }
+
   @Test
-  void everyLineOfThePageIsWrittenWithItsLevel() throws IOException {
-    List<List<String>> rows = MarkdownTable.rows(Files.readString(PAGE), "Line contains");
-    assertTrue(rows.size() > 10, "only " + rows.size());
-    List<String> sources = sources();
+  void everyLineOfMonitoringIsWrittenWithItsLevel() throws IOException {
     List<String> wrong = new ArrayList<>();
-    for (List<String> row : rows) {
+    for (List<String> row : rows("docs/monitoring.md", "Line contains")) {
       String line = row.get(0).replace("`", "");
       if (sources.stream().noneMatch(source -> writes(source, line, row.get(1)))) {
         wrong.add(row.get(1) + " " + line);
       }
     }
     assertEquals(List.of(), wrong);
+  }
+
+  @Test
+  void everySymptomOfTroubleshootingIsQuotedFromTheCode() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    for (List<String> row : rows("docs/troubleshooting.md", "Symptom")) {
+      for (MatchResult quoted : QUOTATION.matcher(row.get(0)).results().toList()) {
+        if (sources.stream().noneMatch(source -> has(source, quoted))) {
+          wrong.add(quoted.group());
+        }
+      }
+    }
+    assertEquals(List.of(), wrong);
+  }
+
+  private static List<List<String>> rows(String page, String firstHeading) throws IOException {
+    List<List<String>> rows = MarkdownTable.rows(Files.readString(Path.of(page)), firstHeading);
+    assertTrue(rows.size() > 10, "only " + rows.size());
+    return rows;
+  }
+
+  /** Whether a class has all parts of a quotation, between which "…" stands for values. */
+  private static boolean has(String source, MatchResult quoted) {
+    String level = quoted.group(1);
+    return Stream.of(quoted.group(2).split("…"))
+        .allMatch(part -> level == null ? source.contains(part) : writes(source, part, level));
   }
 
   /** Whether a class logs this text at this level, or only composes it for one that logs it. */
@@ -52,15 +93,5 @@ class LogLinesTest {
       }
     }
     return false;
-  }
-
-  private static List<String> sources() throws IOException {
-    List<String> sources = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
-      for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-        sources.add(JOINT.matcher(Files.readString(file)).replaceAll(""));
-      }
-    }
-    return sources;
   }
 }

@@ -10,11 +10,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -118,19 +116,20 @@ class JarsIT {
   }
 
   private static Path plainJar() {
-    return only("gofka-*[0-9T].jar");
+    return artifact("");
   }
 
   private static Path testingJar() {
-    return only("gofka-*-testing.jar");
+    return artifact("-testing");
   }
 
-  private static Path only(String glob) {
-    try (DirectoryStream<Path> found =
-        Files.newDirectoryStream(FAT_JAR.toAbsolutePath().getParent(), glob)) {
-      Iterator<Path> jars = found.iterator();
-      assertTrue(jars.hasNext(), () -> "no " + glob + ": mvn -B -Dmaven.test.skip verify");
-      return jars.next();
+  /** By the version of this build, since the folder may still have the jars of another one. */
+  private static Path artifact(String classifier) {
+    try (var fat = new JarFile(FAT_JAR.toFile())) {
+      String version = fat.getManifest().getMainAttributes().getValue("Implementation-Version");
+      Path jar = FAT_JAR.toAbsolutePath().resolveSibling("gofka-" + version + classifier + ".jar");
+      assertTrue(Files.exists(jar), () -> "no " + jar + ": mvn -B -Dmaven.test.skip verify");
+      return jar;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -6,6 +6,7 @@ import io.gofka.chaos.story.Moment.Partitions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -46,9 +47,9 @@ final class MomentReader {
       if (node.lost().isPresent()) {
         continue; // Its last report is no news.
       }
-      JsonObject traffic = node.section("traffic");
-      stored += traffic.getDouble("recordsIn", 0.0) * seconds;
-      double slowest = traffic.getDouble("produceP99", 0.0);
+      ReportedTraffic traffic = node.section(ReportedTraffic.SECTION);
+      stored += traffic.recordsIn().orElse(0.0) * seconds;
+      double slowest = traffic.produceP99().orElse(0.0);
       if (slowest > 0) {
         p99 = OptionalDouble.of(Math.max(slowest, p99.orElse(0)));
       }

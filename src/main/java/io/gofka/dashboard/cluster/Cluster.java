@@ -36,7 +36,7 @@ public interface Cluster {
    *
    * @param details passed to {@link ReportSource#read}; those of several callers are merged
    */
-  AutoCloseable interest(String section, JsonObject details);
+  AutoCloseable interest(Section<?> section, JsonObject details);
 
   /** Keeps the reports of all nodes coming as if somebody looked, until {@code close} is called. */
   default AutoCloseable watch() {

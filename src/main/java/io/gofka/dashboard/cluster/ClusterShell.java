@@ -353,9 +353,9 @@ public final class ClusterShell implements Cluster {
   }
 
   @Override
-  public AutoCloseable interest(String section, JsonObject details) {
+  public AutoCloseable interest(Section<?> section, JsonObject details) {
     Object caller = new Object();
-    interests.put(caller, new JsonObject().put(section, details.copy()));
+    interests.put(caller, new JsonObject().put(section.name(), details.copy()));
     refreshOwn();
     return () -> {
       interests.remove(caller);

@@ -34,6 +34,11 @@ public record NodeState(
     return lost.filter(ReportLinks.OLD_RELEASE::equals).isPresent();
   }
 
+  /** Empty when the node has not sent the section. */
+  public <T> Optional<T> find(Section<T> section) {
+    return report.has(section) ? Optional.of(report.section(section)) : Optional.empty();
+  }
+
   /** See {@link Report#section}. */
   public <T> T section(Section<T> section) {
     return report.section(section);

@@ -245,7 +245,7 @@ class ClusterShellTest {
         on(
             () ->
                 Future.succeededFuture(
-                    one.shell.interest("count", new JsonObject().put("more", true))));
+                    one.shell.interest(COUNT, new JsonObject().put("more", true))));
     await(() -> two.interest.getBoolean("more", false) && one.interest.getBoolean("more", false));
     wanted.close();
     await(() -> two.interest.isEmpty() && one.interest.isEmpty());

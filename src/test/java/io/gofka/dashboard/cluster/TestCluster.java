@@ -84,9 +84,9 @@ public final class TestCluster implements Cluster {
   }
 
   @Override
-  public AutoCloseable interest(String section, JsonObject details) {
-    interests.put(section, details);
-    return () -> interests.remove(section);
+  public AutoCloseable interest(Section<?> section, JsonObject details) {
+    interests.put(section.name(), details);
+    return () -> interests.remove(section.name());
   }
 
   @Override

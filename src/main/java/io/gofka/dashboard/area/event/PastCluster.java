@@ -7,6 +7,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.Report;
+import io.gofka.dashboard.cluster.Section;
 import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -87,7 +88,7 @@ final class PastCluster implements Cluster {
   public void eachSecond(Runnable action) {}
 
   @Override
-  public AutoCloseable interest(String section, JsonObject details) {
+  public AutoCloseable interest(Section<?> section, JsonObject details) {
     return () -> {};
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.event;
 
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
@@ -48,7 +49,7 @@ final class Picture {
     double records = 0;
     for (NodeState node : nodes) {
       if (node.lost().isEmpty()) {
-        records += node.section("traffic").getDouble("recordsIn", 0.0);
+        records += node.section(ReportedTraffic.SECTION).recordsIn().orElse(0.0);
       }
     }
     return Math.round(records);

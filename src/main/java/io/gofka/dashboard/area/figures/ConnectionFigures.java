@@ -1,10 +1,11 @@
 package io.gofka.dashboard.area.figures;
 
 import io.gofka.broker.network.MeasureTraffic.Connected;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedConnection;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -41,7 +42,7 @@ final class ConnectionFigures {
    * @param most connections to list, the busiest first and then the newest
    * @param nowMs monotonic
    */
-  JsonObject measured(List<Connected> open, int most, long nowMs) {
+  Map<Long, ReportedConnection> measured(List<Connected> open, int most, long nowMs) {
     Map<Long, Rates> next = new HashMap<>();
     List<Busy> all = new ArrayList<>(open.size());
     for (Connected connection : open) {
@@ -54,25 +55,25 @@ final class ConnectionFigures {
               rates.out.next(connection.sentBytes(), nowMs)));
     }
     known = next;
-    JsonObject section = new JsonObject();
+    Map<Long, ReportedConnection> section = new LinkedHashMap<>();
     all.stream()
         .sorted(
             Comparator.comparingDouble(Busy::bytes)
                 .thenComparingLong(busy -> busy.connection().number())
                 .reversed())
         .limit(Math.max(0, Math.min(most, MOST)))
-        .forEach(busy -> section.put(Long.toString(busy.connection().number()), describe(busy)));
+        .forEach(busy -> section.put(busy.connection().number(), describe(busy)));
     return section;
   }
 
-  private static JsonObject describe(Busy busy) {
+  private static ReportedConnection describe(Busy busy) {
     Connected connection = busy.connection();
-    return new JsonObject()
-        .put("client", connection.clientId())
-        .put("software", connection.software())
-        .put("address", connection.address())
-        .put("since", connection.sinceMs())
-        .put("in", busy.in())
-        .put("out", busy.out());
+    return new ReportedConnection(
+        connection.clientId(),
+        connection.software(),
+        connection.address(),
+        connection.sinceMs(),
+        busy.in(),
+        busy.out());
   }
 }

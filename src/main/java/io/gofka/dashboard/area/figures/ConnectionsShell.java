@@ -8,15 +8,16 @@ import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedConnection;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Lists the busiest connections, if a viewer wants to know: the section {@code connections}. */
-final class ConnectionsShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("connections") {};
+final class ConnectionsShell implements ReportSource<Map<Long, ReportedConnection>> {
   private final Bus bus;
   private final NodePartsShell parts;
   private ConnectionFigures figures = new ConnectionFigures();
@@ -28,8 +29,8 @@ final class ConnectionsShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<Map<Long, ReportedConnection>> section() {
+    return ReportedConnection.SECTION;
   }
 
   @Override
@@ -38,10 +39,10 @@ final class ConnectionsShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<Long, ReportedConnection>> read(JsonObject interest) {
     if (interest.isEmpty()) {
       rest();
-      return Future.succeededFuture(new JsonObject());
+      return Future.succeededFuture(Map.of());
     }
     watching = true;
     ConnectionFigures current = figures;

@@ -2,6 +2,7 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedDisk;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureDirectories;
 import io.gofka.log.message.MeasureDirectories.Directory;
@@ -18,8 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /** Measures the log directories and their disks: the section {@code disks}. */
-final class DisksShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("disks") {};
+final class DisksShell implements ReportSource<Map<String, ReportedDisk>> {
   private static final long EVERY_MS = 5_000;
 
   private final Vertx vertx;
@@ -37,8 +37,8 @@ final class DisksShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<Map<String, ReportedDisk>> section() {
+    return ReportedDisk.SECTION;
   }
 
   @Override
@@ -47,7 +47,7 @@ final class DisksShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<String, ReportedDisk>> read(JsonObject interest) {
     return shards
         .ask(LogAddresses.LOG_MEASURE_DIRECTORIES, new MeasureDirectories())
         .map(DisksShell::byPath)
@@ -66,19 +66,19 @@ final class DisksShell implements ReportSource<JsonObject> {
   }
 
   /** Blocks, for as long as the disks need. */
-  private static JsonObject withDisks(Map<String, Use> used) {
-    JsonObject disks = new JsonObject();
-    used.forEach(
-        (path, use) -> {
-          JsonObject disk = new JsonObject().put("used", use.bytes()).put("offline", use.offline());
-          try {
-            FileStore store = Files.getFileStore(Path.of(path));
-            disk.put("size", store.getTotalSpace()).put("free", store.getUsableSpace());
-          } catch (IOException broken) {
-            disk.put("size", 0).put("free", 0);
-          }
-          disks.put(path, disk);
-        });
+  private static Map<String, ReportedDisk> withDisks(Map<String, Use> used) {
+    Map<String, ReportedDisk> disks = new TreeMap<>();
+    used.forEach((path, use) -> disks.put(path, withDisk(path, use)));
     return disks;
+  }
+
+  private static ReportedDisk withDisk(String path, Use use) {
+    try {
+      FileStore store = Files.getFileStore(Path.of(path));
+      return new ReportedDisk(
+          use.bytes(), use.offline(), store.getTotalSpace(), store.getUsableSpace());
+    } catch (IOException broken) {
+      return new ReportedDisk(use.bytes(), use.offline(), 0, 0);
+    }
   }
 }

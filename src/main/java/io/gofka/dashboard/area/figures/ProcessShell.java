@@ -3,22 +3,22 @@ package io.gofka.dashboard.area.figures;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedProcess;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /** Measures this process: the section {@code process}. */
-final class ProcessShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("process") {};
+final class ProcessShell implements ReportSource<ReportedProcess> {
   private static final double NANOS_PER_MS = 1e6;
 
   private long cpuNanos;
   private long measuredAtMs;
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<ReportedProcess> section() {
+    return ReportedProcess.SECTION;
   }
 
   @Override
@@ -27,18 +27,18 @@ final class ProcessShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<ReportedProcess> read(JsonObject interest) {
     Runtime memory = Runtime.getRuntime();
     String version = ProcessShell.class.getPackage().getImplementationVersion();
     return Future.succeededFuture(
-        new JsonObject()
-            .put("version", version == null ? "" : version)
-            .put("pid", ProcessHandle.current().pid())
-            .put("startedAt", ManagementFactory.getRuntimeMXBean().getStartTime())
-            .put("cpu", processorsInUse())
-            .put("heapUsed", memory.totalMemory() - memory.freeMemory())
-            .put("heapMax", memory.maxMemory())
-            .put("threads", ManagementFactory.getThreadMXBean().getThreadCount()));
+        new ReportedProcess(
+            version == null ? "" : version,
+            ProcessHandle.current().pid(),
+            ManagementFactory.getRuntimeMXBean().getStartTime(),
+            processorsInUse(),
+            memory.totalMemory() - memory.freeMemory(),
+            memory.maxMemory(),
+            ManagementFactory.getThreadMXBean().getThreadCount()));
   }
 
   /** Since the last call; at the first one, since the start of the process. */

@@ -3,7 +3,6 @@ package io.gofka.dashboard.area.figures;
 import io.gofka.log.message.WatchProducers.Counted;
 import io.gofka.log.message.WatchProducers.Writer;
 import io.gofka.log.message.WatchProducers.Written;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -28,7 +27,7 @@ final class ProducerFigures {
    * @param shards what was written since the last call
    * @param nowMs monotonic
    */
-  JsonObject measured(List<Counted> shards, long nowMs) {
+  Map<String, Map<String, Map<Integer, Double>>> measured(List<Counted> shards, long nowMs) {
     steps.add(new Step(nowMs, shards.stream().flatMap(shard -> shard.written().stream()).toList()));
     while (nowMs - steps.getFirst().atMs() > WINDOW_MS) {
       steps.remove();
@@ -41,20 +40,13 @@ final class ProducerFigures {
       }
     }
     long durationMs = Math.max(Rate.WINDOW_MS, nowMs - beganMs);
-    JsonObject topics = new JsonObject();
+    Map<String, Map<String, Map<Integer, Double>>> topics = new HashMap<>();
     records.forEach(
         (writer, count) ->
-            child(child(topics, writer.topic()), writer.clientId())
-                .put(Integer.toString(writer.partition()), Rate.of(count, durationMs)));
+            topics
+                .computeIfAbsent(writer.topic(), first -> new HashMap<>())
+                .computeIfAbsent(writer.clientId(), first -> new HashMap<>())
+                .put(writer.partition(), Rate.of(count, durationMs)));
     return topics;
-  }
-
-  private static JsonObject child(JsonObject parent, String name) {
-    JsonObject known = parent.getJsonObject(name);
-    if (known == null) {
-      known = new JsonObject();
-      parent.put(name, known);
-    }
-    return known;
   }
 }

@@ -3,15 +3,16 @@ package io.gofka.dashboard.area.figures;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedProducers;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.WatchProducers;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.Map;
 import java.util.Set;
 
 /** Who writes to the topics that viewers have opened: the section {@code producers}. */
-final class ProducersShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("producers") {};
+final class ProducersShell implements ReportSource<Map<String, Map<String, Map<Integer, Double>>>> {
   private final ShardsShell shards;
   private ProducerFigures figures = new ProducerFigures();
   private boolean watching;
@@ -21,8 +22,8 @@ final class ProducersShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<Map<String, Map<String, Map<Integer, Double>>>> section() {
+    return ReportedProducers.SECTION;
   }
 
   @Override
@@ -31,11 +32,11 @@ final class ProducersShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<String, Map<String, Map<Integer, Double>>>> read(JsonObject interest) {
     Set<String> topics = ShardsShell.topics(interest);
     if (topics.isEmpty()) {
       rest();
-      return Future.succeededFuture(new JsonObject());
+      return Future.succeededFuture(Map.of());
     }
     watching = true;
     ProducerFigures current = figures;

@@ -2,19 +2,22 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.broker.telemetry.ListPushed;
 import io.gofka.broker.telemetry.ListPushed.Client;
-import io.gofka.broker.telemetry.Series;
 import io.gofka.broker.telemetry.TelemetryAddresses;
 import io.gofka.common.Uuids;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedPush;
 import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The main figures that clients have pushed, if a viewer wants to know: section {@code pushed}. */
-final class PushedShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("pushed") {};
+final class PushedShell implements ReportSource<Map<String, ReportedPush>> {
   private static final int MOST_CLIENTS = 50;
   private static final long EVERY_MS = 1_000;
   private static final String STANDARD = "org.apache.kafka.";
@@ -26,8 +29,8 @@ final class PushedShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<Map<String, ReportedPush>> section() {
+    return ReportedPush.SECTION;
   }
 
   @Override
@@ -36,16 +39,16 @@ final class PushedShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<String, ReportedPush>> read(JsonObject interest) {
     return interest.isEmpty()
-        ? Future.succeededFuture(new JsonObject())
+        ? Future.succeededFuture(Map.of())
         : bus.request(TelemetryAddresses.TELEMETRY_LIST, new ListPushed())
             .map(pushed -> rows(pushed.clients(), interest.getInteger("most", MOST_CLIENTS)))
-            .otherwise(noBroker -> new JsonObject());
+            .otherwise(noBroker -> Map.of());
   }
 
-  static JsonObject rows(List<Client> clients, int most) {
-    JsonObject rows = new JsonObject();
+  static Map<String, ReportedPush> rows(List<Client> clients, int most) {
+    Map<String, ReportedPush> rows = new LinkedHashMap<>();
     clients.stream()
         .filter(client -> !client.series().isEmpty())
         .limit(Math.min(most, MOST_CLIENTS))
@@ -53,28 +56,26 @@ final class PushedShell implements ReportSource<JsonObject> {
     return rows;
   }
 
-  private static JsonObject row(Client client) {
-    JsonObject row =
-        new JsonObject()
-            .put("client", client.traits().clientId())
-            .put("address", client.traits().address())
-            .put("series", client.series().size());
-    for (Series series : client.series()) {
-      String name = series.name();
-      String column =
-          switch (name.startsWith(STANDARD) ? name.substring(STANDARD.length()) : "") {
-            case "producer.request.latency.avg",
-                "producer.node.request.latency.avg",
-                "consumer.fetch.manager.fetch.latency.avg" ->
-                "latencyMs";
-            case "producer.record.queue.time.avg" -> "queueMs";
-            case "consumer.fetch.manager.records.lag.max" -> "lag";
-            default -> "";
-          };
-      if (!column.isEmpty()) {
-        row.put(column, Math.max(row.getDouble(column, 0.0), Math.rint(series.value() * 10) / 10));
-      }
-    }
-    return row;
+  private static ReportedPush row(Client client) {
+    return new ReportedPush(
+        client.traits().clientId(),
+        client.traits().address(),
+        client.series().size(),
+        highest(
+            client,
+            "producer.request.latency.avg",
+            "producer.node.request.latency.avg",
+            "consumer.fetch.manager.fetch.latency.avg"),
+        highest(client, "producer.record.queue.time.avg"),
+        highest(client, "consumer.fetch.manager.records.lag.max"));
+  }
+
+  /** Of the series with these names; not negative, and with one decimal place. */
+  private static Optional<Double> highest(Client client, String... names) {
+    List<String> wanted = Stream.of(names).map(name -> STANDARD + name).toList();
+    return client.series().stream()
+        .filter(series -> wanted.contains(series.name()))
+        .map(series -> Math.max(0, Math.rint(series.value() * 10) / 10))
+        .reduce(Math::max);
   }
 }

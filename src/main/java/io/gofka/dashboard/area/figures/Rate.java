@@ -1,6 +1,6 @@
 package io.gofka.dashboard.area.figures;
 
-import io.vertx.core.json.JsonObject;
+import java.util.Optional;
 
 /**
  * How fast a counter grows per second. The rate changes about once a second, so that it neither
@@ -39,12 +39,10 @@ final class Rate {
     return perSecond;
   }
 
-  /** Writes the next rate into an object, unless it isn't known yet. */
-  void put(JsonObject target, String name, long now, long nowMs) {
+  /** As {@link #next}, but empty before the rate is known. */
+  Optional<Double> nextIfKnown(long now, long nowMs) {
     double rate = next(now, nowMs);
-    if (known) {
-      target.put(name, rate);
-    }
+    return known ? Optional.of(rate) : Optional.empty();
   }
 
   /** Rounded to one decimal. */

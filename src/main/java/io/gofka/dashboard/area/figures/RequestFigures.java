@@ -2,9 +2,10 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.broker.network.Latencies;
 import io.gofka.broker.network.MeasureTraffic.Requests;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedRequests;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /** Rates and latencies of one kind of request, over time. */
 final class RequestFigures {
@@ -40,25 +41,15 @@ final class RequestFigures {
     }
   }
 
-  /** The latencies of the last seconds. */
-  private Latencies latencies() {
-    return window.getLast().latencies().since(window.getFirst().latencies());
-  }
-
-  double medianMs() {
-    return latencies().withinMs(MEDIAN);
-  }
-
-  double nearlyAllMs() {
-    return latencies().withinMs(NEARLY_ALL);
-  }
-
-  /** Times are missing when there was no request lately. */
-  JsonObject describe() {
-    JsonObject described = new JsonObject().put("rate", perSecond).put("errors", errorsPerSecond);
-    if (latencies().count() > 0) {
-      described.put("p50", medianMs()).put("p99", nearlyAllMs());
-    }
-    return described;
+  /** The times are those of the last seconds, and empty when there was no request in them. */
+  ReportedRequests describe() {
+    Optional<Latencies> lately =
+        Optional.of(window.getLast().latencies().since(window.getFirst().latencies()))
+            .filter(latencies -> latencies.count() > 0);
+    return new ReportedRequests(
+        perSecond,
+        errorsPerSecond,
+        lately.map(latencies -> latencies.withinMs(MEDIAN)),
+        lately.map(latencies -> latencies.withinMs(NEARLY_ALL)));
   }
 }

@@ -2,22 +2,25 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedSample;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.SampleRecords;
 import io.gofka.log.message.SampleRecords.Sample;
 import io.gofka.log.message.SampleRecords.Samples;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Some of the records just appended to the topics that viewers follow: {@code samples}. Each is in
  * two reports, so that a viewer who looks a little late misses none.
  */
-final class SamplesShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> SECTION = new Section<>("samples") {};
+final class SamplesShell implements ReportSource<Map<String, Map<Integer, List<ReportedSample>>>> {
   private final ShardsShell shards;
   private List<Sample> last = List.of();
   private boolean watching;
@@ -27,50 +30,34 @@ final class SamplesShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<Map<String, Map<Integer, List<ReportedSample>>>> section() {
+    return ReportedSample.SECTION;
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<Map<String, Map<Integer, List<ReportedSample>>>> read(JsonObject interest) {
     Set<String> topics = ShardsShell.topics(interest);
     if (topics.isEmpty()) {
       rest();
-      return Future.succeededFuture(new JsonObject());
+      return Future.succeededFuture(Map.of());
     }
     watching = true;
     return shards.ask(LogAddresses.LOG_SAMPLE_RECORDS, new SampleRecords(topics)).map(this::report);
   }
 
-  private JsonObject report(List<Samples> shards) {
+  private Map<String, Map<Integer, List<ReportedSample>>> report(List<Samples> shards) {
     List<Sample> taken = shards.stream().flatMap(shard -> shard.records().stream()).toList();
-    JsonObject topics = new JsonObject();
-    last.forEach(sample -> add(topics, sample));
-    taken.forEach(sample -> add(topics, sample));
+    Map<String, Map<Integer, List<ReportedSample>>> topics = new HashMap<>();
+    for (Sample sample : Stream.concat(last.stream(), taken.stream()).toList()) {
+      topics
+          .computeIfAbsent(sample.topic(), first -> new HashMap<>())
+          .computeIfAbsent(sample.partition(), first -> new ArrayList<>())
+          .add(
+              new ReportedSample(
+                  sample.offset(), sample.appendedAtMs(), sample.clientId(), sample.key()));
+    }
     last = taken;
     return topics;
-  }
-
-  private static void add(JsonObject topics, Sample sample) {
-    if (!topics.containsKey(sample.topic())) {
-      topics.put(sample.topic(), new JsonObject());
-    }
-    JsonObject partitions = topics.getJsonObject(sample.topic());
-    String partition = Integer.toString(sample.partition());
-    if (!partitions.containsKey(partition)) {
-      partitions.put(partition, new JsonArray());
-    }
-    partitions.getJsonArray(partition).add(describe(sample));
-  }
-
-  private static JsonObject describe(Sample sample) {
-    JsonObject described =
-        new JsonObject()
-            .put("offset", sample.offset())
-            .put("at", sample.appendedAtMs())
-            .put("client", sample.clientId());
-    sample.key().ifPresent(key -> described.put("key", key));
-    return described;
   }
 
   @Override

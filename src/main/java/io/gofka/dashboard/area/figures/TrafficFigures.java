@@ -2,10 +2,12 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
+import io.gofka.dashboard.report.ReportedRequests;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.log.message.CountAppends.Appended;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** The sections {@code traffic} and {@code requests}, from the counters of all event loops. */
@@ -23,7 +25,7 @@ final class TrafficFigures {
    *
    * @param nowMs monotonic
    */
-  JsonObject measured(List<Traffic> loops, List<Appended> shards, long nowMs) {
+  ReportedTraffic measured(List<Traffic> loops, List<Appended> shards, long nowMs) {
     Map<String, Requests> sums = new TreeMap<>();
     for (Traffic loop : loops) {
       loop.requests().forEach(each -> sums.merge(each.api(), each, TrafficFigures::plus));
@@ -38,16 +40,15 @@ final class TrafficFigures {
             .mapToLong(api -> sums.get(api).sentBytes())
             .sum();
     long appended = shards.stream().mapToLong(Appended::records).sum();
-    JsonObject traffic =
-        new JsonObject().put("connections", loops.stream().mapToInt(Traffic::open).sum());
-    in.put(traffic, "in", received, nowMs);
-    out.put(traffic, "out", sent, nowMs);
-    records.put(traffic, "recordsIn", appended, nowMs);
-    RequestFigures produce = byApi.get(PRODUCE);
-    if (produce != null && produce.describe().containsKey("p99")) {
-      traffic.put("produceP50", produce.medianMs()).put("produceP99", produce.nearlyAllMs());
-    }
-    return traffic;
+    Optional<ReportedRequests> produce =
+        Optional.ofNullable(byApi.get(PRODUCE)).map(RequestFigures::describe);
+    return new ReportedTraffic(
+        loops.stream().mapToInt(Traffic::open).sum(),
+        in.nextIfKnown(received, nowMs),
+        out.nextIfKnown(sent, nowMs),
+        records.nextIfKnown(appended, nowMs),
+        produce.flatMap(ReportedRequests::p50),
+        produce.flatMap(ReportedRequests::p99));
   }
 
   private static Requests plus(Requests one, Requests other) {
@@ -61,8 +62,8 @@ final class TrafficFigures {
   }
 
   /** The section {@code requests}, as of the last measurement. */
-  JsonObject requests() {
-    JsonObject requests = new JsonObject();
+  Map<String, ReportedRequests> requests() {
+    Map<String, ReportedRequests> requests = new TreeMap<>();
     byApi.forEach((api, figures) -> requests.put(api, figures.describe()));
     return requests;
   }

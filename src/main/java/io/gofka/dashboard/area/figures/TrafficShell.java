@@ -8,6 +8,8 @@ import io.gofka.broker.network.NetworkAddresses.NodeParts;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.dashboard.report.ReportedRequests;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.log.message.CountAppends;
 import io.gofka.log.message.CountAppends.Appended;
 import io.gofka.log.message.LogAddresses;
@@ -16,11 +18,10 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** Measures what clients send and fetch: the section {@code traffic}. */
-final class TrafficShell implements ReportSource<JsonObject> {
-  static final Section<JsonObject> REQUESTS = new Section<>("requests") {};
-  static final Section<JsonObject> SECTION = new Section<>("traffic") {};
+final class TrafficShell implements ReportSource<ReportedTraffic> {
   private final Bus bus;
   private final NodePartsShell parts;
   private final ShardsShell shards;
@@ -33,16 +34,16 @@ final class TrafficShell implements ReportSource<JsonObject> {
   }
 
   @Override
-  public Section<JsonObject> section() {
-    return SECTION;
+  public Section<ReportedTraffic> section() {
+    return ReportedTraffic.SECTION;
   }
 
   @Override
-  public Future<JsonObject> read(JsonObject interest) {
+  public Future<ReportedTraffic> read(JsonObject interest) {
     return parts.get().compose(this::measure);
   }
 
-  private Future<JsonObject> measure(NodeParts known) {
+  private Future<ReportedTraffic> measure(NodeParts known) {
     List<Future<Traffic>> loops = ask(known, Latency.MEASURE);
     Future<List<Appended>> appended =
         shards.ask(LogAddresses.LOG_COUNT_APPENDS, new CountAppends());
@@ -72,11 +73,11 @@ final class TrafficShell implements ReportSource<JsonObject> {
   }
 
   /** The section {@code requests}, which comes from the same measurements. */
-  ReportSource<JsonObject> requests() {
-    return new ReportSource<JsonObject>() {
+  ReportSource<Map<String, ReportedRequests>> requests() {
+    return new ReportSource<>() {
       @Override
-      public Section<JsonObject> section() {
-        return REQUESTS;
+      public Section<Map<String, ReportedRequests>> section() {
+        return ReportedRequests.SECTION;
       }
 
       @Override
@@ -85,7 +86,7 @@ final class TrafficShell implements ReportSource<JsonObject> {
       }
 
       @Override
-      public Future<JsonObject> read(JsonObject interest) {
+      public Future<Map<String, ReportedRequests>> read(JsonObject interest) {
         return Future.succeededFuture(figures.requests());
       }
     };

@@ -4,6 +4,7 @@ import io.gofka.dashboard.area.group.GroupFigures;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedProducers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -57,22 +58,7 @@ final class FlowClients {
    * {@code {order: [client], more, of: {client: {rate, lanes: {partition: rate}, state, why}}}}.
    */
   JsonObject writers(List<Integer> lanes) {
-    Map<String, Map<Integer, Double>> rates = new TreeMap<>();
-    for (NodeState node : cluster.nodes().values()) {
-      node.section("producers")
-          .getJsonObject(topic, new JsonObject())
-          .forEach(
-              client ->
-                  ((JsonObject) client.getValue())
-                      .forEach(
-                          partition ->
-                              rates
-                                  .computeIfAbsent(client.getKey(), first -> new TreeMap<>())
-                                  .merge(
-                                      Integer.parseInt(partition.getKey()),
-                                      ((Number) partition.getValue()).doubleValue(),
-                                      Double::sum)));
-    }
+    Map<String, Map<Integer, Double>> rates = ReportedProducers.of(cluster, topic);
     Map<String, JsonObject> demo = demo("producers");
     demo.keySet().forEach(id -> rates.computeIfAbsent(id, first -> new TreeMap<>()));
     Comparator<String> busiest = Comparator.comparingDouble(client -> -sum(rates.get(client)));

@@ -1,11 +1,12 @@
 package io.gofka.dashboard.area.flow;
 
-import io.vertx.core.json.JsonArray;
+import io.gofka.dashboard.report.ReportedSample;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -34,27 +35,22 @@ final class FlowSamples {
     this.withKeys = withKeys;
   }
 
-  /**
-   * A leader has reported some records of a partition; the same report may come again.
-   *
-   * @param reported as in the section {@code samples}
-   */
-  void add(int partition, JsonArray reported, long nowMs) {
+  /** A leader has reported some records of a partition; the same report may come again. */
+  void add(int partition, List<ReportedSample> reported, long nowMs) {
     forget(nowMs);
-    for (Object one : reported) {
-      JsonObject record = (JsonObject) one;
-      long offset = record.getLong("offset");
-      Edge edge = new Edge(record.getString("client", ""), partition);
+    for (ReportedSample record : reported) {
+      long offset = record.offset();
+      Edge edge = new Edge(record.client(), partition);
       // By a clock that is ahead, the record would come from the future.
-      long atMs = Math.min(nowMs, record.getLong("at"));
+      long atMs = Math.min(nowMs, record.at());
       if (atMs <= nowMs - KEPT_MS
           || known(partition).contains(offset)
           || counts.getOrDefault(edge, 0) >= MAX_PER_SECOND) {
         continue;
       }
       JsonObject shown = new JsonObject().put("at", atMs).put("client", edge.client);
-      if (withKeys && record.containsKey("key")) {
-        shown.put("key", record.getString("key"));
+      if (withKeys) {
+        record.key().ifPresent(key -> shown.put("key", key));
       }
       known(partition).add(offset);
       counts.merge(edge, 1, Integer::sum);

@@ -11,6 +11,8 @@ import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.LeaderReports.LogState;
+import io.gofka.dashboard.report.ReportedProducers;
+import io.gofka.dashboard.report.ReportedSample;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonArray;
@@ -112,7 +114,9 @@ final class FlowView implements View {
             new Followed(
                 topic,
                 new FlowClients(cluster, topic),
-                List.of(cluster.interest("producers", only), cluster.interest("samples", only))));
+                List.of(
+                    cluster.interest(ReportedProducers.SECTION, only),
+                    cluster.interest(ReportedSample.SECTION, only))));
   }
 
   private void show(TopicImage topic, LeaderReports leaders, JsonObject shown) {
@@ -209,12 +213,10 @@ final class FlowView implements View {
 
   private void takeSamples(String topic, List<Integer> chosen, long nowMs) {
     for (NodeState node : cluster.nodes().values()) {
-      JsonObject reported = node.section("samples").getJsonObject(topic, new JsonObject());
-      for (Map.Entry<String, Object> partition : reported) {
-        int number = Integer.parseInt(partition.getKey());
-        if (chosen.contains(number)) {
-          samples.add(number, (JsonArray) partition.getValue(), nowMs);
-        }
+      Map<Integer, List<ReportedSample>> reported =
+          node.section(ReportedSample.SECTION).getOrDefault(topic, Map.of());
+      for (int partition : chosen) {
+        samples.add(partition, reported.getOrDefault(partition, List.of()), nowMs);
       }
     }
   }

@@ -47,8 +47,7 @@ final class GroupView implements View {
     this.reports = new FirstReports(cluster.nowMs());
     this.interest =
         cluster.interest(
-            ReportedGroup.SECTION.name(),
-            new JsonObject().put("names", new JsonObject().put(name, true)));
+            ReportedGroup.SECTION, new JsonObject().put("names", new JsonObject().put(name, true)));
   }
 
   @Override

@@ -75,7 +75,7 @@ public record Members(
           all.recovering.add(name);
         }
       }
-      if (node.roles().contains(Role.CONTROLLER) || node.report().has(ReportedRaft.SECTION)) {
+      if (node.roles().contains(Role.CONTROLLER) || node.find(ReportedRaft.SECTION).isPresent()) {
         Member controller =
             new Member(
                 node,

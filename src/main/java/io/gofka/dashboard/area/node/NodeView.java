@@ -4,7 +4,13 @@ import io.gofka.dashboard.area.node.Members.Member;
 import io.gofka.dashboard.area.node.Placement.Copies;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.ReportedConnection;
+import io.gofka.dashboard.report.ReportedDisk;
+import io.gofka.dashboard.report.ReportedProcess;
+import io.gofka.dashboard.report.ReportedPush;
+import io.gofka.dashboard.report.ReportedRequests;
 import io.gofka.metadata.image.BrokerImage;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -32,9 +38,11 @@ final class NodeView implements View {
     this.onPurpose = onPurpose;
     this.nodeId = nodeId;
     this.placements = new CurrentPlacement(cluster);
-    this.interest = cluster.interest("connections", new JsonObject().put("most", MOST_CONNECTIONS));
+    this.interest =
+        cluster.interest(
+            ReportedConnection.SECTION, new JsonObject().put("most", MOST_CONNECTIONS));
     this.interestInPushed =
-        cluster.interest("pushed", new JsonObject().put("most", MOST_CONNECTIONS));
+        cluster.interest(ReportedPush.SECTION, new JsonObject().put("most", MOST_CONNECTIONS));
   }
 
   @Override
@@ -61,7 +69,7 @@ final class NodeView implements View {
             .put("known", true)
             .put("partitionsLed", copies.leads())
             .put("partitionsFollowed", copies.follows() + copies.behind())
-            .put("disks", node.section("disks"))
+            .put("disks", RecordJson.of(node.section(ReportedDisk.SECTION)))
             .put("leads", quorum.leader().equals(Optional.of(nodeId)))
             .put("term", quorum.term());
     placement.image().broker(node.id()).map(BrokerImage::endpoints).stream()
@@ -70,11 +78,14 @@ final class NodeView implements View {
         .ifPresent(
             endpoint -> shown.put("address", endpoint.host().orElse("") + ":" + endpoint.port()));
     node.address().ifPresent(address -> shown.put("peers", address.toString()));
-    NodeFigures.copy(node.section("process"), shown, "version", "pid");
+    Optional<ReportedProcess> process = node.find(ReportedProcess.SECTION);
+    process.ifPresent(known -> shown.put("version", known.version()).put("pid", known.pid()));
     if (node.lost().isEmpty()) {
-      NodeFigures.copy(node.section("process"), shown, "cpu", "threads");
-      shown.put("apis", node.section("requests")).put("clients", node.section("connections"));
-      shown.put("pushed", node.section("pushed"));
+      process.ifPresent(known -> shown.put("cpu", known.cpu()).put("threads", known.threads()));
+      shown
+          .put("apis", RecordJson.of(node.section(ReportedRequests.SECTION)))
+          .put("clients", RecordJson.of(node.section(ReportedConnection.SECTION)))
+          .put("pushed", RecordJson.of(node.section(ReportedPush.SECTION)));
     } else {
       shown.put("lost", node.lost().get());
     }

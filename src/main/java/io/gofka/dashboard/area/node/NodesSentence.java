@@ -1,12 +1,11 @@
 package io.gofka.dashboard.area.node;
 
 import io.gofka.dashboard.cluster.NodeState;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedDisk;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 
 /**
  * Whether all nodes answer, and the disk that is full first.
@@ -20,11 +19,7 @@ record NodesSentence(String said, String rest) {
 
   private static final double GB = 1e9;
 
-  private record Disk(String node, double free, double size) {
-    double part() {
-      return free / size;
-    }
-  }
+  private record Fullest(String node, ReportedDisk disk) {}
 
   static NodesSentence of(Collection<NodeState> nodes, List<NodeTrouble> troubles) {
     int count = nodes.size();
@@ -60,29 +55,22 @@ record NodesSentence(String said, String rest) {
   }
 
   private static String disks(Collection<NodeState> nodes) {
-    Optional<Disk> fullest = Optional.empty();
-    for (NodeState node : nodes) {
-      for (Map.Entry<String, Object> entry : node.section("disks")) {
-        JsonObject disk = (JsonObject) entry.getValue();
-        double size = disk.getDouble("size", 0.0);
-        if (size > 0) {
-          Disk one =
-              new Disk(
-                  NodeName.of(node).toLowerCase(Locale.ROOT), disk.getDouble("free", 0.0), size);
-          fullest = fullest.filter(known -> known.part() <= one.part()).or(() -> Optional.of(one));
-        }
-      }
-    }
-    return fullest
+    return nodes.stream()
+        .flatMap(
+            node ->
+                ReportedDisk.fullest(node)
+                    .map(disk -> new Fullest(NodeName.of(node), disk))
+                    .stream())
+        .min(Comparator.comparingDouble(fullest -> fullest.disk().freePart()))
         .map(
-            disk ->
+            fullest ->
                 String.format(
                     Locale.ROOT,
-                    disk.part() < SCARCE
+                    fullest.disk().freePart() < SCARCE
                         ? "The disk of %s is nearly full: %.0f\u00a0GB are left."
                         : "The fullest disk, that of %s, has %.0f\u00a0GB left.",
-                    disk.node(),
-                    disk.free() / GB))
+                    fullest.node().toLowerCase(Locale.ROOT),
+                    fullest.disk().free() / GB))
         .orElse("");
   }
 

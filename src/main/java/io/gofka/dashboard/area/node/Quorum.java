@@ -39,8 +39,8 @@ public record Quorum(
   public static Quorum of(Collection<NodeState> nodes) {
     Optional<ReportedRaft> best =
         nodes.stream()
-            .filter(node -> node.lost().isEmpty() && node.report().has(ReportedRaft.SECTION))
-            .map(node -> node.section(ReportedRaft.SECTION))
+            .filter(node -> node.lost().isEmpty())
+            .flatMap(node -> node.find(ReportedRaft.SECTION).stream())
             .reduce((one, other) -> KNOWS_LESS.compare(one, other) < 0 ? other : one);
     SortedMap<String, Replica> replicas = new TreeMap<>();
     best.ifPresent(

@@ -86,12 +86,14 @@ final class RaftView implements View {
             .put("word", condition.word());
     condition.silentSinceMs().ifPresent(since -> row.put("since", since));
     quorum.end(node.nodeId()).ifPresent(end -> row.put("end", end));
-    if (node.lost().isEmpty() && node.report().has(ReportedRaft.SECTION)) {
-      ReportedRaft raft = node.section(ReportedRaft.SECTION);
-      row.put("state", raft.state())
-          .put("end", raft.end())
-          .put("commit", raft.commit())
-          .put("snapshot", raft.snapshot());
+    if (node.lost().isEmpty()) {
+      node.find(ReportedRaft.SECTION)
+          .ifPresent(
+              raft ->
+                  row.put("state", raft.state())
+                      .put("end", raft.end())
+                      .put("commit", raft.commit())
+                      .put("snapshot", raft.snapshot()));
     }
     return row;
   }

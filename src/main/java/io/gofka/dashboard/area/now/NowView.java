@@ -16,6 +16,7 @@ import io.gofka.dashboard.area.now.Health.Situation;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.json.JsonObject;
@@ -118,13 +119,13 @@ final class NowView implements View {
       traffic = minute.add(nodes, nowMs);
       Map<String, JsonObject> next = new HashMap<>();
       for (NodeState node : nodes) {
-        JsonObject section = node.section("traffic");
-        if (node.lost().isEmpty() && section.containsKey("in")) {
+        ReportedTraffic reported = node.section(ReportedTraffic.SECTION);
+        if (node.lost().isEmpty() && reported.in().isPresent()) {
           next.put(
               node.nodeId(),
               new JsonObject()
-                  .put("in", Math.round(section.getDouble("in")))
-                  .put("out", Math.round(section.getDouble("out", 0.0))));
+                  .put("in", Math.round(reported.in().get()))
+                  .put("out", Math.round(reported.out().orElse(0.0))));
         }
       }
       rates = next;

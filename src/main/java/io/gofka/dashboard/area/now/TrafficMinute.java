@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.now;
 
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
@@ -29,12 +30,12 @@ final class TrafficMinute {
     double p99 = 0;
     boolean measured = false;
     for (NodeState node : nodes) {
-      JsonObject traffic = node.section("traffic");
-      if (node.lost().isEmpty() && traffic.containsKey("in")) {
+      ReportedTraffic traffic = node.section(ReportedTraffic.SECTION);
+      if (node.lost().isEmpty() && traffic.in().isPresent()) {
         measured = true;
-        in += traffic.getDouble("in", 0.0);
-        out += traffic.getDouble("out", 0.0);
-        p99 = Math.max(p99, traffic.getDouble("produceP99", 0.0));
+        in += traffic.in().get();
+        out += traffic.out().orElse(0.0);
+        p99 = Math.max(p99, traffic.produceP99().orElse(0.0));
       }
     }
     long second = nowMs / 1_000;

@@ -4,7 +4,7 @@ import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
-import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedProducers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
@@ -26,7 +26,8 @@ final class TopicUse {
     this.lags = lags;
     this.topic = topic;
     this.interest =
-        cluster.interest("producers", new JsonObject().put("topics", new JsonArray().add(topic)));
+        cluster.interest(
+            ReportedProducers.SECTION, new JsonObject().put("topics", new JsonArray().add(topic)));
   }
 
   void close() {
@@ -40,15 +41,10 @@ final class TopicUse {
   /** The busiest clients, with the records that they write each second. */
   JsonObject writers() {
     Map<String, Double> rates = new TreeMap<>();
-    for (NodeState node : cluster.nodes().values()) {
-      JsonObject clients = node.section("producers").getJsonObject(topic, new JsonObject());
-      for (String client : clients.fieldNames()) {
-        JsonObject partitions = clients.getJsonObject(client);
-        for (String partition : partitions.fieldNames()) {
-          rates.merge(client, partitions.getDouble(partition), Double::sum);
-        }
-      }
-    }
+    ReportedProducers.of(cluster, topic)
+        .forEach(
+            (client, partitions) ->
+                partitions.values().forEach(rate -> rates.merge(client, rate, Double::sum)));
     Map<String, Object> busiest = new LinkedHashMap<>();
     rates.entrySet().stream()
         .sorted(Map.Entry.<String, Double>comparingByValue(Comparator.reverseOrder()))

@@ -3,9 +3,10 @@ package io.gofka.dashboard.area.figures;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.broker.network.MeasureTraffic.Connected;
-import io.vertx.core.json.JsonObject;
+import io.gofka.dashboard.report.ReportedConnection;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -21,19 +22,13 @@ class ConnectionFiguresTest {
   void busiestConnectionsAreListedWithTheirRates() {
     List<Connected> before = List.of(connected(1, 500, 0), connected(2, 0, 0), connected(3, 9, 9));
     figures.measured(before, 2, 0);
-    JsonObject section =
+    Map<Long, ReportedConnection> section =
         figures.measured(
             List.of(connected(1, 1_500, 4), connected(2, 0, 5_000), connected(3, 19, 9)), 2, 2_000);
-    assertEquals(Set.of("1", "2"), section.fieldNames());
+    assertEquals(Set.of(1L, 2L), section.keySet());
     assertEquals(
-        new JsonObject()
-            .put("client", "shop-1")
-            .put("software", "apache-kafka-java 4.1.0")
-            .put("address", "10.0.0.1:5")
-            .put("since", 77L)
-            .put("in", 500.0)
-            .put("out", 2.0),
-        section.getJsonObject("1"));
+        new ReportedConnection("shop-1", "apache-kafka-java 4.1.0", "10.0.0.1:5", 77, 500, 2),
+        section.get(1L));
   }
 
   @Test

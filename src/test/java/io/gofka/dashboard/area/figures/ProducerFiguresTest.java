@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.log.message.WatchProducers.Counted;
 import io.gofka.log.message.WatchProducers.Writer;
 import io.gofka.log.message.WatchProducers.Written;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ProducerFiguresTest {
@@ -18,17 +18,15 @@ class ProducerFiguresTest {
 
   @Test
   void ratesAreThoseOfTheLastFiveSeconds() {
-    assertEquals(new JsonObject(), figures.measured(List.of(wrote("shop", 0, 99)), 0));
+    assertEquals(Map.of(), figures.measured(List.of(wrote("shop", 0, 99)), 0));
     assertEquals(
-        new JsonObject("{\"orders\": {\"shop\": {\"0\": 20.0}, \"till\": {\"0\": 5.0}}}"),
+        Map.of("orders", Map.of("shop", Map.of(0, 20.0), "till", Map.of(0, 5.0))),
         figures.measured(List.of(wrote("shop", 0, 20), wrote("till", 0, 5)), 1_000));
     assertEquals(
-        new JsonObject(
-            "{\"orders\": {\"shop\": {\"0\": 4.0, \"7\": 2.0}, \"till\": {\"0\": 1.0}}}"),
+        Map.of("orders", Map.of("shop", Map.of(0, 4.0, 7, 2.0), "till", Map.of(0, 1.0))),
         figures.measured(List.of(wrote("shop", 7, 10)), 5_000));
     assertEquals(
-        new JsonObject("{\"orders\": {\"shop\": {\"7\": 2.0}}}"),
-        figures.measured(List.of(), 6_000));
-    assertEquals(new JsonObject(), figures.measured(List.of(), 20_000));
+        Map.of("orders", Map.of("shop", Map.of(7, 2.0))), figures.measured(List.of(), 6_000));
+    assertEquals(Map.of(), figures.measured(List.of(), 20_000));
   }
 }

@@ -7,6 +7,7 @@ import io.gofka.broker.telemetry.ListPushed.Client;
 import io.gofka.broker.telemetry.Series;
 import io.gofka.common.Principal;
 import io.gofka.common.Uuids;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +29,6 @@ class PushedShellTest {
         JsonObject.of("client", "app", "address", "127.0.0.1", "series", 3, "latencyMs", 7.3);
     assertEquals(
         JsonObject.of(Uuids.toBase64(id), row),
-        PushedShell.rows(List.of(new Client(traits, series)), 50));
+        RecordJson.of(PushedShell.rows(List.of(new Client(traits, series)), 50)));
   }
 }

@@ -2,7 +2,7 @@ package io.gofka.dashboard.area.figures;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.vertx.core.json.JsonObject;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RateTest {
@@ -19,11 +19,8 @@ class RateTest {
 
   @Test
   void rateIsLeftOutUntilItIsKnown() {
-    JsonObject traffic = new JsonObject();
-    rate.put(traffic, "in", 5_000, 0);
-    assertEquals(new JsonObject(), traffic);
-    rate.put(traffic, "in", 5_000, 1_000);
-    assertEquals(new JsonObject().put("in", 0.0), traffic);
+    assertEquals(Optional.empty(), rate.nextIfKnown(5_000, 0));
+    assertEquals(Optional.of(0.0), rate.nextIfKnown(5_000, 1_000));
   }
 
   @Test

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.gofka.broker.network.LatencyAmounts;
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
+import io.gofka.dashboard.report.ReportedRequests;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.log.message.CountAppends.Appended;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -30,28 +31,29 @@ class TrafficFiguresTest {
         List.of(new Appended(5), new Appended(0)),
         1_000);
     latencies.add(1, 4);
-    JsonObject traffic =
+    ReportedTraffic traffic =
         figures.measured(
             List.of(
                 loop(requests("Produce", 15, 2_000, 90, 1)),
                 loop(requests("Fetch", 7, 100, 9_000, 0), requests("Produce", 5, 500, 7, 0))),
             List.of(new Appended(25), new Appended(10)),
             3_000);
-    assertEquals(750, traffic.getDouble("in"));
-    assertEquals(4_500, traffic.getDouble("out"), "a client that has just begun to fetch counts");
-    assertEquals(15, traffic.getDouble("recordsIn"));
-    assertEquals(6, traffic.getInteger("connections"));
-    assertEquals(4, traffic.getDouble("produceP99"), 0.5);
-    JsonObject produce = figures.requests().getJsonObject("Produce");
-    assertEquals(5, produce.getDouble("rate"));
-    assertEquals(0.5, produce.getDouble("errors"));
+    assertEquals(750, traffic.in().orElseThrow());
+    assertEquals(
+        4_500, traffic.out().orElseThrow(), "a client that has just begun to fetch counts");
+    assertEquals(15, traffic.recordsIn().orElseThrow());
+    assertEquals(6, traffic.connections());
+    assertEquals(4, traffic.produceP99().orElseThrow(), 0.5);
+    ReportedRequests produce = figures.requests().get("Produce");
+    assertEquals(5, produce.rate());
+    assertEquals(0.5, produce.errors());
   }
 
   @Test
   void shareFetchesCountAsOutgoingTraffic() {
     figures.measured(List.of(loop()), List.of(), 0);
     var both = loop(requests("Fetch", 1, 0, 100, 0), requests("ShareFetch", 1, 0, 20, 0));
-    assertEquals(120, figures.measured(List.of(both), List.of(), 1_000).getDouble("out"));
+    assertEquals(120, figures.measured(List.of(both), List.of(), 1_000).out().orElseThrow());
   }
 
   @Test
@@ -60,18 +62,18 @@ class TrafficFiguresTest {
       latencies.add(100, second < 15 ? 50 : 1);
       figures.measured(
           List.of(loop(requests("Produce", second, 0, 0, 0))), List.of(), second * 1_000L);
-      JsonObject produce = figures.requests().getJsonObject("Produce");
+      ReportedRequests produce = figures.requests().get("Produce");
       if (second > 0) {
-        assertEquals(second < 24 ? 50 : 1, produce.getDouble("p99"), 50 / 8.0, second + " s");
+        assertEquals(second < 24 ? 50 : 1, produce.p99().orElseThrow(), 50 / 8.0, second + " s");
       }
     }
-    assertEquals(1, figures.requests().getJsonObject("Produce").getDouble("p50"), 0.2);
+    assertEquals(1, figures.requests().get("Produce").p50().orElseThrow(), 0.2);
     for (int second = 31; second <= 41; second++) {
       figures.measured(List.of(loop(requests("Produce", 30, 0, 0, 0))), List.of(), second * 1_000L);
     }
-    JsonObject idle = figures.requests().getJsonObject("Produce");
-    assertFalse(idle.containsKey("p99"), "nobody has produced for ten seconds");
-    assertEquals(0, idle.getDouble("rate"));
+    ReportedRequests idle = figures.requests().get("Produce");
+    assertFalse(idle.p99().isPresent(), "nobody has produced for ten seconds");
+    assertEquals(0, idle.rate());
   }
 
   @Test
@@ -83,6 +85,6 @@ class TrafficFiguresTest {
     figures.measured(List.of(loop(requests("Fetch", 2, 0, 0, 0))), List.of(), 1_000);
     latencies.add(10, 2);
     figures.measured(List.of(loop(requests("Fetch", 3, 0, 0, 0))), List.of(), 2_000);
-    assertEquals(2, figures.requests().getJsonObject("Fetch").getDouble("p99"), 0.25);
+    assertEquals(2, figures.requests().get("Fetch").p99().orElseThrow(), 0.25);
   }
 }

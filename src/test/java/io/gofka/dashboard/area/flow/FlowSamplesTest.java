@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.vertx.core.json.JsonArray;
+import io.gofka.dashboard.report.ReportedSample;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class FlowSamplesTest {
@@ -13,15 +16,10 @@ class FlowSamplesTest {
 
   private final FlowSamples samples = new FlowSamples(false);
 
-  private static JsonArray records(String client, long first, int count, long atMs) {
-    JsonArray records = new JsonArray();
+  private static List<ReportedSample> records(String client, long first, int count, long atMs) {
+    List<ReportedSample> records = new ArrayList<>();
     for (int i = 0; i < count; i++) {
-      records.add(
-          new JsonObject()
-              .put("offset", first + i)
-              .put("at", atMs)
-              .put("client", client)
-              .put("key", "customer-" + i));
+      records.add(new ReportedSample(first + i, atMs, client, Optional.of("customer-" + i)));
     }
     return records;
   }

@@ -296,6 +296,31 @@ class FaultsTest {
   }
 
   @Test
+  void faultsAndProcessesAreReportedAsOtherNodesReadThem() {
+    ChaosArea area = area(Optional.of(processes), true);
+    String kill = call(area, "faults.begin", fault("kill", "2").put("seconds", 0)).getString("id");
+    String cut =
+        call(area, "faults.begin", fault("cut-link", "1").put("other", "2").put("seconds", 600))
+            .getString("id");
+    JsonObject faults = new JsonObject(report(area).encode());
+    long killMs = faults.getJsonObject(kill).getLong("since");
+    long cutMs = faults.getJsonObject(cut).getLong("since");
+    assertEquals(
+        new JsonObject(
+            """
+            {"%s": {"kind": "kill", "node": "broker-2", "role": "broker", "since": %d,
+                    "by": "a page"},
+             "%s": {"kind": "cut-link", "node": "broker-1", "role": "broker", "since": %d,
+                    "by": "a page", "way": "both", "other": "broker-2", "seconds": 600,
+                    "until": %d}}"""
+                .formatted(kill, killMs, cut, cutMs, cutMs + 600_000)),
+        faults);
+    assertEquals(
+        "{\"allowed\":true,\"processes\":[\"broker-2\",\"broker-3\"]}",
+        cluster.nodes.get("broker-1").section("chaos").encode());
+  }
+
+  @Test
   void aFaultOfAnotherNodeIsItsOwnDecision() {
     cluster.answers.put("faults.begin", new JsonObject().put("id", "x"));
     ChaosArea area = area(Optional.empty(), false);

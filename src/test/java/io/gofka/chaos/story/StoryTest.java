@@ -122,6 +122,32 @@ class StoryTest {
   }
 
   @Test
+  void aStoryIsReportedAsOtherNodesReadIt() {
+    kill();
+    passUntil(0.5);
+    event(ClusterEvent.Type.BROKER_FENCED, Level.WARN, "Broker 2 is fenced");
+    story.onFaultEnded("f", "Broker 2 starts again", nowMs);
+    story.onFault("g", "Broker 3 was killed", OptionalInt.empty(), "you", nowMs);
+    assertEquals(
+        new JsonObject(
+            """
+            {"title": "kill, broker 2, 10 s", "at": 1000000, "state": "broken", "outcome": "",
+             "said": "Broker 3 was killed, on purpose.",
+             "rest": "The cluster writes down how it copes.",
+             "lines": {
+               "1": {"at": 0, "level": "fault",
+                     "text": "Broker 2 was killed, by you. It led 8 partitions."},
+               "2": {"at": 500, "level": "warn", "text": "Broker 2 is fenced."},
+               "3": {"at": 500, "level": "info", "text": "Broker 2 starts again."},
+               "4": {"at": 500, "level": "fault", "text": "Broker 3 was killed, by you."}},
+             "figures": {"p99": 4.0, "p99Before": 4.0, "noticed": 500},
+             "faults": [[0, 500], [500]],
+             "curve": {"from": -2000, "step": 250, "bars": [
+               10000, 10000, 10000, 10000, 10000, 10000, 10000, 10000, 10000, 10000]}}"""),
+        new JsonObject(story.json().encode()));
+  }
+
+  @Test
   void nothingIsSaidAboutLostRecordsBeforeTheCheckerCanKnow() {
     lagMs = 30_000;
     playKill(30);

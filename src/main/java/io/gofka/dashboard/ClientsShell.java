@@ -19,7 +19,6 @@ import io.vertx.core.buffer.Buffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * The dashboard's Kafka clients, one for each caller.
@@ -55,7 +54,7 @@ final class ClientsShell {
   Future<Gofka> of(Caller caller) {
     Gofka client = byCaller.remove(caller.id());
     if (client == null) {
-      String brokers = bootstrap();
+      String brokers = cluster.bootstrapServers();
       if (brokers.isEmpty()) {
         return Future.failedFuture(
             new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "No broker is registered."));
@@ -71,14 +70,6 @@ final class ClientsShell {
       byCaller.remove(byCaller.keySet().iterator().next()).close();
     }
     return Future.succeededFuture(client);
-  }
-
-  private String bootstrap() {
-    return cluster.image().brokers().values().stream()
-        .filter(BrokerImage::isActive)
-        .flatMap(broker -> broker.endpoints().stream().limit(1))
-        .map(endpoint -> endpoint.host().orElse("127.0.0.1") + ":" + endpoint.port())
-        .collect(Collectors.joining(","));
   }
 
   /** Can be used on any thread. Empty without a login. */

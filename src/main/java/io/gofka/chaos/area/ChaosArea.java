@@ -55,7 +55,11 @@ public final class ChaosArea implements Area {
 
   @Override
   public List<ReportSource<?>> sources() {
-    return List.of(new FaultSource(faults), new ChaosSource(faults), new StorySource(stories));
+    Abilities abilities = new Abilities(faults.isAllowed(), faults.processNames());
+    return List.of(
+        ReportSource.of(SeenFault.SECTION, faults::running),
+        ReportSource.of(Abilities.SECTION, () -> Future.succeededFuture(abilities)),
+        ReportSource.of(StoriesShell.SECTION, () -> Future.succeededFuture(stories.report())));
   }
 
   @Override

@@ -1,11 +1,15 @@
 package io.gofka.chaos.area;
 
+import io.gofka.chaos.story.StoryReport;
 import io.gofka.common.Role;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -39,26 +43,37 @@ final class ChaosView implements View {
           }
         });
     JsonObject earlier = new JsonObject();
-    Map<String, JsonObject> stories = StorySource.all(nodes.values());
+    Map<String, StoryReport> stories = latestStories();
     stories.forEach(
         (id, story) ->
             earlier.put(
                 id,
                 new JsonObject()
-                    .put("title", story.getString("title"))
-                    .put("at", story.getLong("at"))
-                    .put("outcome", story.getString("outcome"))
-                    .put("said", story.getString("said"))));
+                    .put("title", story.title())
+                    .put("at", story.at())
+                    .put("outcome", story.outcome())
+                    .put("said", story.said())));
     JsonObject shown =
         new JsonObject()
-            .put("allowed", nodes.values().stream().anyMatch(ChaosSource::isAllowed))
+            .put("allowed", Abilities.anyAllowed(cluster))
             .put("nodes", targets)
             .put("earlier", earlier);
     wanted
         .or(() -> stories.keySet().stream().findFirst())
         .filter(stories::containsKey)
-        .ifPresent(id -> shown.put("story", stories.get(id).copy().put("id", id)));
+        .ifPresent(id -> shown.put("story", RecordJson.of(stories.get(id)).put("id", id)));
     return shown;
+  }
+
+  /** Of all nodes, by id, the latest first. */
+  private Map<String, StoryReport> latestStories() {
+    Map<String, StoryReport> latest = new LinkedHashMap<>();
+    cluster.nodes().values().stream()
+        .flatMap(node -> node.section(StoriesShell.SECTION).entrySet().stream())
+        .sorted(Comparator.comparingLong(story -> -story.getValue().at()))
+        .limit(StoriesShell.MAX_STORIES)
+        .forEach(story -> latest.put(story.getKey(), story.getValue()));
+    return latest;
   }
 
   private JsonObject target(
@@ -71,10 +86,8 @@ final class ChaosView implements View {
         .put("controller", node.roles().contains(Role.CONTROLLER))
         .put("active", node.id() == cluster.image().controllerId())
         .put("leads", leads.getOrDefault(node.id(), 0))
-        .put("allowed", ChaosSource.isAllowed(node))
-        .put(
-            "processes",
-            nodes.values().stream().anyMatch(owner -> ChaosSource.owns(owner, node.nodeId())))
+        .put("allowed", node.section(Abilities.SECTION).allowed())
+        .put("processes", !Abilities.ownersOf(cluster, node.nodeId()).isEmpty())
         .put("lost", node.lost().orElse(""));
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.chaos.area;
 
+import com.fasterxml.jackson.annotation.JsonValue;
 import io.gofka.chaos.fault.Fault;
 import io.gofka.common.Role;
 import java.util.Arrays;
@@ -26,6 +27,7 @@ enum FaultKind {
   }
 
   /** As in calls and reports. */
+  @JsonValue
   String word() {
     return word;
   }

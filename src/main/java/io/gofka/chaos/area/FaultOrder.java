@@ -183,21 +183,6 @@ record FaultOrder(
     return request;
   }
 
-  /** The fault as it will be reported. */
-  SeenFault seen(String id, long sinceMs) {
-    return new SeenFault(
-        id,
-        node,
-        kind,
-        node,
-        role.name().toLowerCase(Locale.ROOT),
-        other,
-        way.word(),
-        sinceMs,
-        seconds,
-        by);
-  }
-
   /** The fault in the node, for kinds that a node has in itself. */
   Fault fault(String id) {
     return new Fault(id, kind.inNode(role).orElseThrow(), other, way, seconds, by);

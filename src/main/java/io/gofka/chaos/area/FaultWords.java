@@ -55,7 +55,7 @@ final class FaultWords {
     }
     String other = fault.other().map(node -> NodeNames.of(nodes, node)).orElse("all other nodes");
     boolean cut = fault.kind() == FaultKind.CUT_LINK;
-    return switch (fault.way()) {
+    return switch (fault.way().orElse("both")) {
       case "in" -> cut ? name + " hears nothing from " + other : name + " hears late from " + other;
       case "out" ->
           cut

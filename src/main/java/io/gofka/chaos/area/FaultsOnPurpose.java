@@ -24,8 +24,8 @@ public final class FaultsOnPurpose implements OnPurpose {
   public static FaultsOnPurpose now(Cluster cluster) {
     Collection<NodeState> nodes = cluster.nodes().values();
     Set<String> killable = new HashSet<>();
-    nodes.forEach(node -> killable.addAll(ChaosSource.processes(node)));
-    return new FaultsOnPurpose(SeenFault.all(nodes, cluster.nowMs()).values(), killable);
+    nodes.forEach(node -> killable.addAll(node.section(Abilities.SECTION).processes()));
+    return new FaultsOnPurpose(SeenFault.all(cluster).values(), killable);
   }
 
   /** A fence concerns one role of a node, all other faults concern both. */

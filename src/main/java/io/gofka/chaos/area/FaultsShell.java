@@ -7,6 +7,7 @@ import io.gofka.chaos.fault.RunningFault;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Role;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
@@ -16,8 +17,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 
 /**
  * Begins and ends faults: in this node itself, in the processes of a demo cluster when this node
@@ -57,25 +61,25 @@ final class FaultsShell {
     return processes.map(owned -> List.copyOf(owned.names())).orElse(List.of());
   }
 
-  /** The faults that this node can end. */
-  Future<List<SeenFault>> running() {
-    List<SeenFault> ofProcesses = processes.map(ProcessFaults::running).orElse(List.of());
+  /** The faults that this node can end, by id. */
+  Future<Map<String, SeenFault>> running() {
+    Map<String, SeenFault> ofProcesses = processes.map(ProcessFaults::running).orElse(Map.of());
     if (!allowed) {
       return Future.succeededFuture(ofProcesses);
     }
     return bus.request(FaultAddresses.FAULTS, new FaultCommand.Look())
         .map(
             inNode -> {
-              List<SeenFault> all = new ArrayList<>(ofProcesses);
-              inNode.forEach(running -> all.add(seen(running)));
+              Map<String, SeenFault> all = new LinkedHashMap<>(ofProcesses);
+              inNode.forEach(running -> all.put(running.fault().id(), seen(running)));
               return all;
             });
   }
 
   private SeenFault seen(RunningFault running) {
     NodeState own = cluster.nodes().get(self());
-    boolean broker = own == null || own.roles().contains(io.gofka.common.Role.BROKER);
-    return SeenFault.of(running, self(), broker ? "broker" : "controller");
+    boolean broker = own == null || own.roles().contains(Role.BROKER);
+    return SeenFault.of(running, self(), broker ? Role.BROKER : Role.CONTROLLER);
   }
 
   /**
@@ -87,7 +91,7 @@ final class FaultsShell {
     if (order.kind().isOfProcess()) {
       if (processes.filter(owned -> owned.owns(order.node())).isPresent()) {
         requireAllowed();
-        return processes.get().begin(order, newId(), self()).map(fault -> answer(fault.id()));
+        return processes.get().begin(order, newId()).map(FaultsShell::answer);
       }
       requireFirst(order, passedOn);
       return cluster.ask(ownerOf(order.node()), BEGIN, order.asRequest());
@@ -136,9 +140,8 @@ final class FaultsShell {
 
   /** The node with the page of the demo, which can kill and pause others. */
   private String ownerOf(String victim) {
-    return cluster.nodes().values().stream()
-        .filter(other -> !other.nodeId().equals(self()) && ChaosSource.owns(other, victim))
-        .map(NodeState::nodeId)
+    return Abilities.ownersOf(cluster, victim).stream()
+        .filter(owner -> !owner.equals(self()))
         .findFirst()
         .orElseThrow(
             () ->
@@ -159,19 +162,36 @@ final class FaultsShell {
    * @param passedOn as in {@link #begin}
    */
   Future<JsonObject> end(String id, boolean passedOn) {
-    SeenFault fault = SeenFault.all(cluster.nodes().values(), cluster.nowMs()).get(id);
-    return passedOn || fault == null || fault.reporter().equals(self())
+    String reporter = passedOn ? null : othersFaults().get(id);
+    return reporter == null
         ? endHere(Optional.of(id))
-        : cluster.ask(fault.reporter(), END, new JsonObject().put("id", id).put("told", true));
+        : cluster.ask(reporter, END, new JsonObject().put("id", id).put("told", true));
   }
 
   /** Ends all faults of the cluster. */
   Future<JsonObject> endAll() {
     List<Future<?>> ends = new ArrayList<>(List.of(endHere(Optional.empty())));
-    SeenFault.all(cluster.nodes().values(), cluster.nowMs()).values().stream()
-        .filter(fault -> !fault.reporter().equals(self()))
-        .forEach(fault -> ends.add(end(fault.id(), false)));
+    othersFaults().keySet().forEach(id -> ends.add(end(id, false)));
     return Future.join(ends).map(done -> new JsonObject());
+  }
+
+  /** The ids of the faults that other nodes report, each with the node that can end it. */
+  private Map<String, String> othersFaults() {
+    Map<String, String> reporters = new TreeMap<>();
+    for (NodeState node : cluster.nodes().values()) {
+      if (!node.nodeId().equals(self())) {
+        SeenFault.reportedBy(node, cluster.nowMs())
+            .keySet()
+            .forEach(id -> reporters.put(id, node.nodeId()));
+      }
+    }
+    return reporters;
+  }
+
+  /** Whether a node can be killed and paused, from here or by another node. */
+  boolean canKill(String nodeId) {
+    return processes.filter(owned -> owned.owns(nodeId)).isPresent()
+        || !Abilities.ownersOf(cluster, nodeId).isEmpty();
   }
 
   /**
@@ -179,19 +199,13 @@ final class FaultsShell {
    *
    * @param id empty for all
    */
-  /** Whether a node can be killed and paused, from here or by another node. */
-  boolean canKill(String nodeId) {
-    return processes.filter(owned -> owned.owns(nodeId)).isPresent()
-        || cluster.nodes().values().stream().anyMatch(owner -> ChaosSource.owns(owner, nodeId));
-  }
-
   private Future<JsonObject> endHere(Optional<String> id) {
     List<Future<?>> ends = new ArrayList<>();
     processes.ifPresent(
         owned ->
-            owned.running().stream()
-                .filter(fault -> id.isEmpty() || id.get().equals(fault.id()))
-                .forEach(fault -> ends.add(owned.end(fault.id()))));
+            owned.running().keySet().stream()
+                .filter(running -> id.isEmpty() || id.get().equals(running))
+                .forEach(running -> ends.add(owned.end(running))));
     if (allowed) {
       ends.add(bus.request(FaultAddresses.FAULTS, new FaultCommand.End(id)));
     }

@@ -2,6 +2,7 @@ package io.gofka.chaos.area;
 
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.vertx.core.json.JsonObject;
 import java.util.SortedMap;
@@ -18,18 +19,17 @@ final class FaultsView implements View {
   public JsonObject show() {
     SortedMap<String, NodeState> nodes = cluster.nodes();
     JsonObject faults = new JsonObject();
-    SeenFault.all(nodes.values(), cluster.nowMs())
-        .forEach((id, fault) -> faults.put(id, show(fault, nodes)));
-    return new JsonObject()
-        .put("allowed", nodes.values().stream().anyMatch(ChaosSource::isAllowed))
-        .put("faults", faults);
+    SeenFault.all(cluster).forEach((id, fault) -> faults.put(id, show(fault, nodes)));
+    return new JsonObject().put("allowed", Abilities.anyAllowed(cluster)).put("faults", faults);
   }
 
   private JsonObject show(SeenFault fault, SortedMap<String, NodeState> nodes) {
     JsonObject shown =
-        fault.asJson().put("text", FaultWords.now(fault, nodes)).put("done", fault.kind().done());
+        RecordJson.of(fault)
+            .put("text", FaultWords.now(fault, nodes))
+            .put("done", fault.kind().done());
     fault
-        .untilMs()
+        .until()
         .ifPresent(
             until ->
                 shown.put(

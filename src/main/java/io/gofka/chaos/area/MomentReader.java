@@ -6,18 +6,19 @@ import io.gofka.chaos.story.Moment.Partitions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.DemoClients;
+import io.gofka.dashboard.report.DemoClients.Group;
 import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
-import io.vertx.core.json.JsonObject;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.stream.Collectors;
 
 /**
  * Takes moments for a story from the metadata and the reports of all nodes. The partitions are
@@ -53,11 +54,12 @@ final class MomentReader {
       if (slowest > 0) {
         p99 = OptionalDouble.of(Math.max(slowest, p99.orElse(0)));
       }
-      JsonObject clients = node.section("clients");
-      if (clients.containsKey("checker")) {
-        check = Optional.of(add(check, read(clients, nowMs)));
-        records += newlyAcked(node.nodeId(), clients.getJsonObject("checker"));
-        double latency = clients.getJsonObject("checker").getDouble("p99", 0.0);
+      DemoClients clients = node.section(DemoClients.SECTION);
+      if (clients.checker().isPresent()) {
+        DemoClients.Check checker = clients.checker().get();
+        check = Optional.of(add(check, read(checker, clients.groupsById().values(), nowMs)));
+        records += newlyAcked(node.nodeId(), checker.acked());
+        double latency = (double) checker.p99();
         if (latency > 0) {
           p99 = OptionalDouble.of(Math.max(latency, p99.orElse(0)));
         }
@@ -69,25 +71,15 @@ final class MomentReader {
     return new Moment(nowMs, partitions(), records, p99, check);
   }
 
-  private long newlyAcked(String node, JsonObject checker) {
-    long acked = checker.getLong("acked", 0L);
+  private long newlyAcked(String node, long acked) {
     Long before = ackedByNode.put(node, acked);
     return before == null ? 0 : Math.max(0, acked - before);
   }
 
-  private static Check read(JsonObject clients, long nowMs) {
-    JsonObject checker = clients.getJsonObject("checker");
-    int stuck = 0;
-    for (Map.Entry<String, Object> group : clients.getJsonObject("groups", new JsonObject())) {
-      String state = ((JsonObject) group.getValue()).getString("state", "");
-      stuck += state.equals("failing") ? 1 : 0;
-    }
+  private static Check read(DemoClients.Check checker, Collection<Group> groups, long nowMs) {
+    int stuck = (int) groups.stream().filter(group -> group.state().equals("failing")).count();
     return new Check(
-        checker.getLong("acked", 0L),
-        checker.getLong("lost", 0L),
-        nowMs - checker.getLong("behind", Long.MAX_VALUE / 2),
-        checker.getLong("pending", 0L),
-        stuck);
+        checker.acked(), checker.lost(), nowMs - checker.behind(), checker.pending(), stuck);
   }
 
   private static Check add(Optional<Check> before, Check more) {
@@ -110,26 +102,15 @@ final class MomentReader {
    */
   static Map.Entry<String, List<String>> readingGroup(Cluster cluster) {
     for (NodeState node : cluster.nodes().values()) {
-      for (Map.Entry<String, Object> entry :
-          node.section("clients").getJsonObject("groups", new JsonObject())) {
-        JsonObject group = (JsonObject) entry.getValue();
-        if (group.getString("state", "").equals("reading")) {
-          return Map.entry(
-              entry.getKey(), group.getJsonArray("topics").stream().map(String::valueOf).toList());
+      for (Map.Entry<String, Group> group :
+          node.section(DemoClients.SECTION).groupsById().entrySet()) {
+        if (group.getValue().state().equals("reading")) {
+          return Map.entry(group.getKey(), group.getValue().topics());
         }
       }
     }
     throw new Refused(
         "No consumer crashed: the dashboard runs no consumer group. Add one on the page Flow.");
-  }
-
-  /** Addresses of the running brokers, for a client. */
-  static String brokers(ClusterImage image) {
-    return image.brokers().values().stream()
-        .filter(BrokerImage::isActive)
-        .flatMap(broker -> broker.endpoints().stream().limit(1))
-        .map(endpoint -> endpoint.host().orElse("127.0.0.1") + ":" + endpoint.port())
-        .collect(Collectors.joining(","));
   }
 
   private Partitions partitions() {

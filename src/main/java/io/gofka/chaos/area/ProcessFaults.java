@@ -8,7 +8,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -22,7 +22,7 @@ final class ProcessFaults {
   private static final int MAX_TRIES = 5;
   private static final long RETRY_MS = 1_000;
 
-  private record Entry(SeenFault fault, long timer) {}
+  private record Entry(String id, SeenFault fault, long timer) {}
 
   private final Vertx vertx;
   private final Processes processes;
@@ -41,16 +41,15 @@ final class ProcessFaults {
     return processes.names();
   }
 
-  List<SeenFault> running() {
-    return byNode.values().stream().map(Entry::fault).toList();
+  /** By id. */
+  Map<String, SeenFault> running() {
+    Map<String, SeenFault> running = new LinkedHashMap<>();
+    byNode.values().forEach(entry -> running.put(entry.id, entry.fault));
+    return running;
   }
 
-  /**
-   * Kills or pauses a node. Killing a paused one replaces that fault.
-   *
-   * @param selfNodeId the node that reports the fault
-   */
-  Future<SeenFault> begin(FaultOrder order, String id, String selfNodeId) {
+  /** Kills or pauses a node. Killing a paused one replaces that fault. Completes with the id. */
+  Future<String> begin(FaultOrder order, String id) {
     String node = order.node();
     Processes.State state = processes.state(node);
     if (state == Processes.State.ENDED
@@ -66,18 +65,18 @@ final class ProcessFaults {
     return (order.kind() == FaultKind.KILL ? processes.kill(node) : processes.pause(node))
         .map(
             done -> {
-              SeenFault fault = order.seen(id, Clock.SYSTEM.timestampMs()).by(selfNodeId);
+              SeenFault fault = SeenFault.of(order, Clock.SYSTEM.timestampMs());
               long timer =
                   order.seconds().isEmpty()
                       ? -1
                       : vertx.setTimer(
                           1_000 * order.seconds().getAsLong(),
                           due -> end(id).onFailure(this::onNotEnded));
-              Entry before = byNode.put(node, new Entry(fault, timer));
+              Entry before = byNode.put(node, new Entry(id, fault, timer));
               if (before != null) {
                 vertx.cancelTimer(before.timer);
               }
-              return fault;
+              return id;
             });
   }
 
@@ -88,7 +87,7 @@ final class ProcessFaults {
   /** Brings a node back; completes when it is. Does nothing when the fault has ended. */
   Future<Void> end(String id) {
     for (Entry entry : new ArrayList<>(byNode.values())) {
-      if (entry.fault.id().equals(id)) {
+      if (entry.id.equals(id)) {
         vertx.cancelTimer(entry.timer);
         byNode.remove(entry.fault.node());
         return bringBack(entry.fault.node(), 1);

@@ -2,116 +2,92 @@ package io.gofka.chaos.area;
 
 import io.gofka.chaos.fault.Fault;
 import io.gofka.chaos.fault.RunningFault;
+import io.gofka.common.Role;
+import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
-import io.vertx.core.json.JsonObject;
-import java.util.Collection;
+import io.gofka.dashboard.cluster.Section;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A fault as the section {@code faults} of a report describes it.
+ * A fault as the node reports it that can end it. Times are milliseconds since 1970.
  *
- * @param reporter the node that has reported it and can end it
- * @param node where it happens
+ * @param node where it happens: another node only for processes that are killed or paused
  * @param role what it concerns in the node: {@code broker} or {@code controller}
+ * @param way of a link: {@code both}, {@code in} or {@code out}
  * @param other the other end of a link; empty for all nodes
- * @param sinceMs in milliseconds since 1970
+ * @param seconds empty, like {@code until}, if it lasts until it is undone
  */
 record SeenFault(
-    String id,
-    String reporter,
     FaultKind kind,
     String node,
     String role,
+    long since,
+    String by,
+    Optional<String> way,
     Optional<String> other,
-    String way,
-    long sinceMs,
-    OptionalLong seconds,
-    String by) {
-  /** When it ends by itself, in milliseconds since 1970. */
-  OptionalLong untilMs() {
-    return seconds.isEmpty()
-        ? OptionalLong.empty()
-        : OptionalLong.of(sinceMs + 1_000 * seconds.getAsLong());
+    Optional<Long> seconds,
+    Optional<Long> until) {
+  /** By id. A fault of a kind that this release does not know is left out. */
+  static final Section<Map<String, SeenFault>> SECTION = new Section<>("faults") {};
+
+  SeenFault {
+    Objects.requireNonNull(kind);
+    role = role.isEmpty() ? "broker" : role;
   }
 
-  static SeenFault of(RunningFault running, String nodeId, String role) {
-    Fault fault = running.fault();
+  static SeenFault of(FaultOrder order, long sinceMs) {
+    Optional<Long> seconds = order.seconds().stream().boxed().findFirst();
     return new SeenFault(
-        fault.id(),
-        nodeId,
-        FaultKind.of(fault.kind()),
-        nodeId,
-        fault.kind() == Fault.Kind.FENCE_CONTROLLER ? "controller" : role,
-        fault.other(),
-        fault.way().word(),
-        running.sinceMs(),
-        fault.seconds(),
-        fault.by());
-  }
-
-  /** The same fault, reported by another node. */
-  SeenFault by(String otherReporter) {
-    return new SeenFault(id, otherReporter, kind, node, role, other, way, sinceMs, seconds, by);
-  }
-
-  JsonObject asJson() {
-    JsonObject json =
-        new JsonObject()
-            .put("kind", kind.word())
-            .put("node", node)
-            .put("role", role)
-            .put("since", sinceMs)
-            .put("by", by);
-    if (kind.isLink()) {
-      json.put("way", way);
-      other.ifPresent(name -> json.put("other", name));
-    }
-    seconds.ifPresent(value -> json.put("seconds", value).put("until", untilMs().orElseThrow()));
-    return json;
-  }
-
-  private static Optional<SeenFault> read(String reporter, String id, JsonObject json) {
-    return FaultKind.of(json.getString("kind", ""))
-        .map(
-            kind ->
-                new SeenFault(
-                    id,
-                    reporter,
-                    kind,
-                    json.getString("node", reporter),
-                    json.getString("role", "broker"),
-                    Optional.ofNullable(json.getString("other")),
-                    json.getString("way", "both"),
-                    json.getLong("since", 0L),
-                    json.containsKey("seconds")
-                        ? OptionalLong.of(json.getLong("seconds"))
-                        : OptionalLong.empty(),
-                    json.getString("by", "")));
+        order.kind(),
+        order.node(),
+        order.role().name().toLowerCase(Locale.ROOT),
+        sinceMs,
+        order.by(),
+        order.kind().isLink() ? Optional.of(order.way().word()) : Optional.empty(),
+        order.other(),
+        seconds,
+        seconds.map(length -> sinceMs + 1_000 * length));
   }
 
   /**
-   * The faults that run in a cluster, by id. Those of a node that no longer reports are left out
-   * when their time is over, or when they would last until they are undone: they may have ended
-   * with its process.
+   * @param role of the node; that of the broker if it has both
    */
-  static SortedMap<String, SeenFault> all(Collection<NodeState> nodes, long nowMs) {
+  static SeenFault of(RunningFault running, String nodeId, Role role) {
+    Fault fault = running.fault();
+    FaultOrder order =
+        new FaultOrder(
+            FaultKind.of(fault.kind()),
+            nodeId,
+            fault.kind() == Fault.Kind.FENCE_CONTROLLER ? Role.CONTROLLER : role,
+            fault.other(),
+            fault.way(),
+            fault.seconds(),
+            fault.by());
+    return of(order, running.sinceMs());
+  }
+
+  /** The faults that run in a cluster, by id. */
+  static SortedMap<String, SeenFault> all(Cluster cluster) {
     SortedMap<String, SeenFault> all = new TreeMap<>();
-    for (NodeState node : nodes) {
-      for (Map.Entry<String, Object> entry : node.section(FaultSource.SECTION)) {
-        if (entry.getValue() instanceof JsonObject json) {
-          read(node.nodeId(), entry.getKey(), json)
-              .filter(
-                  fault ->
-                      node.lost().isEmpty()
-                          || (fault.untilMs().isPresent() && fault.untilMs().getAsLong() > nowMs))
-              .ifPresent(fault -> all.put(fault.id(), fault));
-        }
-      }
-    }
+    cluster.nodes().values().forEach(node -> all.putAll(reportedBy(node, cluster.nowMs())));
     return all;
+  }
+
+  /**
+   * The running faults that a node can end, by id. If it has stopped reporting, those are left out
+   * whose time is over, or that would last until they are undone: they may have ended with its
+   * process.
+   */
+  static SortedMap<String, SeenFault> reportedBy(NodeState node, long nowMs) {
+    SortedMap<String, SeenFault> faults = new TreeMap<>(node.section(SECTION));
+    if (node.lost().isPresent()) {
+      faults.values().removeIf(fault -> fault.until.orElse(nowMs) <= nowMs);
+    }
+    return faults;
   }
 }

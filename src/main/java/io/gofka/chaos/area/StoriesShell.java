@@ -2,6 +2,7 @@ package io.gofka.chaos.area;
 
 import io.gofka.chaos.story.Moment;
 import io.gofka.chaos.story.Story;
+import io.gofka.chaos.story.StoryReport;
 import io.gofka.client.connection.Relay;
 import io.gofka.common.Loggers;
 import io.gofka.common.Role;
@@ -9,6 +10,8 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.cluster.RecordJson;
+import io.gofka.dashboard.cluster.Section;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -21,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 
@@ -31,6 +35,9 @@ import org.slf4j.Logger;
  */
 final class StoriesShell {
   private static final Logger LOG = Loggers.of(StoriesShell.class);
+
+  /** The stories that a node writes, by id. */
+  static final Section<Map<String, StoryReport>> SECTION = new Section<>("stories") {};
 
   static final int MAX_STORIES = 8;
   private static final long TICK_MS = 250;
@@ -66,10 +73,10 @@ final class StoriesShell {
   private final MomentReader reader;
   private final LateNodesShell late;
   private final Deque<Moment> quiet = new ArrayDeque<>();
-  private final Map<String, JsonObject> over = new LinkedHashMap<>();
+  private final Map<String, StoryReport> over = new LinkedHashMap<>();
   private final Map<String, Told> told = new TreeMap<>();
   private final Deque<List<FaultOrder>> steps = new ArrayDeque<>();
-  private Map<String, SeenFault> running = Map.of();
+  private Map<String, SeenFault> ownFaults = Map.of();
   private Optional<Story> story = Optional.empty();
   private Optional<SilentConsumerShell> consumer = Optional.empty();
   private Optional<Future<Void>> listening = Optional.empty();
@@ -87,10 +94,10 @@ final class StoriesShell {
   }
 
   /** All stories of this node, by id, the latest last. */
-  JsonObject report() {
-    JsonObject all = new JsonObject();
-    over.forEach(all::put);
-    story.ifPresent(current -> all.put(current.id(), current.json()));
+  Map<String, StoryReport> report() {
+    tick(); // So that there is a past when a fault begins.
+    Map<String, StoryReport> all = new LinkedHashMap<>(over);
+    story.ifPresent(current -> all.put(current.id(), current.report()));
     return all;
   }
 
@@ -160,7 +167,7 @@ final class StoriesShell {
     faults.requireAllowed();
     Map.Entry<String, List<String>> group = MomentReader.readingGroup(cluster);
     return SilentConsumerShell.join(
-            vertx, MomentReader.brokers(cluster.image()), relay, group.getKey(), group.getValue())
+            vertx, cluster.bootstrapServers(), relay, group.getKey(), group.getValue())
         .map(
             member -> {
               Story told = story(scenario.title());
@@ -219,7 +226,8 @@ final class StoriesShell {
         .begin(order, false)
         .onSuccess(
             answer -> {
-              SeenFault fault = order.seen(answer.getString("id"), orderedMs);
+              String id = answer.getString("id");
+              SeenFault fault = SeenFault.of(order, orderedMs);
               OptionalInt broker =
                   Optional.ofNullable(cluster.nodes().get(order.node()))
                       .filter(node -> node.roles().contains(Role.BROKER))
@@ -227,16 +235,11 @@ final class StoriesShell {
                       .map(node -> OptionalInt.of(node.id()))
                       .orElseGet(OptionalInt::empty);
               current.onFault(
-                  fault.id(),
-                  FaultWords.begun(fault, cluster.nodes()),
-                  broker,
-                  order.by(),
-                  fault.sinceMs());
+                  id, FaultWords.begun(fault, cluster.nodes()), broker, order.by(), orderedMs);
               if (order.kind() == FaultKind.ELECTION) {
-                current.onFaultEnded(
-                    fault.id(), FaultWords.ended(fault, cluster.nodes()), fault.sinceMs());
+                current.onFaultEnded(id, FaultWords.ended(fault, cluster.nodes()), orderedMs);
               } else {
-                told.put(fault.id(), new Told(fault));
+                told.put(id, new Told(fault));
               }
             });
   }
@@ -302,8 +305,7 @@ final class StoriesShell {
     watch = () -> {};
   }
 
-  /** Also called for each report of this node, so that there is a past when a fault begins. */
-  void tick() {
+  private void tick() {
     long nowMs = cluster.nowMs();
     if (nowMs < tickedMs) {
       quiet.clear(); // The clock was set back: these moments would be in the future.
@@ -323,28 +325,29 @@ final class StoriesShell {
   /** Other nodes hear of these events, so each tells only of the faults that it can end itself. */
   private void tellOfFaults(long nowMs) {
     Map<String, NodeState> nodes = cluster.nodes();
-    Map<String, SeenFault> current = SeenFault.all(nodes.values(), nowMs);
+    NodeState self = nodes.get(cluster.selfNodeId());
+    Map<String, SeenFault> current = self == null ? Map.of() : SeenFault.reportedBy(self, nowMs);
     current.forEach(
         (id, fault) -> {
-          if (!running.containsKey(id) && fault.reporter().equals(cluster.selfNodeId())) {
+          if (!ownFaults.containsKey(id)) {
             cluster.tell(
                 ClusterEvent.Type.FAULT_BEGUN,
                 ClusterEvent.Level.FAULT,
                 FaultWords.begun(fault, nodes) + ", on purpose",
-                fault.asJson());
+                RecordJson.of(fault));
           }
         });
-    running.forEach(
+    ownFaults.forEach(
         (id, fault) -> {
-          if (!current.containsKey(id) && fault.reporter().equals(cluster.selfNodeId())) {
+          if (!current.containsKey(id)) {
             cluster.tell(
                 ClusterEvent.Type.FAULT_ENDED,
                 ClusterEvent.Level.INFO,
                 FaultWords.ended(fault, nodes),
-                fault.asJson());
+                RecordJson.of(fault));
           }
         });
-    running = current;
+    ownFaults = current;
   }
 
   private void advance(Story current, Moment now) {
@@ -354,16 +357,17 @@ final class StoriesShell {
         current.onEvent(event);
       }
     }
-    told.values()
+    Set<String> running = SeenFault.all(cluster).keySet();
+    told.entrySet()
         .removeIf(
-            fault -> {
-              boolean runs = running.containsKey(fault.fault.id());
-              fault.seen |= runs;
-              boolean ended =
-                  !runs && (fault.seen || now.atMs() - fault.fault.sinceMs() > UNSEEN_MS);
+            entry -> {
+              Told one = entry.getValue();
+              boolean runs = running.contains(entry.getKey());
+              one.seen |= runs;
+              boolean ended = !runs && (one.seen || now.atMs() - one.fault.since() > UNSEEN_MS);
               if (ended) {
                 current.onFaultEnded(
-                    fault.fault.id(), FaultWords.ended(fault.fault, cluster.nodes()), now.atMs());
+                    entry.getKey(), FaultWords.ended(one.fault, cluster.nodes()), now.atMs());
               }
               return ended;
             });
@@ -374,7 +378,7 @@ final class StoriesShell {
               cause -> LOG.warn("A step of a scenario was left out: {}", cause.getMessage()));
     }
     if (current.isOver()) {
-      over.put(current.id(), current.json());
+      over.put(current.id(), current.report());
       if (over.size() > MAX_STORIES) {
         over.remove(over.keySet().iterator().next());
       }

@@ -1,7 +1,5 @@
 package io.gofka.chaos.story;
 
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -29,20 +27,17 @@ final class Curve {
     }
   }
 
-  /**
-   * {@code {from, step, bars}}: the first bar begins {@code from} milliseconds after the story (a
-   * negative number), each lasts {@code step}.
-   */
-  JsonObject json(long storyMs) {
+  /** The story begins at {@code storyMs}. */
+  StoryReport.Bars report(long storyMs) {
     if (points.size() < 2) {
-      return new JsonObject().put("from", 0).put("step", STEPS_MS[0]).put("bars", new JsonArray());
+      return new StoryReport.Bars(0, STEPS_MS[0], List.of());
     }
     long firstMs = points.get(0).atMs;
     long lastMs = points.get(points.size() - 1).atMs;
     long stepMs = step(lastMs - firstMs);
     // The story begins at the edge of a bar.
     long fromMs = storyMs - Math.floorDiv(storyMs - firstMs, stepMs) * stepMs;
-    JsonArray bars = new JsonArray();
+    List<Long> bars = new ArrayList<>();
     int next = 0;
     double before = at(fromMs, 0);
     for (long endMs = fromMs + stepMs; endMs <= lastMs; endMs += stepMs) {
@@ -53,7 +48,7 @@ final class Curve {
       bars.add(Math.round(Math.max(0, now - before) * 1_000 / stepMs));
       before = now;
     }
-    return new JsonObject().put("from", fromMs - storyMs).put("step", stepMs).put("bars", bars);
+    return new StoryReport.Bars(fromMs - storyMs, stepMs, bars);
   }
 
   private static long step(long lengthMs) {

@@ -2,12 +2,11 @@ package io.gofka.chaos.story;
 
 import io.gofka.chaos.story.Moment.Partitions;
 import io.gofka.dashboard.cluster.ClusterEvent;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -28,9 +27,9 @@ final class Figures {
   private final Partitions before;
   private final double p99Before;
   private final Set<Integer> victims = new TreeSet<>();
-  private OptionalLong noticedMs = OptionalLong.empty();
-  private OptionalLong leadersMs = OptionalLong.empty();
-  private OptionalLong fullMs = OptionalLong.empty();
+  private Optional<Long> noticedMs = Optional.empty();
+  private Optional<Long> leadersMs = Optional.empty();
+  private Optional<Long> fullMs = Optional.empty();
   private double p99;
   private boolean leadersMissed;
 
@@ -57,13 +56,13 @@ final class Figures {
       notice(event.atMs());
     }
     if (event.type() == ClusterEvent.Type.CONTROLLER_ELECTED && !leadersMissed) {
-      leadersMs = OptionalLong.of(Math.max(0, event.atMs() - beginMs));
+      leadersMs = Optional.of(Math.max(0, event.atMs() - beginMs));
     }
   }
 
   private void notice(long atMs) {
     if (noticedMs.isEmpty() && atMs >= beginMs) {
-      noticedMs = OptionalLong.of(atMs - beginMs);
+      noticedMs = Optional.of(atMs - beginMs);
     }
   }
 
@@ -82,12 +81,12 @@ final class Figures {
         && noticedMs.isPresent()
         && stillLed == 0
         && partitions.leaderless() <= before.leaderless()) {
-      leadersMs = OptionalLong.of(now.atMs() - beginMs);
+      leadersMs = Optional.of(now.atMs() - beginMs);
     }
     if (!partitions.isWhole() || faultsRun) {
-      fullMs = OptionalLong.empty();
+      fullMs = Optional.empty();
     } else if (fullMs.isEmpty()) {
-      fullMs = OptionalLong.of(now.atMs() - beginMs);
+      fullMs = Optional.of(now.atMs() - beginMs);
     }
     p99 = Math.max(p99, now.p99().orElse(0));
   }
@@ -97,22 +96,18 @@ final class Figures {
     return p99Before;
   }
 
-  OptionalLong leadersMs() {
+  Optional<Long> leadersMs() {
     return leadersMs;
   }
 
   /** Since when everything is as it should be; empty while it isn't. */
-  OptionalLong fullMs() {
+  Optional<Long> fullMs() {
     return fullMs;
   }
 
-  JsonObject json() {
-    JsonObject json =
-        new JsonObject().put("p99", rounded(p99)).put("p99Before", rounded(p99Before));
-    noticedMs.ifPresent(ms -> json.put("noticed", ms));
-    leadersMs.ifPresent(ms -> json.put("leaders", ms));
-    fullMs.ifPresent(ms -> json.put("full", ms));
-    return json;
+  StoryReport.Recovery report(Optional<Long> lost) {
+    return new StoryReport.Recovery(
+        rounded(p99), rounded(p99Before), noticedMs, leadersMs, fullMs, lost);
   }
 
   private static double rounded(double ms) {

@@ -1,9 +1,8 @@
 package io.gofka.chaos.story;
 
 import io.gofka.dashboard.cluster.ClusterEvent;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -91,7 +90,7 @@ public final class Story {
   private Outcome outcome = Outcome.BROKEN;
   private Moment latest;
   private long calmSinceMs;
-  private OptionalLong lost = OptionalLong.empty();
+  private Optional<Long> lost = Optional.empty();
   private long waitingSinceMs;
   private boolean outageTold;
   private int stuck;
@@ -258,7 +257,7 @@ public final class Story {
           "Nobody has counted lost records: no producer of the dashboard was sending.");
     } else if (now.check().get().sureUntilMs() > calmSinceMs) {
       long missing = now.check().get().lost() - checkBefore.map(Moment.Check::lost).orElse(0L);
-      lost = missing < 0 ? OptionalLong.empty() : OptionalLong.of(missing);
+      lost = missing < 0 ? Optional.empty() : Optional.of(missing);
       if (missing < 0) {
         finish(
             Outcome.UNCHECKED,
@@ -307,38 +306,30 @@ public final class Story {
 
   // ---- The page and the command line show this.
 
-  /** See the package description of {@code area/chaos}. */
-  public JsonObject json() {
-    JsonObject told = new JsonObject();
-    lines.stream()
-        .sorted(java.util.Comparator.comparingLong(Line::atMs))
-        .forEach(
-            line ->
-                told.put(
-                    Integer.toString(told.size() + 1),
-                    new JsonObject()
-                        .put("at", Math.max(0, line.atMs - beginMs))
-                        .put("level", line.level)
-                        .put("text", line.text)));
-    JsonArray spans = new JsonArray();
-    for (Fault fault : faults.values()) {
-      JsonArray span = new JsonArray().add(fault.beginMs - beginMs);
-      fault.endMs.ifPresent(end -> span.add(end - beginMs));
-      spans.add(span);
+  public StoryReport report() {
+    Map<Integer, StoryReport.Line> told = new TreeMap<>();
+    for (Line line : lines.stream().sorted(Comparator.comparingLong(Line::atMs)).toList()) {
+      long afterMs = Math.max(0, line.atMs - beginMs);
+      told.put(told.size() + 1, new StoryReport.Line(afterMs, line.level, line.text));
     }
-    JsonObject shown = figures.json();
-    lost.ifPresent(count -> shown.put("lost", count));
-    return new JsonObject()
-        .put("title", title)
-        .put("at", beginMs)
-        .put("state", state.name().toLowerCase(Locale.ROOT))
-        .put("outcome", isOver() ? outcome.name().toLowerCase(Locale.ROOT) : "")
-        .put("said", said())
-        .put("rest", rest())
-        .put("lines", told)
-        .put("figures", shown)
-        .put("faults", spans)
-        .put("curve", curve.json(beginMs));
+    return new StoryReport(
+        title,
+        beginMs,
+        state.name().toLowerCase(Locale.ROOT),
+        isOver() ? outcome.name().toLowerCase(Locale.ROOT) : "",
+        said(),
+        rest(),
+        told,
+        Optional.of(figures.report(lost)),
+        faults.values().stream().map(this::span).toList(),
+        Optional.of(curve.report(beginMs)));
+  }
+
+  private List<Long> span(Fault fault) {
+    long fromMs = fault.beginMs - beginMs;
+    return fault.endMs.isEmpty()
+        ? List.of(fromMs)
+        : List.of(fromMs, fault.endMs.getAsLong() - beginMs);
   }
 
   private String said() {
@@ -357,8 +348,8 @@ public final class Story {
             case RECOVERED -> "The cluster recovered. No record was lost.";
             case LOST ->
                 "The cluster recovered, but "
-                    + counted(lost.orElse(0), "record")
-                    + (lost.orElse(0) == 1 ? " is lost." : " are lost.");
+                    + counted(lost.orElse(0L), "record")
+                    + (lost.orElse(0L) == 1 ? " is lost." : " are lost.");
             case UNCHECKED -> "The cluster recovered.";
             case BROKEN -> "The cluster has not recovered.";
           };
@@ -374,7 +365,7 @@ public final class Story {
           outcome == Outcome.UNCHECKED
               ? "Lost records were not counted."
               : figures.leadersMs().isPresent()
-                  ? "New leaders were there after " + seconds(figures.leadersMs().getAsLong()) + "."
+                  ? "New leaders were there after " + seconds(figures.leadersMs().get()) + "."
                   : "No leader had to move.";
     };
   }

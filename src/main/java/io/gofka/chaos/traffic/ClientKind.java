@@ -2,13 +2,14 @@ package io.gofka.chaos.traffic;
 
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.report.DemoClients;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
 
 /** What can be done with producers, or with groups; called on the event loop of the traffic. */
 interface ClientKind {
-  /** As in the report: {@code producers} or {@code groups}. */
+  /** As in the paths of the calls: {@code producers} or {@code groups}. */
   String plural();
 
   /** As in the names of the calls: {@code producer} or {@code group}. */
@@ -18,6 +19,8 @@ interface ClientKind {
   List<Field> fields();
 
   Set<String> ids(TrafficShell traffic);
+
+  Set<String> ids(DemoClients reported);
 
   Future<Void> add(TrafficShell traffic, Arguments wanted);
 

@@ -1,8 +1,6 @@
 package io.gofka.chaos.traffic;
 
 import io.gofka.dashboard.call.Refused;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
@@ -34,13 +32,5 @@ record GroupPlan(String id, List<String> topics, long members, long speed, boole
       case "latest" -> false;
       default -> throw new Refused("from is earliest or latest, not “" + text + "”.");
     };
-  }
-
-  JsonObject json() {
-    return new JsonObject()
-        .put("topics", new JsonArray(topics))
-        .put("members", members)
-        .put("speed", speed)
-        .put("from", fromStart ? "earliest" : "latest");
   }
 }

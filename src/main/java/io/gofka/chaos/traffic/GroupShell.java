@@ -4,10 +4,10 @@ import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.Position;
+import io.gofka.dashboard.report.DemoClients;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -114,8 +114,10 @@ final class GroupShell {
     return Future.join(leaving).mapEmpty();
   }
 
-  JsonObject report() {
+  DemoClients.Group report() {
     String state = !runs() ? "stopped" : problem.isEmpty() ? "reading" : "failing";
-    return plan.json().put("state", state).put("why", problem).put("read", read);
+    String from = plan.fromStart() ? "earliest" : "latest";
+    return new DemoClients.Group(
+        plan.topics(), plan.members(), plan.speed(), from, state, problem, read);
   }
 }

@@ -2,6 +2,7 @@ package io.gofka.chaos.traffic;
 
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.report.DemoClients;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import java.util.List;
@@ -41,6 +42,11 @@ final class Groups implements ClientKind {
   @Override
   public Set<String> ids(TrafficShell traffic) {
     return traffic.groups().keySet();
+  }
+
+  @Override
+  public Set<String> ids(DemoClients reported) {
+    return reported.groupsById().keySet();
   }
 
   @Override

@@ -1,7 +1,6 @@
 package io.gofka.chaos.traffic;
 
 import io.gofka.dashboard.call.Refused;
-import io.vertx.core.json.JsonObject;
 import java.util.Locale;
 
 /**
@@ -68,14 +67,5 @@ record ProducerPlan(String id, String topic, long rate, long size, Keys keys, Ac
     } catch (IllegalArgumentException unknown) {
       throw new Refused("keys is none, many or one, not “" + text + "”.");
     }
-  }
-
-  JsonObject json() {
-    return new JsonObject()
-        .put("topic", topic)
-        .put("rate", rate)
-        .put("size", size)
-        .put("keys", keys.name().toLowerCase(Locale.ROOT))
-        .put("acks", acks.text());
   }
 }

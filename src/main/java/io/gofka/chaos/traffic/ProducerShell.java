@@ -7,10 +7,11 @@ import io.gofka.client.SentRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicPartition;
 import io.gofka.common.Clock;
+import io.gofka.dashboard.report.DemoClients;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.time.Instant;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -180,17 +181,23 @@ final class ProducerShell {
     return run;
   }
 
-  JsonObject report() {
+  DemoClients.Producer report() {
     String state = "stopped";
     if (runs()) {
       boolean silent = Clock.SYSTEM.nowMs() - heardAtMs > WAITING_MS;
       state = !problem.isEmpty() ? "failing" : silent && inFlight > 0 ? "waiting" : "sending";
     }
-    return plan.json()
-        .put("state", state)
-        .put("why", problem)
-        .put("sent", sent)
-        .put("acked", acked)
-        .put("failed", failed);
+    String keys = plan.keys().name().toLowerCase(Locale.ROOT);
+    return new DemoClients.Producer(
+        plan.topic(),
+        plan.rate(),
+        plan.size(),
+        keys,
+        plan.acks().text(),
+        state,
+        problem,
+        sent,
+        acked,
+        failed);
   }
 }

@@ -2,6 +2,7 @@ package io.gofka.chaos.traffic;
 
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Field;
+import io.gofka.dashboard.report.DemoClients;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
@@ -38,6 +39,11 @@ final class Producers implements ClientKind {
   @Override
   public Set<String> ids(TrafficShell traffic) {
     return traffic.producers().keySet();
+  }
+
+  @Override
+  public Set<String> ids(DemoClients reported) {
+    return reported.producersById().keySet();
   }
 
   @Override

@@ -8,21 +8,16 @@ import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.ReportSource;
-import io.gofka.dashboard.cluster.Section;
-import io.gofka.metadata.image.BrokerImage;
+import io.gofka.dashboard.report.DemoClients;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Producers and consumers that this node runs for show and for tests. */
 public final class TrafficArea implements Area {
-  static final Section<JsonObject> SECTION = new Section<>("clients") {};
-
   private static final long TICK_MS = 1_000;
 
   private final DashboardContext context;
@@ -54,10 +49,10 @@ public final class TrafficArea implements Area {
         .toList();
   }
 
-  private Future<JsonObject> report() {
+  private Future<DemoClients> report() {
     return traffic
         .map(shell -> shell.on(() -> Future.succeededFuture(shell.report())))
-        .orElseGet(() -> Future.succeededFuture(new JsonObject()));
+        .orElseGet(() -> Future.succeededFuture(DemoClients.NONE));
   }
 
   /** Its event loop is started by the first command. */
@@ -80,35 +75,17 @@ public final class TrafficArea implements Area {
 
   private void tick(TrafficShell shell) {
     ClusterImage image = context.cluster().image();
+    String brokers = context.cluster().bootstrapServers();
     shell.on(
         () -> {
-          shell.tick(brokers(image), topic -> image.topic(topic).map(TopicImage::id));
+          shell.tick(brokers, topic -> image.topic(topic).map(TopicImage::id));
           return Future.succeededFuture();
         });
   }
 
-  private static String brokers(ClusterImage image) {
-    return image.brokers().values().stream()
-        .filter(BrokerImage::isActive)
-        .flatMap(broker -> broker.endpoints().stream().limit(1))
-        .map(endpoint -> endpoint.host().orElse("127.0.0.1") + ":" + endpoint.port())
-        .collect(Collectors.joining(","));
-  }
-
   @Override
   public List<ReportSource<?>> sources() {
-    return List.of(
-        new ReportSource<JsonObject>() {
-          @Override
-          public Section<JsonObject> section() {
-            return SECTION;
-          }
-
-          @Override
-          public Future<JsonObject> read(JsonObject interest) {
-            return report();
-          }
-        });
+    return List.of(ReportSource.of(DemoClients.SECTION, this::report));
   }
 
   @Override

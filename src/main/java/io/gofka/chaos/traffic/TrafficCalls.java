@@ -9,6 +9,7 @@ import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.DemoClients;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.vertx.core.Future;
@@ -59,8 +60,8 @@ final class TrafficCalls {
     described.add(NODE);
     String a = "a " + kind.singular();
     return List.of(
-        call("add", "POST", "", "Adds " + a + ", and starts it.", described, this::add),
-        call("set", "PUT", "/{id}", "Changes " + a + ".", described, this::set),
+        call("add", "POST", "", "Adds " + a + ", and starts it.", described, kind::add),
+        call("set", "PUT", "/{id}", "Changes " + a + ".", described, kind::set),
         call(
             "start",
             "POST",
@@ -89,14 +90,6 @@ final class TrafficCalls {
   private Future<Void> start(TrafficShell here, String id) {
     kind.start(here, id);
     return Future.succeededFuture();
-  }
-
-  private Future<Void> add(TrafficShell here, Arguments asked) {
-    return kind.add(here, asked);
-  }
-
-  private Future<Void> set(TrafficShell here, Arguments asked) {
-    return kind.set(here, asked);
   }
 
   private Call call(
@@ -142,14 +135,14 @@ final class TrafficCalls {
   /** The node that runs a client, as far as this one knows. */
   private String nodeOf(String id, boolean isNew) {
     return cluster.nodes().values().stream()
-        .filter(node -> isNew ? !running(node).isEmpty() : running(node).containsKey(id))
+        .filter(node -> isNew ? !running(node).isEmpty() : running(node).contains(id))
         .map(NodeState::nodeId)
         .findFirst()
         .orElse(cluster.selfNodeId());
   }
 
-  private JsonObject running(NodeState node) {
-    return node.section(TrafficArea.SECTION).getJsonObject(kind.plural(), new JsonObject());
+  private Set<String> running(NodeState node) {
+    return kind.ids(node.section(DemoClients.SECTION));
   }
 
   private static JsonObject request(Arguments asked, List<Field> fields) {

@@ -6,13 +6,13 @@ import io.gofka.client.connection.Relay;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.dashboard.report.DemoClients;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -229,24 +229,21 @@ final class TrafficShell {
         producers.values().stream().map(ProducerShell::run).collect(Collectors.toSet()));
   }
 
-  JsonObject report() {
-    Map<String, Object> sending = new HashMap<>();
+  DemoClients report() {
+    Map<String, DemoClients.Producer> sending = new HashMap<>();
     producers.forEach((id, producer) -> sending.put(id, producer.report()));
-    Map<String, Object> reading = new HashMap<>();
+    Map<String, DemoClients.Group> reading = new HashMap<>();
     groups.forEach((id, group) -> reading.put(id, group.report()));
-    return new JsonObject()
-        .put("producers", new JsonObject(sending))
-        .put("groups", new JsonObject(reading))
-        .put(
-            "checker",
-            new JsonObject()
-                .put("acked", checker.acked())
-                .put("lost", checker.lost())
-                .put("duplicates", checker.duplicates())
-                .put("unread", checker.unread())
-                .put("behind", checker.behindMs(Clock.SYSTEM.nowMs()))
-                .put("pending", checker.pendingMs(Clock.SYSTEM.timestampMs()))
-                .put("p99", checker.latencies().p99(Clock.SYSTEM.nowMs())));
+    DemoClients.Check found =
+        new DemoClients.Check(
+            checker.acked(),
+            checker.lost(),
+            checker.duplicates(),
+            checker.unread(),
+            checker.behindMs(Clock.SYSTEM.nowMs()),
+            checker.pendingMs(Clock.SYSTEM.timestampMs()),
+            checker.latencies().p99(Clock.SYSTEM.nowMs()));
+    return new DemoClients(Optional.of(sending), Optional.of(reading), Optional.of(found));
   }
 
   /** Ends everything. Clients that can't reach the cluster don't finish what they have begun. */

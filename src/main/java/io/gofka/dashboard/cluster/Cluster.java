@@ -1,10 +1,12 @@
 package io.gofka.dashboard.cluster;
 
+import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.Collectors;
 
 /** What this node knows of the cluster while somebody looks. */
 public interface Cluster {
@@ -15,6 +17,15 @@ public interface Cluster {
   String selfNodeId();
 
   ClusterImage image();
+
+  /** Addresses of the active brokers, with commas, for a client; empty while there is none. */
+  default String bootstrapServers() {
+    return image().brokers().values().stream()
+        .filter(BrokerImage::isActive)
+        .flatMap(broker -> broker.endpoints().stream().limit(1))
+        .map(endpoint -> endpoint.host().orElse("127.0.0.1") + ":" + endpoint.port())
+        .collect(Collectors.joining(","));
+  }
 
   /** All registered nodes, by name, with this one. */
   SortedMap<String, NodeState> nodes();

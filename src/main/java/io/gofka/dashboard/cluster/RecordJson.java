@@ -31,7 +31,8 @@ import java.util.Optional;
 
 /**
  * Maps the records of reports to JSON and back. An empty {@code Optional} is left out. A field that
- * is unknown is ignored; one that is missing is empty, 0 or false.
+ * is unknown is ignored; one that is missing is empty, 0 or false. A record has no empty value, so
+ * a field that is one must be an {@code Optional}.
  *
  * <p>This class loads Jackson's databind, so nothing may use it before the dashboard is loaded.
  */

@@ -2,6 +2,7 @@ package io.gofka.dashboard.cluster;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.util.function.Supplier;
 
 /**
  * One section of the report that a node sends to those whose page is open. Nothing is read while
@@ -12,6 +13,21 @@ import io.vertx.core.json.JsonObject;
 public interface ReportSource<T> {
   /** Time between two reports. */
   long FAST_MS = 250;
+
+  /** A source that needs no interest, and measures nothing between two reads. */
+  static <T> ReportSource<T> of(Section<T> section, Supplier<Future<T>> content) {
+    return new ReportSource<>() {
+      @Override
+      public Section<T> section() {
+        return section;
+      }
+
+      @Override
+      public Future<T> read(JsonObject interest) {
+        return content.get();
+      }
+    };
+  }
 
   Section<T> section();
 

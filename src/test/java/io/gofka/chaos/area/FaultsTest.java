@@ -317,7 +317,7 @@ class FaultsTest {
         faults);
     assertEquals(
         "{\"allowed\":true,\"processes\":[\"broker-2\",\"broker-3\"]}",
-        cluster.nodes.get("broker-1").section("chaos").encode());
+        RecordJson.of(cluster.nodes.get("broker-1").section(Abilities.SECTION)).encode());
   }
 
   @Test

@@ -8,6 +8,7 @@ import io.gofka.chaos.story.Moment.Check;
 import io.gofka.chaos.story.Moment.Partitions;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.ClusterEvent.Level;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -66,8 +67,12 @@ class StoryTest {
     story.onFault("f", "Broker 2 was killed", OptionalInt.of(2), "you", nowMs);
   }
 
+  private JsonObject json() {
+    return RecordJson.of(story.report());
+  }
+
   private List<String> lines() {
-    JsonObject lines = story.json().getJsonObject("lines");
+    JsonObject lines = json().getJsonObject("lines");
     return lines.fieldNames().stream()
         .map(lines::getJsonObject)
         .map(line -> line.getLong("at") / 100 / 10.0 + " " + line.getString("text"))
@@ -110,7 +115,7 @@ class StoryTest {
             "14.0 Every partition has a leader and all its copies in sync.",
             "14.0 No record was lost: all that were acknowledged were found again."),
         lines());
-    JsonObject figures = story.json().getJsonObject("figures");
+    JsonObject figures = json().getJsonObject("figures");
     assertEquals(1_000, figures.getLong("noticed"));
     assertEquals(1_250, figures.getLong("leaders"));
     assertEquals(13_250, figures.getLong("full"));
@@ -118,7 +123,7 @@ class StoryTest {
     assertEquals(212, figures.getDouble("p99"));
     assertEquals(4, figures.getDouble("p99Before"));
     assertEquals(Story.Outcome.RECOVERED, story.outcome());
-    assertEquals("The cluster recovered. No record was lost.", story.json().getString("said"));
+    assertEquals("The cluster recovered. No record was lost.", json().getString("said"));
   }
 
   @Test
@@ -144,7 +149,7 @@ class StoryTest {
              "faults": [[0, 500], [500]],
              "curve": {"from": -2000, "step": 250, "bars": [
                10000, 10000, 10000, 10000, 10000, 10000, 10000, 10000, 10000, 10000]}}"""),
-        new JsonObject(story.json().encode()));
+        new JsonObject(json().encode()));
   }
 
   @Test
@@ -152,12 +157,12 @@ class StoryTest {
     lagMs = 30_000;
     playKill(30);
     assertFalse(story.isOver());
-    assertFalse(story.json().getJsonObject("figures").containsKey("lost"));
-    assertFalse(story.json().encode().contains("No record was lost"));
+    assertFalse(json().getJsonObject("figures").containsKey("lost"));
+    assertFalse(json().encode().contains("No record was lost"));
     lagMs = 300;
     passUntil(31);
     assertTrue(story.isOver());
-    assertEquals(0, story.json().getJsonObject("figures").getLong("lost"));
+    assertEquals(0, json().getJsonObject("figures").getLong("lost"));
   }
 
   @Test
@@ -169,8 +174,8 @@ class StoryTest {
     story.onFaultEnded("f", "Broker 2 starts again", nowMs);
     passUntil(10);
     assertEquals(Story.Outcome.LOST, story.outcome());
-    assertEquals(3, story.json().getJsonObject("figures").getLong("lost"));
-    assertEquals("The cluster recovered, but 3 records are lost.", story.json().getString("said"));
+    assertEquals(3, json().getJsonObject("figures").getLong("lost"));
+    assertEquals("The cluster recovered, but 3 records are lost.", json().getString("said"));
   }
 
   @Test
@@ -178,8 +183,8 @@ class StoryTest {
     checked = false;
     playKill(20);
     assertEquals(Story.Outcome.UNCHECKED, story.outcome());
-    assertFalse(story.json().getJsonObject("figures").containsKey("lost"));
-    assertFalse(story.json().encode().contains("No record was lost"));
+    assertFalse(json().getJsonObject("figures").containsKey("lost"));
+    assertFalse(json().encode().contains("No record was lost"));
   }
 
   @Test
@@ -209,14 +214,14 @@ class StoryTest {
     story.onFaultEnded("g", "Broker 3 starts again", nowMs);
     passUntil(10);
     assertTrue(story.isOver());
-    assertEquals(2, story.json().getJsonArray("faults").size());
+    assertEquals(2, json().getJsonArray("faults").size());
   }
 
   @Test
   void theCurveStaysSmallAndKeepsItsHeight() {
     kill();
     passUntil(3_600);
-    JsonObject curve = story.json().getJsonObject("curve");
+    JsonObject curve = json().getJsonObject("curve");
     int bars = curve.getJsonArray("bars").size();
     assertTrue(bars > 30 && bars <= Curve.MAX_BARS + 1, bars + " bars");
     assertEquals(0, curve.getLong("from") % curve.getLong("step"));

@@ -69,7 +69,7 @@ class TrafficPlansTest {
   }
 
   private static void producer(String id, long rate, long size) {
-    new ProducerPlan(id, "orders", rate, size, Keys.MANY, Acks.ALL).json();
+    new ProducerPlan(id, "orders", rate, size, Keys.MANY, Acks.ALL);
   }
 
   private static void assertRefused(org.junit.jupiter.api.function.Executable plan, String why) {

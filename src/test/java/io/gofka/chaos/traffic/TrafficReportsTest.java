@@ -5,9 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.chaos.traffic.ProducerPlan.Acks;
 import io.gofka.chaos.traffic.ProducerPlan.Keys;
 import io.gofka.common.Role;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.TestCluster;
+import io.gofka.dashboard.report.DemoClients;
+import io.gofka.dashboard.report.DemoClients.Check;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +26,13 @@ class TrafficReportsTest {
       """
       {"topics": ["orders"], "members": 2, "speed": 50, "from": "earliest",
        "state": "stopped", "why": "", "read": 0}""";
+  private static final String CHECKER =
+      """
+        "checker": {"acked": 1, "lost": 2, "duplicates": 3, "unread": 4, "behind": 5, "pending": 6,
+                    "p99": 7}""";
 
-  private static void assertJson(String expected, JsonObject actual) {
-    assertEquals(new JsonObject(expected), new JsonObject(actual.encode()));
+  private static void assertJson(String expected, Object actual) {
+    assertEquals(new JsonObject(expected), new JsonObject(RecordJson.of(actual).encode()));
   }
 
   @Test
@@ -36,10 +45,6 @@ class TrafficReportsTest {
 
   @Test
   void clientsOfAllNodesAreShownTogether() {
-    String checker =
-        """
-        "checker": {"acked": 1, "lost": 2, "duplicates": 3, "unread": 4, "behind": 5, "pending": 6,
-                    "p99": 7}""";
     TestCluster cluster =
         new TestCluster()
             .node("a", 1, Set.of(Role.BROKER), new JsonObject())
@@ -47,12 +52,12 @@ class TrafficReportsTest {
                 "b",
                 2,
                 Set.of(Role.BROKER),
-                clients("\"producers\": {\"p\": " + PRODUCER + "}, \"groups\": {}, " + checker))
+                clients("\"producers\": {\"p\": " + PRODUCER + "}, \"groups\": {}, " + CHECKER))
             .node(
                 "c",
                 3,
                 Set.of(Role.BROKER),
-                clients("\"producers\": {}, \"groups\": {\"g\": " + GROUP + "}, " + checker));
+                clients("\"producers\": {}, \"groups\": {\"g\": " + GROUP + "}, " + CHECKER));
     assertJson(
         """
         {"producers": {"p": %s}, "groups": {"g": %s},
@@ -60,7 +65,16 @@ class TrafficReportsTest {
                      "pending": 12, "p99": 14}}"""
             .formatted(
                 new JsonObject(PRODUCER).put("node", "b"), new JsonObject(GROUP).put("node", "c")),
-        AllClients.of(cluster, new JsonObject()));
+        AllClients.of(cluster, DemoClients.NONE));
+  }
+
+  @Test
+  void theSectionIsEmptyUntilTheFirstCommandAndThenHasAllParts() {
+    assertJson("{}", DemoClients.NONE);
+    Check found = new Check(1, 2, 3, 4, 5, 6, 7);
+    assertJson(
+        "{\"producers\": {}, \"groups\": {}, " + CHECKER + "}",
+        new DemoClients(Optional.of(Map.of()), Optional.of(Map.of()), Optional.of(found)));
   }
 
   @Test
@@ -68,7 +82,7 @@ class TrafficReportsTest {
     assertJson(
         """
         {"producers": {}, "groups": {}, "checker": {}}""",
-        AllClients.of(new TestCluster(), new JsonObject()));
+        AllClients.of(new TestCluster(), DemoClients.NONE));
   }
 
   private static JsonObject clients(String fields) {

@@ -4,6 +4,8 @@ import io.gofka.dashboard.area.group.GroupFigures;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.DemoClients;
+import io.gofka.dashboard.report.DemoClients.Client;
 import io.gofka.dashboard.report.ReportedProducers;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * Who writes to a topic and who reads it. Clients that nodes run for a demo have a {@code state},
@@ -37,17 +40,14 @@ final class FlowClients {
     this.topic = topic;
   }
 
-  private Map<String, JsonObject> demo(String kind) {
-    Map<String, JsonObject> found = new HashMap<>();
+  private Map<String, Client> demo(Function<DemoClients, Map<String, ? extends Client>> kind) {
+    Map<String, Client> found = new HashMap<>();
     for (NodeState node : cluster.nodes().values()) {
-      node.section("clients")
-          .getJsonObject(kind, new JsonObject())
+      kind.apply(node.section(DemoClients.SECTION))
           .forEach(
-              client -> {
-                JsonObject about = (JsonObject) client.getValue();
-                if (topic.equals(about.getString("topic"))
-                    || about.getJsonArray("topics", new JsonArray()).contains(topic)) {
-                  found.put(client.getKey(), about);
+              (id, client) -> {
+                if (client.uses(topic)) {
+                  found.put(id, client);
                 }
               });
     }
@@ -59,7 +59,7 @@ final class FlowClients {
    */
   JsonObject writers(List<Integer> lanes) {
     Map<String, Map<Integer, Double>> rates = ReportedProducers.of(cluster, topic);
-    Map<String, JsonObject> demo = demo("producers");
+    Map<String, Client> demo = demo(DemoClients::producersById);
     demo.keySet().forEach(id -> rates.computeIfAbsent(id, first -> new TreeMap<>()));
     Comparator<String> busiest = Comparator.comparingDouble(client -> -sum(rates.get(client)));
     JsonObject of = new JsonObject();
@@ -90,7 +90,7 @@ final class FlowClients {
   JsonObject readers(List<GroupLag> groups) {
     Map<String, GroupLag> byName = new HashMap<>();
     groups.forEach(group -> byName.put(group.group(), group));
-    Map<String, JsonObject> demo = demo("groups");
+    Map<String, Client> demo = demo(DemoClients::groupsById);
     Set<String> names = new HashSet<>(byName.keySet());
     names.addAll(demo.keySet());
     Comparator<String> worst =
@@ -119,9 +119,9 @@ final class FlowClients {
     return shown;
   }
 
-  private static JsonObject withState(JsonObject shown, JsonObject demo) {
+  private static JsonObject withState(JsonObject shown, Client demo) {
     if (demo != null) {
-      shown.put("state", demo.getString("state", "")).put("why", demo.getString("why", ""));
+      shown.put("state", demo.state()).put("why", demo.why());
     }
     return shown;
   }

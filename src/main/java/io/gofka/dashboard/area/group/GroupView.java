@@ -6,6 +6,7 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
+import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -112,7 +113,7 @@ final class GroupView implements View {
 
   private boolean runsHere() {
     return cluster.nodes().values().stream()
-        .map(node -> node.section("clients").getJsonObject("groups", new JsonObject()))
+        .map(node -> node.section(DemoClients.SECTION).groupsById())
         .anyMatch(groups -> groups.containsKey(name));
   }
 

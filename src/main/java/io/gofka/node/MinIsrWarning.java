@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
+
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -21,8 +23,8 @@ final class MinIsrWarning {
         own.withDynamic(
                 image.overrides(ConfigResource.ALL_BROKERS),
                 image.overrides(ConfigResource.broker(brokerId)))
-            .minInsyncReplicas();
-    if (holds >= own.minInsyncReplicas()) {
+            .get(MIN_INSYNC_REPLICAS);
+    if (holds >= own.get(MIN_INSYNC_REPLICAS)) {
       return Optional.empty();
     }
     return Optional.of(
@@ -31,7 +33,7 @@ final class MinIsrWarning {
             "This broker's min.insync.replicas=%1$d has no effect: the controllers have stored %2$d"
                 + " for the whole cluster. To change that: kafka-configs.sh --alter --entity-type"
                 + " brokers --entity-default --add-config min.insync.replicas=%1$d",
-            own.minInsyncReplicas(),
+            own.get(MIN_INSYNC_REPLICAS),
             holds));
   }
 }

@@ -1,5 +1,8 @@
 package io.gofka.node;
 
+import static io.gofka.platform.config.BrokerClusterKeys.CONTROLLED_SHUTDOWN_ENABLE;
+import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
+
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.common.Loggers;
@@ -208,7 +211,8 @@ final class NodeBroker {
                             bus, at, shards, brokerId, kafka, node.clock(), sharePartitions)))
         .compose(next -> stages.control(new InternalTopicGrowthVerticle(bus, brokerId, kafka)))
         .compose(
-            next -> stages.data(1, only -> new TelemetryVerticle(bus, kafka.telemetryMaxBytes())))
+            next ->
+                stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))))
         .compose(next -> stages.data(1, only -> new ShareSessionVerticle(bus, shards, kafka)))
         .compose(next -> clients.listenForTools(brokerId))
         .compose(
@@ -250,7 +254,7 @@ final class NodeBroker {
    */
   Future<OptionalLong> shutDown() {
     return lifecycle
-        .filter(broker -> config.kafka().controlledShutdownEnable())
+        .filter(broker -> config.kafka().get(CONTROLLED_SHUTDOWN_ENABLE))
         .map(BrokerLifecycleVerticle::shutDown)
         .orElse(Future.succeededFuture(OptionalLong.empty()))
         .onFailure(cause -> LOG.error("This broker stops without a controlled shutdown", cause))

@@ -1,5 +1,9 @@
 package io.gofka.node;
 
+import static io.gofka.platform.config.BrokerClusterKeys.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerClusterKeys.METADATA_LOG_MAX_RECORD_BYTES_BETWEEN_SNAPSHOTS;
+import static io.gofka.platform.config.BrokerClusterKeys.METADATA_LOG_MAX_SNAPSHOT_INTERVAL_MS;
+
 import io.gofka.common.Loggers;
 import io.gofka.metadata.controller.ControllerSettings;
 import io.gofka.metadata.controller.ControllerVerticle;
@@ -98,15 +102,16 @@ final class NodeController {
         Optional.of(node.incarnationId()),
         config.kraft().timeoutMs(),
         config.kraft().gracePeriodMs(),
-        config.kafka().metadataLogMaxRecordBytesBetweenSnapshots(),
-        config.kafka().metadataLogMaxSnapshotIntervalMs(),
+        config.kafka().get(METADATA_LOG_MAX_RECORD_BYTES_BETWEEN_SNAPSHOTS),
+        config.kafka().get(METADATA_LOG_MAX_SNAPSHOT_INTERVAL_MS),
         config.server().newClusterId());
   }
 
   private ReplicatedLog replicatedLog(ReplicaIdentity identity) {
     ServerSettings server = config.server();
     int timeoutMs =
-        Math.max(MIN_ELECTION_TIMEOUT_MS, config.kafka().controllerQuorumElectionTimeoutMs());
+        Math.max(
+            MIN_ELECTION_TIMEOUT_MS, config.kafka().get(CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS));
     RaftSettings settings =
         RaftSettings.of(
                 new ReplicaKey(server.nodeId(), identity.directoryId()),

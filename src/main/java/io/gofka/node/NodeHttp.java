@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
+
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.cluster.rpc.RpcSettings;
@@ -224,7 +226,7 @@ final class NodeHttp {
   }
 
   private PageSecurity security() {
-    Set<Principal> chaosUsers = new HashSet<>(config.kafka().superUsers());
+    Set<Principal> chaosUsers = new HashSet<>(config.kafka().get(SUPER_USERS));
     config.chaos().users().forEach(name -> chaosUsers.add(new Principal("User", name)));
     return new PageSecurity(
         config.kafka(),

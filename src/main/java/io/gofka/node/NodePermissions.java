@@ -1,5 +1,8 @@
 package io.gofka.node;
 
+import static io.gofka.platform.config.BrokerAclKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND;
+import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
@@ -53,10 +56,11 @@ final class NodePermissions {
     this.loops = loops;
     this.broken = broken;
     this.authorizer =
-        config.authorizerClassName().isEmpty()
+        !config.hasAuthorizer()
             ? Optional.empty()
             : Optional.of(
-                new AclAuthorizer(config.superUsers(), config.allowEveryoneIfNoAclFound()));
+                new AclAuthorizer(
+                    config.get(SUPER_USERS), config.get(ALLOW_EVERYONE_IF_NO_ACL_FOUND)));
   }
 
   /** Until {@link #load} has completed, it only allows super users. */

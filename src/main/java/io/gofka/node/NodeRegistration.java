@@ -1,5 +1,8 @@
 package io.gofka.node;
 
+import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
@@ -63,7 +66,7 @@ final class NodeRegistration {
             config.server().nodeId(),
             config.server().id(),
             endpoints(listeners),
-            config.kafka().brokerRack());
+            config.kafka().find(BROKER_RACK));
     return ask(
             Commands.REGISTER_BROKER,
             onlyBrokerEpoch.isEmpty() ? first : first.after(onlyBrokerEpoch.getAsLong()))
@@ -111,7 +114,7 @@ final class NodeRegistration {
             Optional.of(incarnationId),
             endpoints(listeners),
             Optional.of(config.server().hostPort()),
-            config.kafka().brokerRack(),
+            config.kafka().find(BROKER_RACK),
             logDirs,
             cleanEpoch,
             security(listeners, config.kafka()).addedTo(Features.supported()));
@@ -167,7 +170,7 @@ final class NodeRegistration {
    * interfaces has none: clients are given the address at which they have connected.
    */
   List<Endpoint> endpoints(List<Listener> listeners) {
-    List<Listener> advertised = config.kafka().advertisedListeners().orElse(List.of());
+    List<Listener> advertised = config.kafka().find(ADVERTISED_LISTENERS).orElse(List.of());
     return listeners.stream()
         .map(
             listener ->
@@ -189,7 +192,7 @@ final class NodeRegistration {
    */
   static BrokerSecurity security(List<Listener> listeners, BrokerConfig kafka) {
     return new BrokerSecurity(
-        !kafka.authorizerClassName().isEmpty(),
+        kafka.hasAuthorizer(),
         listeners.stream()
             .map(Listener::name)
             .filter(kafka::needsLogin)

@@ -17,7 +17,7 @@ public final class SameConfig {
     assertEquals(expected.http(), actual.http());
     assertEquals(expected.visualizer(), actual.visualizer());
     assertEquals(expected.chaos(), actual.chaos());
-    for (ConfigKey key : BrokerConfigs.KEYS.keys()) {
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
       assertEquals(expected.kafka().text(key.name()), actual.kafka().text(key.name()), key.name());
     }
   }

@@ -3,13 +3,13 @@ package io.gofka.docs;
 import static io.gofka.docs.MarkdownTable.code;
 import static io.gofka.docs.MarkdownTable.prose;
 
-import io.gofka.node.config.NodeKey;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.config.AbsentSettings;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ClientMetricsConfigs;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.GroupConfigs;
+import io.gofka.platform.config.KeySection;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.config.UpdateMode;
 import java.util.ArrayList;
@@ -120,10 +120,10 @@ final class SettingsPage {
 
   private void node() {
     MarkdownTable table = new MarkdownTable(SETTING, "Default", "Meaning");
-    for (NodeKey<?> key : NodeKeys.ALL) {
+    for (ConfigKey<?> key : NodeKeys.ALL) {
       if (key.noEffect().isEmpty()) {
         table.row(
-            code(key.name()) + "<br>" + code(key.environmentVariable()),
+            code(key.name()) + "<br>" + code(NodeKeys.environmentVariable(key.name())),
             defaultValue(key.defaultText()),
             meaning(key.documentation(), key.allowed().replace(DURATION, "a duration")));
       }
@@ -136,20 +136,15 @@ final class SettingsPage {
 
   private void broker() {
     text.append(BROKER);
-    BrokerConfigs.sections()
-        .forEach(
-            (heading, keys) -> {
-              List<ConfigKey> used = keys.stream().filter(key -> key.noEffect().isEmpty()).toList();
-              if (!used.isEmpty()) {
-                text.append("### ").append(heading).append("\n\n");
-                text.append(brokerTable(used)).append('\n');
-              }
-            });
+    for (KeySection section : BrokerConfigs.SECTIONS) {
+      text.append("### ").append(section.heading()).append("\n\n");
+      text.append(brokerTable(section.keys())).append('\n');
+    }
   }
 
-  private static MarkdownTable brokerTable(List<ConfigKey> keys) {
+  private static MarkdownTable brokerTable(List<ConfigKey<?>> keys) {
     MarkdownTable table = new MarkdownTable(SETTING, "Default", "Unit", "While running", "Meaning");
-    for (ConfigKey key : keys) {
+    for (ConfigKey<?> key : keys) {
       table.row(
           code(key.name()) + "<br>" + code(variable(key.name())),
           defaultValue(key),
@@ -162,11 +157,11 @@ final class SettingsPage {
 
   private void topics() {
     MarkdownTable table = new MarkdownTable("Topic setting", "Default", "Unit", "Meaning");
-    for (ConfigKey key : TopicConfigs.KEYS.keys()) {
+    for (ConfigKey<?> key : TopicConfigs.KEYS.keys()) {
       if (key.noEffect().isEmpty()) {
         String inherited =
             key.inherited().stream()
-                .map(broker -> code(broker.brokerKey()))
+                .map(broker -> code(broker.name()))
                 .collect(Collectors.joining(", "));
         table.row(
             code(key.name()),
@@ -182,11 +177,7 @@ final class SettingsPage {
 
   private void withoutEffect() {
     List<Idle> all = new ArrayList<>();
-    for (NodeKey<?> key : NodeKeys.ALL) {
-      key.noEffect()
-          .filter(reason -> !KAFKA_NODE_SETTINGS.containsKey(key.name()))
-          .ifPresent(reason -> all.add(new Idle(key.name(), "node", key.defaultText(), reason)));
-    }
+    addIdle(all, "node", NodeKeys.ALL);
     addIdle(all, "broker", BrokerConfigs.KEYS.keys());
     addIdle(all, "broker", AbsentSettings.all());
     addIdle(all, "topic", TopicConfigs.KEYS.keys());
@@ -200,9 +191,9 @@ final class SettingsPage {
     text.append(IDLE).append(table);
   }
 
-  private static void addIdle(List<Idle> all, String owner, Collection<ConfigKey> keys) {
-    for (ConfigKey key : keys) {
-      boolean onlyDefault = key.rule().text().equals("the default");
+  private static void addIdle(List<Idle> all, String owner, Collection<ConfigKey<?>> keys) {
+    for (ConfigKey<?> key : keys) {
+      boolean onlyDefault = key.allowed().endsWith("the default");
       key.noEffect()
           .map(reason -> reason + (onlyDefault ? "; other values are refused" : ""))
           .filter(reason -> !KAFKA_NODE_SETTINGS.containsKey(key.name()))
@@ -221,7 +212,7 @@ final class SettingsPage {
     return (KAFKA + kafkaName).toUpperCase(Locale.ROOT).replace('.', '_');
   }
 
-  private static String meaning(ConfigKey key) {
+  private static String meaning(ConfigKey<?> key) {
     return meaning(key.documentation(), key.allowed());
   }
 
@@ -231,7 +222,7 @@ final class SettingsPage {
     return prose(documentation) + (plain ? "" : "<br>Allowed: " + prose(allowed) + ".");
   }
 
-  private static String defaultValue(ConfigKey key) {
+  private static String defaultValue(ConfigKey<?> key) {
     String words = key.defaultText().map(SettingUnit.of(key.name())::inWords).orElse("");
     return defaultValue(key.defaultText()) + (words.isEmpty() ? "" : " (" + words + ")");
   }

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.node.config.NodeKey;
 import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.config.AbsentSettings;
 import io.gofka.platform.config.BrokerConfigs;
@@ -38,14 +37,14 @@ class SettingsPageTest {
   @Test
   void pageShowsEverySettingWithTheDefaultOfTheCode() throws IOException {
     Map<String, String> expected = new TreeMap<>();
-    for (NodeKey<?> key : NodeKeys.ALL) {
+    for (ConfigKey<?> key : NodeKeys.ALL) {
       expected.put(key.name(), key.defaultText().orElse(""));
     }
-    for (ConfigKey key : AbsentSettings.all()) {
+    for (ConfigKey<?> key : AbsentSettings.all()) {
       expected.put("kafka." + key.name(), shown(key.defaultText()));
     }
     NodeConfig defaults = NodeConfigReader.read(Optional.empty(), Map.of());
-    for (ConfigKey key : BrokerConfigs.KEYS.keys()) {
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
       String text = defaults.kafka().text(key.name()).orElse("");
       expected.put("kafka." + key.name(), text.isEmpty() ? shown(key.defaultText()) : text);
     }

@@ -44,7 +44,7 @@ class EdgeValuesTest {
 
   @Test
   void longestTimesAndLargestSizes() throws Exception {
-    for (ConfigKey key : BrokerConfigs.KEYS.keys()) {
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
       String most = "" + (key.type() == ConfigType.LONG ? Long.MAX_VALUE : Integer.MAX_VALUE);
       boolean amount = key.name().matches(".*\\.(ms|seconds|minutes|hours|bytes|size|slots|num)");
       if (amount && !key.name().matches(WAITED_FOR) && key.check(most).isEmpty()) {

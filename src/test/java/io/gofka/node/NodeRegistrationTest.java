@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.metadata.image.BrokerImage.Endpoint;
@@ -38,6 +39,7 @@ class NodeRegistrationTest {
   private List<Endpoint> endpoints(String yaml) throws Exception {
     Path file = Files.writeString(folder.resolve("node.yaml"), yaml);
     NodeConfig config = NodeConfigReader.read(Optional.of(file), Map.of());
-    return new NodeRegistration(null, config, new UUID(1, 1)).endpoints(config.kafka().listeners());
+    return new NodeRegistration(null, config, new UUID(1, 1))
+        .endpoints(config.kafka().get(LISTENERS));
   }
 }

@@ -1,5 +1,8 @@
 package io.gofka.simulation;
 
+import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
+import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
+
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.coordinator.share.ShareAddresses;
@@ -11,8 +14,6 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.DeadLetterKeys;
-import io.gofka.platform.config.GofkaKeys;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.simulation.group.AllGroups;
 import io.gofka.simulation.group.Tally;
@@ -166,7 +167,7 @@ final class AllGroupsWorkload extends ReplicationWorkload {
   @Override
   void startClients() {
     Map<String, String> deadLetters = queueConfigs();
-    deadLetters.put(DeadLetterKeys.TOPIC_ENABLE, "true");
+    deadLetters.put(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true");
     DataClients clients = dataClients();
     clients.createTopic(Requests.topic(AllGroups.DEAD_LETTERS, 1, 3, deadLetters));
     clients.createTopic(Requests.topic(TopicImage.CONSUMER_OFFSETS, 1, 3, topicConfigs()));
@@ -183,7 +184,7 @@ final class AllGroupsWorkload extends ReplicationWorkload {
   private Map<String, String> queueConfigs() {
     Map<String, String> configs = new TreeMap<>(topicConfigs());
     if (hasBlackouts) {
-      configs.put(GofkaKeys.DURABILITY, "fsync");
+      configs.put(GOFKA_DURABILITY.name(), "fsync");
     }
     return configs;
   }

@@ -1,5 +1,7 @@
 package io.gofka.simulation;
 
+import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
+
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.PartitionId;
 import io.gofka.common.TopicIdPartition;
@@ -22,7 +24,6 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.GofkaKeys;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.gofka.support.Requests;
@@ -159,7 +160,8 @@ final class LossyQueueWorkload extends ReplicationWorkload {
             "true",
             "retention.ms",
             "-1");
-    Map<String, String> synced = Map.of("min.insync.replicas", "1", GofkaKeys.DURABILITY, "fsync");
+    Map<String, String> synced =
+        Map.of("min.insync.replicas", "1", GOFKA_DURABILITY.name(), "fsync");
     dataClients().createTopic(Requests.topic(QUEUE, 1, 2, unclean));
     dataClients().createTopic(Requests.topic(TopicImage.SHARE_GROUP_STATE, 1, 3, synced));
     initialize();

@@ -1,5 +1,7 @@
 package io.gofka.simulation;
 
+import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
+
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.message.GroupAddresses;
 import io.gofka.coordinator.runtime.CoordinatorPartitions;
@@ -19,7 +21,6 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.ProducerIdVerticle;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.GofkaKeys;
 import io.gofka.support.Requests;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -275,7 +276,7 @@ final class TransactionWorkload extends ReplicationWorkload {
   private Map<String, String> configsOf(String topic) {
     Map<String, String> configs = new TreeMap<>(topicConfigs());
     if (blackouts == Blackouts.WITH_FSYNC && topic.equals(OUTPUT)) {
-      configs.put(GofkaKeys.DURABILITY, "fsync");
+      configs.put(GOFKA_DURABILITY.name(), "fsync");
     }
     return configs;
   }

@@ -1,5 +1,8 @@
 package io.gofka.broker.api;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS;
+
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
 import io.gofka.broker.api.data.DeleteRecordsHandler;
 import io.gofka.broker.api.data.DescribeProducersHandler;
@@ -67,14 +70,18 @@ public final class BrokerApis {
    */
   public static ApiRegistry create(BrokerContext broker, int loops, LogDirs logDirectories) {
     BrokerConfig config = broker.config().get();
-    int sessions = Math.max(1, config.maxIncrementalFetchSessionCacheSlots() / loops);
+    int sessions = Math.max(1, config.get(MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS) / loops);
     long sessionBytes = HeapShare.FETCH_SESSIONS.of(HeapShare.HEAP_BYTES) / loops;
     ApiRegistry apis = new ApiRegistry();
     apis.register(ApiKey.PRODUCE, new ProduceHandler(broker));
     apis.register(
         ApiKey.FETCH,
         new FetchHandler(
-            broker, config.fetchMaxBytes(), sessions, sessionBytes, ReplicaSelector.of(config)));
+            broker,
+            config.get(FETCH_MAX_BYTES),
+            sessions,
+            sessionBytes,
+            ReplicaSelector.of(config)));
     ShareMembers members = new ShareMembers(broker);
     apis.register(ApiKey.SHARE_FETCH, new ShareFetchHandler(broker, members));
     apis.register(ApiKey.SHARE_ACKNOWLEDGE, new ShareAcknowledgeHandler(broker, members));

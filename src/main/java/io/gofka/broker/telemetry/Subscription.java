@@ -1,5 +1,9 @@
 package io.gofka.broker.telemetry;
 
+import static io.gofka.platform.config.ClientMetricsConfigs.INTERVAL_MS;
+import static io.gofka.platform.config.ClientMetricsConfigs.MATCH;
+import static io.gofka.platform.config.ClientMetricsConfigs.METRICS;
+
 import io.gofka.common.Uuids;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,7 +14,7 @@ import java.util.regex.Pattern;
 /** A config resource of type CLIENT_METRICS: which clients send which metrics, and how often. */
 final class Subscription {
   /** Also the time after which a client without a subscription asks again. */
-  static final int DEFAULT_INTERVAL_MS = 300_000;
+  static final int DEFAULT_INTERVAL_MS = INTERVAL_MS.parse(INTERVAL_MS.defaultText().orElseThrow());
 
   private record Condition(String trait, Pattern pattern) {}
 
@@ -22,10 +26,10 @@ final class Subscription {
    * @param settings which the controller has validated
    */
   Subscription(Map<String, String> settings) {
-    prefixes = list(settings.get("metrics"));
-    String interval = settings.get("interval.ms");
+    prefixes = list(settings.get(METRICS.name()));
+    String interval = settings.get(INTERVAL_MS.name());
     intervalMs = interval == null ? DEFAULT_INTERVAL_MS : Integer.parseInt(interval.trim());
-    for (String condition : list(settings.get("match"))) {
+    for (String condition : list(settings.get(MATCH.name()))) {
       String[] sides = condition.split("=", 2);
       conditions.add(new Condition(sides[0].trim(), Pattern.compile(sides[1].trim())));
     }

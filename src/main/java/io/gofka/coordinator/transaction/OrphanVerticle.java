@@ -1,5 +1,7 @@
 package io.gofka.coordinator.transaction;
 
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_PARTITION_VERIFICATION_ENABLE;
+
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
@@ -139,7 +141,7 @@ public final class OrphanVerticle extends VerticleBase {
   }
 
   private Future<?> end(List<Unended> orphans, ClusterImage image) {
-    if (!configs.broker(image).transactionPartitionVerificationEnable()) {
+    if (!configs.broker(image).get(TRANSACTION_PARTITION_VERIFICATION_ENABLE)) {
       orphans.forEach(this::report); // Their records may have come before their coordinator knew.
       return Future.succeededFuture();
     }

@@ -1,5 +1,10 @@
 package io.gofka.coordinator.transaction;
 
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTIONAL_ID_EXPIRATION_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_MAX_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE;
+
 import io.gofka.platform.config.BrokerConfig;
 
 /**
@@ -15,9 +20,9 @@ public record TransactionSettings(
 
   public static TransactionSettings of(BrokerConfig config) {
     return new TransactionSettings(
-        config.transactionMaxTimeoutMs(),
-        config.transactionalIdExpirationMs(),
-        config.transactionalIdExpiryCheckIntervalMs(),
-        config.transactionStateLogLoadBufferSize());
+        config.get(TRANSACTION_MAX_TIMEOUT_MS),
+        config.get(TRANSACTIONAL_ID_EXPIRATION_MS),
+        config.get(TRANSACTION_REMOVE_EXPIRED_TRANSACTION_CLEANUP_INTERVAL_MS),
+        config.get(TRANSACTION_STATE_LOG_LOAD_BUFFER_SIZE));
   }
 }

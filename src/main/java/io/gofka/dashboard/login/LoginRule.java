@@ -1,5 +1,7 @@
 package io.gofka.dashboard.login;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+
 import io.gofka.common.Principal;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerSecurity;
@@ -59,11 +61,11 @@ public final class LoginRule {
   /** Whether these settings alone ask for a login. */
   public static boolean isRequiredBy(BrokerConfig config) {
     return hasAuthorizer(config)
-        || config.listeners().stream().anyMatch(each -> config.needsLogin(each.name()));
+        || config.get(LISTENERS).stream().anyMatch(each -> config.needsLogin(each.name()));
   }
 
   private static boolean hasAuthorizer(BrokerConfig config) {
-    return !config.authorizerClassName().isEmpty();
+    return config.hasAuthorizer();
   }
 
   /** What other brokers demand counts too, so that a controller's page is no way around them. */
@@ -203,7 +205,7 @@ public final class LoginRule {
 
   /** Those in the {@code sasl.jaas.config} of a listener of this node. */
   public Set<String> plainUsers() {
-    return configured.listeners().stream()
+    return configured.get(LISTENERS).stream()
         .map(listener -> configured.listener(listener.name()))
         .filter(listener -> listener.securityProtocol().sasl())
         .flatMap(listener -> new SaslConfig(listener).plainUsers().keySet().stream())

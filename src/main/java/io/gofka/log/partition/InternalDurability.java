@@ -1,9 +1,10 @@
 package io.gofka.log.partition;
 
+import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
+
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.GofkaKeys;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -26,7 +27,7 @@ public final class InternalDurability {
       return own;
     }
     Map<String, String> synced = new HashMap<>(own);
-    synced.putIfAbsent(GofkaKeys.DURABILITY, FSYNC);
+    synced.putIfAbsent(GOFKA_DURABILITY.name(), FSYNC);
     return synced;
   }
 
@@ -40,7 +41,7 @@ public final class InternalDurability {
   }
 
   private static boolean isSynced(Map<String, String> overrides) {
-    return overrides.getOrDefault(GofkaKeys.DURABILITY, "").trim().equalsIgnoreCase(FSYNC)
+    return overrides.getOrDefault(GOFKA_DURABILITY.name(), "").trim().equalsIgnoreCase(FSYNC)
         || overrides.getOrDefault("flush.messages", "").trim().equals("1");
   }
 }

@@ -1,10 +1,13 @@
 package io.gofka.log.partition;
 
+import static io.gofka.platform.config.BrokerLogKeys.PRODUCER_ID_EXPIRATION_MS;
+
 import io.gofka.common.ClockMoves;
 import io.gofka.log.compact.CleaningRules;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ThrottledReplicas;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.record.RecordRules;
 import io.gofka.protocol.record.TimestampType;
 import io.gofka.protocol.record.compression.Codec;
@@ -55,7 +58,7 @@ public record LogConfig(
 
   /** Kafka's defaults. */
   public static final LogConfig DEFAULT =
-      of(TopicConfig.DEFAULTS, BrokerConfig.DEFAULTS.producerIdExpirationMs());
+      of(TopicConfig.DEFAULTS, BrokerConfig.DEFAULTS.get(PRODUCER_ID_EXPIRATION_MS));
 
   public static LogConfig of(TopicConfig topic, long producerIdExpirationMs) {
     return of(topic, producerIdExpirationMs, ClockMoves.NONE);
@@ -64,46 +67,49 @@ public record LogConfig(
   public static LogConfig of(TopicConfig topic, long producerIdExpirationMs, ClockMoves moves) {
     return new LogConfig(
         topic.segmentBytes(),
-        topic.segmentMs(),
-        topic.segmentJitterMs(),
-        topic.indexIntervalBytes(),
-        topic.retentionBytes(),
-        topic.retentionMs(),
+        topic.get(TopicConfigs.SEGMENT_MS),
+        topic.get(TopicConfigs.SEGMENT_JITTER_MS),
+        topic.get(TopicConfigs.INDEX_INTERVAL_BYTES),
+        topic.get(TopicConfigs.RETENTION_BYTES),
+        topic.get(TopicConfigs.RETENTION_MS),
         topic.deletes(),
         topic.compacts(),
         new CleaningRules(
-            topic.minCleanableDirtyRatio(),
-            topic.minCompactionLagMs(),
-            topic.maxCompactionLagMs(),
-            topic.deleteRetentionMs()),
+            topic.get(TopicConfigs.MIN_CLEANABLE_DIRTY_RATIO),
+            topic.get(TopicConfigs.MIN_COMPACTION_LAG_MS),
+            topic.get(TopicConfigs.MAX_COMPACTION_LAG_MS),
+            topic.get(TopicConfigs.DELETE_RETENTION_MS)),
         new RecordRules(
-            topic.maxMessageBytes(),
+            topic.get(TopicConfigs.MAX_MESSAGE_BYTES),
             topic.compacts(),
-            topic.timestampType() == TopicConfig.TimestampType.CREATE_TIME
+            topic.get(TopicConfigs.MESSAGE_TIMESTAMP_TYPE) == TopicConfig.TimestampType.CREATE_TIME
                 ? TimestampType.CREATE_TIME
                 : TimestampType.LOG_APPEND_TIME,
-            topic.timestampBeforeMaxMs(),
-            topic.timestampAfterMaxMs(),
+            topic.get(TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
+            topic.get(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS),
             compression(topic)),
-        topic.minInsyncReplicas(),
-        topic.flushMessages(),
-        topic.flushMs(),
-        topic.durability() == TopicConfig.Durability.FSYNC,
-        topic.fileDeleteDelayMs(),
+        topic.get(TopicConfigs.MIN_INSYNC_REPLICAS),
+        topic.get(TopicConfigs.FLUSH_MESSAGES),
+        topic.get(TopicConfigs.FLUSH_MS),
+        topic.get(TopicConfigs.GOFKA_DURABILITY) == TopicConfig.Durability.FSYNC,
+        topic.get(TopicConfigs.FILE_DELETE_DELAY_MS),
         producerIdExpirationMs,
-        topic.leaderReplicationThrottledReplicas(),
-        topic.followerReplicationThrottledReplicas(),
+        topic.get(TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS),
+        topic.get(TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS),
         moves);
   }
 
   private static Optional<Compression> compression(TopicConfig topic) {
-    return switch (topic.compressionType()) {
+    return switch (topic.get(TopicConfigs.COMPRESSION_TYPE)) {
       case PRODUCER -> Optional.empty();
       case UNCOMPRESSED -> Optional.of(Compression.NONE);
-      case GZIP -> Optional.of(new Compression(Codec.GZIP, topic.gzipLevel()));
+      case GZIP ->
+          Optional.of(new Compression(Codec.GZIP, topic.get(TopicConfigs.COMPRESSION_GZIP_LEVEL)));
       case SNAPPY -> Optional.of(Compression.of(Codec.SNAPPY));
-      case LZ4 -> Optional.of(new Compression(Codec.LZ4, topic.lz4Level()));
-      case ZSTD -> Optional.of(new Compression(Codec.ZSTD, topic.zstdLevel()));
+      case LZ4 ->
+          Optional.of(new Compression(Codec.LZ4, topic.get(TopicConfigs.COMPRESSION_LZ4_LEVEL)));
+      case ZSTD ->
+          Optional.of(new Compression(Codec.ZSTD, topic.get(TopicConfigs.COMPRESSION_ZSTD_LEVEL)));
     };
   }
 }

@@ -1,5 +1,7 @@
 package io.gofka.log.partition;
 
+import static io.gofka.platform.config.BrokerLogKeys.PRODUCER_ID_EXPIRATION_MS;
+
 import io.gofka.common.ClockMoves;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.BrokerConfig;
@@ -63,6 +65,6 @@ public final class TopicLogConfigs {
     }
     ofTopic = overrides;
     return LogConfig.of(
-        TopicConfig.of(current, overrides), current.producerIdExpirationMs(), moves);
+        TopicConfig.of(current, overrides), current.get(PRODUCER_ID_EXPIRATION_MS), moves);
   }
 }

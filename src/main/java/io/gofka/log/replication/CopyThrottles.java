@@ -1,5 +1,9 @@
 package io.gofka.log.replication;
 
+import static io.gofka.platform.config.BrokerClusterKeys.FOLLOWER_REPLICATION_THROTTLED_RATE;
+import static io.gofka.platform.config.BrokerClusterKeys.LEADER_REPLICATION_THROTTLED_RATE;
+import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND;
+
 import io.gofka.log.compact.Throttle;
 import io.gofka.platform.config.BrokerConfig;
 import java.util.EnumMap;
@@ -44,9 +48,9 @@ public final class CopyThrottles {
 
   private static double rate(Side side, BrokerConfig config) {
     return switch (side) {
-      case LEADING -> config.leaderReplicationThrottledRate();
-      case FOLLOWING -> config.followerReplicationThrottledRate();
-      case MOVING -> config.replicaAlterLogDirsIoMaxBytesPerSecond();
+      case LEADING -> config.get(LEADER_REPLICATION_THROTTLED_RATE);
+      case FOLLOWING -> config.get(FOLLOWER_REPLICATION_THROTTLED_RATE);
+      case MOVING -> config.get(REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND);
     };
   }
 

@@ -1,5 +1,13 @@
 package io.gofka.log.shard;
 
+import static io.gofka.platform.config.BrokerLogKeys.LOG_CLEANER_BACKOFF_MS;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_CLEANER_DEDUPE_BUFFER_SIZE;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_CLEANER_ENABLE;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_CLEANER_IO_BUFFER_LOAD_FACTOR;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_CLEANER_IO_BUFFER_SIZE;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_CLEANER_IO_MAX_BYTES_PER_SECOND;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_CLEANER_THREADS;
+
 import io.gofka.common.Loggers;
 import io.gofka.log.compact.Throttle;
 import io.gofka.log.message.CleanLog;
@@ -65,12 +73,13 @@ public final class LogCleanerVerticle extends VerticleBase {
     this.brokerId = brokerId;
     this.staticConfig = config;
     this.config = config;
-    this.throttle = new Throttle(config.logCleanerIoMaxBytesPerSecond(), System.nanoTime());
+    this.throttle =
+        new Throttle(config.get(LOG_CLEANER_IO_MAX_BYTES_PER_SECOND), System.nanoTime());
   }
 
   @Override
   public Future<?> start() {
-    if (!staticConfig.logCleanerEnable()) {
+    if (!staticConfig.get(LOG_CLEANER_ENABLE)) {
       return Future.succeededFuture();
     }
     return bus.listen(ImageAddresses.METADATA_CHANGED, change -> use(change.image()))
@@ -98,8 +107,9 @@ public final class LogCleanerVerticle extends VerticleBase {
         staticConfig.withDynamic(
             image.overrides(ConfigResource.ALL_BROKERS),
             image.overrides(ConfigResource.broker(brokerId)));
-    throttle.bytesPerSecond(config.logCleanerIoMaxBytesPerSecond(), System.nanoTime());
-    if (timer != NO_TIMER && config.logCleanerBackoffMs() != before.logCleanerBackoffMs()) {
+    throttle.bytesPerSecond(config.get(LOG_CLEANER_IO_MAX_BYTES_PER_SECOND), System.nanoTime());
+    if (timer != NO_TIMER
+        && !config.get(LOG_CLEANER_BACKOFF_MS).equals(before.get(LOG_CLEANER_BACKOFF_MS))) {
       lookLater();
     }
   }
@@ -110,7 +120,7 @@ public final class LogCleanerVerticle extends VerticleBase {
   }
 
   private Future<Void> awaitClean() {
-    if (config.logCleanerThreads() == 0) {
+    if (config.get(LOG_CLEANER_THREADS) == 0) {
       return Future.succeededFuture();
     }
     Promise<Void> clean = Promise.promise();
@@ -147,7 +157,7 @@ public final class LogCleanerVerticle extends VerticleBase {
     if (timer != NO_TIMER) {
       vertx.cancelTimer(timer);
     }
-    long pauseMs = Math.max(1, config.logCleanerBackoffMs());
+    long pauseMs = Math.max(1, config.get(LOG_CLEANER_BACKOFF_MS));
     if (hurriedLooks > 0) {
       hurriedLooks--;
       pauseMs = Math.min(pauseMs, HURRIED_PAUSE_MS);
@@ -166,7 +176,7 @@ public final class LogCleanerVerticle extends VerticleBase {
     if (looking || stopped) {
       return;
     }
-    if (cleanings >= config.logCleanerThreads()) {
+    if (cleanings >= config.get(LOG_CLEANER_THREADS)) {
       if (cleanings == 0) {
         lookLater(); // No threads are configured now, but the setting may change.
       }
@@ -223,16 +233,16 @@ public final class LogCleanerVerticle extends VerticleBase {
   }
 
   private CleanerLimits limits() {
-    int threads = config.logCleanerThreads();
+    int threads = config.get(LOG_CLEANER_THREADS);
     long keyBytes =
         Math.min(
-            config.logCleanerDedupeBufferSize(),
+            config.get(LOG_CLEANER_DEDUPE_BUFFER_SIZE),
             Runtime.getRuntime().maxMemory() / MAX_SHARE_OF_HEAP);
     return new CleanerLimits(
         threads,
         keyBytes / threads,
-        config.logCleanerIoBufferLoadFactor(),
-        config.logCleanerIoBufferSize() / threads / 2,
+        config.get(LOG_CLEANER_IO_BUFFER_LOAD_FACTOR),
+        config.get(LOG_CLEANER_IO_BUFFER_SIZE) / threads / 2,
         throttle);
   }
 }

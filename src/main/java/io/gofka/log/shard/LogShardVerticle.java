@@ -1,5 +1,10 @@
 package io.gofka.log.shard;
 
+import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS;
+import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_LAG_TIME_MAX_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_MAX_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_RETENTION_CHECK_INTERVAL_MS;
+
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
@@ -238,8 +243,8 @@ public final class LogShardVerticle extends VerticleBase {
                 ::of,
             new ReplicaSettings(
                 brokerEpoch,
-                config.replicaLagTimeMaxMs(),
-                config.replicaHighWatermarkCheckpointIntervalMs()),
+                config.get(REPLICA_LAG_TIME_MAX_MS),
+                config.get(REPLICA_HIGH_WATERMARK_CHECKPOINT_INTERVAL_MS)),
             new Host());
     Promise<Void> recovered = Promise.promise();
     core.start(
@@ -333,7 +338,10 @@ public final class LogShardVerticle extends VerticleBase {
                 (query, reply) ->
                     reply.accept(
                         ShardOpenTransactions.find(
-                            core, query, config.transactionMaxTimeoutMs(), clock.timestampMs()))),
+                            core,
+                            query,
+                            config.get(TRANSACTION_MAX_TIMEOUT_MS),
+                            clock.timestampMs()))),
             serve(
                 LogAddresses.LOG_MEASURE_PARTITIONS,
                 (query, reply) -> reply.accept(core.queries().measure(query)))));
@@ -361,7 +369,7 @@ public final class LogShardVerticle extends VerticleBase {
   }
 
   private void setPeriodicTidy() {
-    vertx.setPeriodic(config.logRetentionCheckIntervalMs(), id -> core.tidy());
+    vertx.setPeriodic(config.get(LOG_RETENTION_CHECK_INTERVAL_MS), id -> core.tidy());
     vertx.setPeriodic(ShardMemory.CHECK_INTERVAL_MS, id -> core.memory().check());
   }
 

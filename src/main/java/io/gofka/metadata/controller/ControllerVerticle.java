@@ -1,5 +1,8 @@
 package io.gofka.metadata.controller;
 
+import static io.gofka.platform.config.BrokerClusterKeys.AUTO_LEADER_REBALANCE_ENABLE;
+import static io.gofka.platform.config.BrokerClusterKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -534,8 +537,9 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   }
 
   private void startRebalancing() {
-    if (config.autoLeaderRebalanceEnable()) {
-      vertx.setPeriodic(config.leaderImbalanceCheckIntervalSeconds() * 1_000, id -> rebalance());
+    if (config.get(AUTO_LEADER_REBALANCE_ENABLE)) {
+      vertx.setPeriodic(
+          config.get(LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS) * 1_000, id -> rebalance());
     }
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.metadata.decision;
 
+import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.command.ProducerIdBlock;
@@ -10,6 +12,7 @@ import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AllocateProducerIdsResponse;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -45,8 +48,8 @@ public final class BrokerDecisions {
     records.add(
         ToRecord.config(
             ConfigResource.ALL_BROKERS,
-            TopicRules.MIN_INSYNC_REPLICAS,
-            Optional.of(Integer.toString(config.minInsyncReplicas()))));
+            TopicConfigs.MIN_INSYNC_REPLICAS.name(),
+            Optional.of(Integer.toString(config.get(MIN_INSYNC_REPLICAS)))));
     return new Decision<>(records, clusterId);
   }
 

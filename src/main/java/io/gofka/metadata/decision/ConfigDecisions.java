@@ -14,6 +14,7 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AlterConfigsRequest;
 import io.gofka.protocol.message.AlterConfigsResponse;
 import io.gofka.protocol.message.ConfigRecord;
@@ -30,7 +31,7 @@ import java.util.TreeSet;
 
 /** Decisions about the settings of topics, brokers, groups and client-metrics subscriptions. */
 public final class ConfigDecisions {
-  private static final String MIN_ISR = TopicRules.MIN_INSYNC_REPLICAS;
+  private static final String MIN_ISR = TopicConfigs.MIN_INSYNC_REPLICAS.name();
 
   private final ClusterConfig config;
   private final TopicRules topicRules;

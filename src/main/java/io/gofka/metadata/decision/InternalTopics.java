@@ -1,10 +1,24 @@
 package io.gofka.metadata.decision;
 
+import static io.gofka.platform.config.BrokerClusterKeys.DEFAULT_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_SEGMENT_BYTES;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_STATE_LOG_MIN_ISR;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_STATE_LOG_NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_STATE_LOG_SEGMENT_BYTES;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES;
+import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
+
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.DeadLetterKeys;
-import io.gofka.platform.config.TopicConfigs;
+import io.gofka.platform.config.BrokerLogKeys;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import java.util.Map;
@@ -32,30 +46,30 @@ public final class InternalTopics {
     if (name.equals(TopicImage.CONSUMER_OFFSETS)) {
       return topic(
           name,
-          config.offsetsTopicNumPartitions(),
-          Math.min(brokers, config.offsetsTopicReplicationFactor()),
+          config.get(OFFSETS_TOPIC_NUM_PARTITIONS),
+          Math.min(brokers, config.get(OFFSETS_TOPIC_REPLICATION_FACTOR)),
           Map.of(
               "cleanup.policy",
               "compact",
               "segment.bytes",
-              segmentBytes(config.offsetsTopicSegmentBytes()),
+              segmentBytes(config.get(OFFSETS_TOPIC_SEGMENT_BYTES)),
               "compression.type",
               "producer"));
     }
     if (name.equals(TopicImage.TRANSACTION_STATE)) {
       return topic(
           name,
-          config.transactionStateLogNumPartitions(),
-          Math.min(brokers, config.transactionStateLogReplicationFactor()),
+          config.get(TRANSACTION_STATE_LOG_NUM_PARTITIONS),
+          Math.min(brokers, config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR)),
           Map.of(
               "cleanup.policy",
               "compact",
               "segment.bytes",
-              segmentBytes(config.transactionStateLogSegmentBytes()),
+              segmentBytes(config.get(TRANSACTION_STATE_LOG_SEGMENT_BYTES)),
               "compression.type",
               "uncompressed",
               "min.insync.replicas",
-              Integer.toString(Math.min(brokers, config.transactionStateLogMinIsr())),
+              Integer.toString(Math.min(brokers, config.get(TRANSACTION_STATE_LOG_MIN_ISR))),
               "unclean.leader.election.enable",
               "false"));
     }
@@ -63,8 +77,8 @@ public final class InternalTopics {
       // Not compacted, because an update doesn't replace the earlier ones. The coordinator deletes.
       return topic(
           name,
-          config.shareCoordinatorStateTopicNumPartitions(),
-          Math.min(brokers, config.shareCoordinatorStateTopicReplicationFactor()),
+          config.get(SHARE_COORDINATOR_STATE_TOPIC_NUM_PARTITIONS),
+          Math.min(brokers, config.get(SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR)),
           Map.of(
               "cleanup.policy",
               "delete",
@@ -73,11 +87,12 @@ public final class InternalTopics {
               "retention.bytes",
               "-1",
               "segment.bytes",
-              segmentBytes(config.shareCoordinatorStateTopicSegmentBytes()),
+              segmentBytes(config.get(SHARE_COORDINATOR_STATE_TOPIC_SEGMENT_BYTES)),
               "compression.type",
               "producer",
               "min.insync.replicas",
-              Integer.toString(Math.min(brokers, config.shareCoordinatorStateTopicMinIsr()))));
+              Integer.toString(
+                  Math.min(brokers, config.get(SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)))));
     }
     return topic(name, numPartitions(config), replicationFactor(config), Map.of());
   }
@@ -88,17 +103,17 @@ public final class InternalTopics {
         name,
         numPartitions(config),
         replicationFactor(config),
-        Map.of(DeadLetterKeys.TOPIC_ENABLE, "true"));
+        Map.of(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true"));
   }
 
   private static int numPartitions(BrokerConfig config) {
-    return config.isSet("num.partitions") ? config.numPartitions() : CONTROLLERS_DEFAULT;
+    return config.isSet(NUM_PARTITIONS) ? config.get(NUM_PARTITIONS) : CONTROLLERS_DEFAULT;
   }
 
   /** What the broker asks for when it creates a topic that has no replication factor of its own. */
   public static short replicationFactor(BrokerConfig config) {
-    return config.isSet("default.replication.factor")
-        ? (short) Math.min(config.defaultReplicationFactor(), Short.MAX_VALUE)
+    return config.isSet(DEFAULT_REPLICATION_FACTOR)
+        ? (short) Math.min(config.get(DEFAULT_REPLICATION_FACTOR), Short.MAX_VALUE)
         : CONTROLLERS_DEFAULT;
   }
 
@@ -116,6 +131,6 @@ public final class InternalTopics {
 
   /** The broker's settings allow less than a topic may have. */
   private static String segmentBytes(int wanted) {
-    return Integer.toString(Math.max(wanted, TopicConfigs.MIN_SEGMENT_BYTES));
+    return Integer.toString(Math.max(wanted, BrokerLogKeys.MIN_SEGMENT_BYTES));
   }
 }

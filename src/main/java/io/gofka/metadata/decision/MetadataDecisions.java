@@ -7,6 +7,7 @@ import io.gofka.metadata.decision.Steps.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterConfigsRequest;
@@ -165,8 +166,8 @@ public final class MetadataDecisions {
           || (record instanceof BrokerRecord registered && !registered.fenced())
           || record instanceof FeatureLevelRecord
           || (record instanceof ConfigRecord set
-              && (set.key().equals(TopicRules.MIN_INSYNC_REPLICAS)
-                  || set.key().equals(TopicRules.UNCLEAN_ELECTION)))) {
+              && (set.key().equals(TopicConfigs.MIN_INSYNC_REPLICAS.name())
+                  || set.key().equals(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name())))) {
         return true;
       }
     }

@@ -1,5 +1,9 @@
 package io.gofka.metadata.decision;
 
+import static io.gofka.platform.config.BrokerClusterKeys.DEFAULT_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerClusterKeys.DELETE_TOPIC_ENABLE;
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
@@ -115,7 +119,7 @@ public final class TopicDecisions {
    *     POLICY_VIOLATION when there are too many topics in the request
    */
   public Decision<DeleteTopicsResponse> delete(ClusterImage image, DeleteTopicsRequest request) {
-    if (!config.under(image).deleteTopicEnable()) {
+    if (!config.under(image).get(DELETE_TOPIC_ENABLE)) {
       throw new ApiException(
           ErrorCode.TOPIC_DELETION_DISABLED,
           "Topic deletion is disabled: the controller has delete.topic.enable=false");
@@ -261,7 +265,7 @@ public final class TopicDecisions {
     }
     int replicationFactor =
         topic.replicationFactor() == DEFAULT
-            ? config.under(image).defaultReplicationFactor()
+            ? config.under(image).get(DEFAULT_REPLICATION_FACTOR)
             : topic.replicationFactor();
     return partitions.place(image, partitionCount(image, topic), replicationFactor);
   }
@@ -292,7 +296,7 @@ public final class TopicDecisions {
       return topic.assignments().size();
     }
     return topic.numPartitions() == DEFAULT
-        ? config.under(image).numPartitions()
+        ? config.under(image).get(NUM_PARTITIONS)
         : Math.max(0, topic.numPartitions());
   }
 }

@@ -1,17 +1,18 @@
 package io.gofka.metadata.decision;
 
+import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
+import static io.gofka.platform.config.BrokerClusterKeys.UNCLEAN_LEADER_ELECTION_ENABLE;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
 
 /** Creates the {@link ElectionRules} of a topic from its settings and the states of the brokers. */
 public final class TopicRules {
-  static final String MIN_INSYNC_REPLICAS = "min.insync.replicas";
-  static final String UNCLEAN_ELECTION = "unclean.leader.election.enable";
-
   private final ClusterConfig config;
 
   public TopicRules(ClusterConfig config) {
@@ -20,15 +21,15 @@ public final class TopicRules {
 
   ElectionRules of(ClusterImage image, String topic) {
     var overrides = image.overrides(ConfigResource.topic(topic));
-    String minIsr = overrides.get(MIN_INSYNC_REPLICAS);
-    String unclean = overrides.get(UNCLEAN_ELECTION);
+    String minIsr = overrides.get(TopicConfigs.MIN_INSYNC_REPLICAS.name());
+    String unclean = overrides.get(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name());
     return new ElectionRules(
         image::isActive,
         id -> image.brokers().containsKey(id),
         isElrEnabled(image),
-        minIsr == null ? config.under(image).minInsyncReplicas() : Integer.parseInt(minIsr),
+        minIsr == null ? config.under(image).get(MIN_INSYNC_REPLICAS) : Integer.parseInt(minIsr),
         unclean == null
-            ? config.under(image).uncleanLeaderElectionEnable()
+            ? config.under(image).get(UNCLEAN_LEADER_ELECTION_ENABLE)
             : Boolean.parseBoolean(unclean));
   }
 

@@ -1,5 +1,9 @@
 package io.gofka.metadata.node;
 
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_STATE_LOG_REPLICATION_FACTOR;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR;
+
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
@@ -43,11 +47,11 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
             brokerId,
             Map.of(
                 TopicImage.CONSUMER_OFFSETS,
-                (int) config.offsetsTopicReplicationFactor(),
+                (int) config.get(OFFSETS_TOPIC_REPLICATION_FACTOR),
                 TopicImage.TRANSACTION_STATE,
-                (int) config.transactionStateLogReplicationFactor(),
+                (int) config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR),
                 TopicImage.SHARE_GROUP_STATE,
-                (int) config.shareCoordinatorStateTopicReplicationFactor()));
+                (int) config.get(SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR)));
   }
 
   @Override

@@ -10,17 +10,13 @@ import java.util.List;
  * @param controllerAddresses where a broker finds a controller, if it isn't one itself; may be
  *     empty
  * @param heartbeatIntervalMs time between two heartbeats
- * @param metadataIntervalMs time without new metadata after which a broker asks for it
  * @param maxLagTimeoutMs time that a follower may lag before it counts as out of sync
- * @param replicaFetchIntervalMs time without data after which a follower asks its leader
  * @param joiningDurationMs time that an empty group waits for more members
  */
 public record BrokerSettings(
     List<HostPort> controllerAddresses,
     long heartbeatIntervalMs,
-    long metadataIntervalMs,
     long maxLagTimeoutMs,
-    long replicaFetchIntervalMs,
     long joiningDurationMs) {
   public BrokerSettings {
     controllerAddresses = List.copyOf(controllerAddresses);

@@ -2,6 +2,7 @@ package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.Listener;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,7 +102,7 @@ final class ClusterRules {
     }
   }
 
-  private void checkSameDuration(NodeKey<Long> key, String kafkaName) {
+  private void checkSameDuration(ConfigKey<Long> key, String kafkaName) {
     Optional<String> kafkaMs = values.kafka(kafkaName);
     boolean both = values.isSet(key.name()) && kafkaMs.isPresent();
     if (both && Long.parseLong(kafkaMs.get()) != values.value(key).orElseThrow()) {
@@ -159,7 +160,7 @@ final class ClusterRules {
     return values.isSet(key) ? key : other;
   }
 
-  private void add(NodeKey<?> key, String allowed) {
+  private void add(ConfigKey<?> key, String allowed) {
     add(values.nameUsed(key), allowed);
   }
 

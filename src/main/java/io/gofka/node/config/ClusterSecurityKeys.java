@@ -1,6 +1,12 @@
 package io.gofka.node.config;
 
+import static io.gofka.node.config.NodeKeyForms.ofSwitch;
+import static io.gofka.platform.config.KeyBuilder.ofForm;
+
 import io.gofka.common.ClusterSecret;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.KeyBuilder;
+import io.gofka.platform.config.KeySection;
 import io.gofka.platform.security.tls.TlsSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -19,78 +25,66 @@ final class ClusterSecurityKeys {
       Pattern.compile(
           "authorizer\\.class\\.name|.*ssl\\.keystore\\.(location|key)|.*sasl\\.(enabled\\.mechanisms|jaas\\.config)");
 
-  static final NodeKey<List<String>> SECRET =
-      new NodeKey<>(
-          "server.cluster.secret",
-          Optional.empty(),
-          "a text of at least "
-              + MIN_SECRET_CHARS
-              + " characters without commas, or a list of a new and an old one",
-          ClusterSecurityKeys::secrets,
+  static final KeySection KEYS = new KeySection("Protection between nodes");
+
+  static final ConfigKey<List<String>> SECRET =
+      KEYS.add(
+          ofForm(
+              "server.cluster.secret",
+              null,
+              "a text of at least "
+                  + MIN_SECRET_CHARS
+                  + " characters without commas, or a list of a new and an old one",
+              ClusterSecurityKeys::secrets),
           "Secret that nodes must prove to each other before any other call; the same on all nodes."
               + " It is never sent. To change it, list the new and the old value until all nodes"
-              + " have both. Default: every node that can connect is accepted.",
-          Optional.empty());
+              + " have both. Default: every node that can connect is accepted.");
 
-  static final NodeKey<Boolean> SECRET_REQUIRED =
-      new NodeKey<>(
-          "server.cluster.secret_required",
-          Optional.empty(),
-          "true or false",
-          NodeKeyForms::bool,
+  static final ConfigKey<Boolean> SECRET_REQUIRED =
+      KEYS.add(
+          ofSwitch("server.cluster.secret_required", null),
           "Whether a node with server.cluster.secret refuses nodes that have none. false is for"
-              + " introducing the secret into a running cluster, and protects nothing. Default: true.",
-          Optional.empty());
+              + " introducing the secret into a running cluster, and protects nothing. Default: true.");
 
-  static final NodeKey<String> KEYSTORE =
-      file(
-          "server.cluster.tls.keystore",
+  static final ConfigKey<String> KEYSTORE =
+      KEYS.add(
+          ofFile("server.cluster.tls.keystore"),
           "This node's key and certificate for TLS between nodes: a file in PEM, PKCS12 or JKS, or"
               + " a list of PEM files. Changed files are read again. All nodes of a cluster use TLS,"
               + " or none. Default: no TLS.");
 
-  static final NodeKey<String> TRUSTSTORE =
-      file(
-          "server.cluster.tls.truststore",
+  static final ConfigKey<String> TRUSTSTORE =
+      KEYS.add(
+          ofFile("server.cluster.tls.truststore"),
           "The CAs that sign the certificates of nodes, in the same forms. Required with"
               + " server.cluster.tls.keystore.");
 
-  static final NodeKey<String> PASSWORD =
-      new NodeKey<>(
-          "server.cluster.tls.password",
-          Optional.empty(),
-          "a text",
-          text -> text,
-          "Password of these stores, or of an encrypted key.",
-          Optional.empty());
+  static final ConfigKey<String> PASSWORD =
+      KEYS.add(
+          ofForm("server.cluster.tls.password", null, "a text", text -> text),
+          "Password of these stores, or of an encrypted key.");
 
-  static final NodeKey<Boolean> VERIFY_HOSTS =
-      new NodeKey<>(
-          "server.cluster.tls.verify_hosts",
-          Optional.of("true"),
-          "true or false",
-          NodeKeyForms::bool,
+  static final ConfigKey<Boolean> VERIFY_HOSTS =
+      KEYS.add(
+          ofSwitch("server.cluster.tls.verify_hosts", "true"),
           "Whether the certificate of another node must be for the name or address at which this"
-              + " node reaches it.",
-          Optional.empty());
+              + " node reaches it.");
 
   private ClusterSecurityKeys() {}
 
-  private static NodeKey<String> file(String name, String documentation) {
-    return new NodeKey<>(
+  private static KeyBuilder<String> ofFile(String name) {
+    return ofForm(
         name,
-        Optional.empty(),
+        null,
         "a path, or a list of paths",
         text -> {
           var unused = NodeKeyForms.path(text.split(",", -1)[0].strip());
           return text;
-        },
-        documentation,
-        Optional.empty());
+        });
   }
 
   static Optional<TlsSettings> tls(NodeValues values) {
-    Map<String, NodeKey<String>> keys =
+    Map<String, ConfigKey<String>> keys =
         Map.of(
             "ssl.keystore.location", KEYSTORE,
             "ssl.truststore.location", TRUSTSTORE,
@@ -169,7 +163,7 @@ final class ClusterSecurityKeys {
       mistakes.add(
           Mistake.refused(values.setting(KEYSTORE.name()), "", "it needs " + TRUSTSTORE.name()));
     }
-    for (NodeKey<?> key : List.of(TRUSTSTORE, PASSWORD)) {
+    for (ConfigKey<?> key : List.of(TRUSTSTORE, PASSWORD)) {
       if (values.isSet(key.name()) && !values.isSet(KEYSTORE.name())) {
         mistakes.add(
             Mistake.refused(values.setting(key.name()), "", "it needs " + KEYSTORE.name()));

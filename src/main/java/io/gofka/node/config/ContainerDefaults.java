@@ -13,17 +13,6 @@ import java.util.stream.Stream;
 
 /** What Kafka's images do unasked, and a node therefore does only in a container. */
 final class ContainerDefaults {
-  static final NodeKey<Path> ROOT =
-      new NodeKey<>(
-          "server.container_root",
-          Optional.empty(),
-          "a path",
-          NodeKeyForms::path,
-          "The root of a container's files; Gofka's image sets it to `/`. The node then reads a"
-              + " server.properties that is mounted where Kafka's images expect one, and derives"
-              + " listeners as they do. Default: it does neither.",
-          Optional.empty());
-
   /** The file that kafka-server-start was given. */
   static final String STARTED_WITH = "GOFKA_KAFKA_CONFIG_PATH";
 
@@ -42,7 +31,7 @@ final class ContainerDefaults {
   }
 
   private boolean inContainer() {
-    return given.find(ROOT.name()).isPresent();
+    return given.find(NodeKeys.CONTAINER_ROOT.name()).isPresent();
   }
 
   /** Kafka's files of settings; a later one takes precedence. */

@@ -1,6 +1,7 @@
 package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
+import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.Listener;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,8 @@ final class DiscoveryRules {
 
   /** These would silently do nothing, and a controller would form a cluster of its own. */
   private void checkForgotten() {
-    List<NodeKey<?>> needy = new ArrayList<>(List.of(HazelcastKeys.MEMBERS, HazelcastKeys.SERVICE));
+    List<ConfigKey<?>> needy =
+        new ArrayList<>(List.of(HazelcastKeys.MEMBERS, HazelcastKeys.SERVICE));
     if (values.value(NodeKeys.PEERS).isEmpty()) {
       needy.add(NodeKeys.CONTROLLERS);
     }
@@ -72,7 +74,7 @@ final class DiscoveryRules {
         .forEach(key -> add(key, "set only with server.cluster.discovery: hazelcast"));
   }
 
-  private void add(NodeKey<?> key, String allowed) {
+  private void add(ConfigKey<?> key, String allowed) {
     mistakes.add(Mistake.badValue(values.setting(key.name()), allowed));
   }
 }

@@ -71,7 +71,7 @@ final class Environment {
 
   /** A path at which one of Kafka's images looks for a file. */
   String place(String path) {
-    String root = given.find(ContainerDefaults.ROOT.name()).map(Setting::value).orElse("");
+    String root = given.find(NodeKeys.CONTAINER_ROOT.name()).map(Setting::value).orElse("");
     return root.replaceFirst("/+$", "") + path;
   }
 

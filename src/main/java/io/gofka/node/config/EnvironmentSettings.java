@@ -54,11 +54,11 @@ final class EnvironmentSettings {
   }
 
   private void read() {
-    String root = ContainerDefaults.ROOT.environmentVariable();
+    String root = NodeKeys.environmentVariable(NodeKeys.CONTAINER_ROOT.name());
     environment
         .get(PREFIX + root)
         .or(() -> environment.get(root))
-        .ifPresent(variable -> take(variable, ContainerDefaults.ROOT.name()));
+        .ifPresent(variable -> take(variable, NodeKeys.CONTAINER_ROOT.name()));
     environment.readFiles(this::isOfKafka);
     ContainerDefaults container = new ContainerDefaults(environment, given);
     container.files(bitnami).forEach(given::readFile);
@@ -195,15 +195,15 @@ final class EnvironmentSettings {
 
   private static Map<String, String> knownVariables() {
     Map<String, String> known = new HashMap<>();
-    for (NodeKey<?> key : NodeKeys.ALL) {
-      known.put(key.environmentVariable(), key.name());
+    for (ConfigKey<?> key : NodeKeys.ALL) {
+      known.put(NodeKeys.environmentVariable(key.name()), key.name());
     }
-    for (ConfigKey key : BrokerConfigs.KEYS.keys()) {
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
       String name = "kafka." + key.name();
-      known.put(NodeKey.environmentVariable(name), name);
+      known.put(NodeKeys.environmentVariable(name), name);
     }
     for (String name : NodeValues.KAFKA_NODE_SETTINGS) {
-      known.put(NodeKey.environmentVariable(NodeConfigReader.KAFKA + name), "kafka." + name);
+      known.put(NodeKeys.environmentVariable(NodeConfigReader.KAFKA + name), "kafka." + name);
     }
     known.put("KAFKA_CLUSTER_ID", NodeKeys.CLUSTER_ID.name());
     known.put("KAFKA_KRAFT_CLUSTER_ID", NodeKeys.CLUSTER_ID.name());

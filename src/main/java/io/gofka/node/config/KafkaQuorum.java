@@ -1,8 +1,12 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.Listener;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -210,7 +214,7 @@ final class KafkaQuorum {
 
   /** A listener without logins may be protected by the network that it is bound to. */
   private void bindLike(String listenerName) {
-    listenersOnly().listeners().stream()
+    listenersOnly().get(LISTENERS).stream()
         .filter(listener -> listener.name().equalsIgnoreCase(listenerName))
         .filter(listener -> !listener.anyInterface())
         .forEach(listener -> derive(NodeKeys.BIND_ADDRESS, listener.host()));
@@ -285,7 +289,8 @@ final class KafkaQuorum {
   /** The advertised ones first. */
   private static List<Listener> withHosts(BrokerConfig config) {
     return Stream.concat(
-            config.advertisedListeners().orElse(List.of()).stream(), config.listeners().stream())
+            config.find(ADVERTISED_LISTENERS).orElse(List.of()).stream(),
+            config.get(LISTENERS).stream())
         .filter(listener -> !listener.anyInterface())
         .toList();
   }
@@ -301,9 +306,11 @@ final class KafkaQuorum {
     }
     BrokerConfig config = listenersOnly();
     Set<String> hosts = new HashSet<>(Set.of("localhost", "127.0.0.1", "::1"));
-    config.listeners().forEach(listener -> hosts.add(listener.host()));
-    config.advertisedListeners().ifPresent(all -> all.forEach(place -> hosts.add(place.host())));
-    return config.listeners().stream()
+    config.get(LISTENERS).forEach(listener -> hosts.add(listener.host()));
+    config
+        .find(ADVERTISED_LISTENERS)
+        .ifPresent(all -> all.forEach(place -> hosts.add(place.host())));
+    return config.get(LISTENERS).stream()
             .filter(listener -> config.controllerListenerNames().contains(listener.name()))
             .anyMatch(listener -> listener.port() == voter.address.port())
         && (hosts.contains(voter.address.host())
@@ -316,14 +323,14 @@ final class KafkaQuorum {
     return BrokerConfig.of(kafka);
   }
 
-  private void derive(NodeKey<?> key, String value) {
+  private void derive(ConfigKey<?> key, String value) {
     if (!values.isSet(key.name())) {
       derived.add(new Setting(key.name(), value, setting.where(), setting.form()));
     }
   }
 
   /** For what the other controllers derive about this one. */
-  private void require(NodeKey<?> key, String value) {
+  private void require(ConfigKey<?> key, String value) {
     Setting written = values.setting(key.name());
     if (values.isSet(key.name()) && !written.value().trim().equals(value)) {
       mistakes.add(

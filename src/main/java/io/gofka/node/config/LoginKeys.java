@@ -1,5 +1,10 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.KeyBuilder.ofForm;
+
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.KeyBuilder;
+import io.gofka.platform.config.KeySection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -12,49 +17,46 @@ import java.util.TreeMap;
 /** The node's own settings for logins: its first users, and the issuer of bearer tokens. */
 final class LoginKeys {
   private static final String USERS = "login.users.";
-  private static final String USERS_VARIABLE = NodeKey.environmentVariable(USERS);
+  private static final String USERS_VARIABLE = "LOGIN_USERS_";
+
+  static final KeySection KEYS = new KeySection("Logins");
 
   /** Stands for the keys of all users. */
-  static final NodeKey<String> USER =
-      key(
-          USERS + "NAME",
-          "a password that isn't empty",
+  static final ConfigKey<String> USER =
+      KEYS.add(
+          ofText(USERS + "NAME", "a password that isn't empty"),
           "The first password of the user NAME, for SCRAM, PLAIN and the dashboard. The user is created"
               + " once: after it was altered or deleted, this setting has no effect. In the name of a"
               + " variable, a NAME in capitals means one in lower case.");
 
-  static final NodeKey<String> JAAS_FILE =
-      key(
-          "login.jaas_file",
-          "the path of a file",
+  static final ConfigKey<String> JAAS_FILE =
+      KEYS.add(
+          ofText("login.jaas_file", "the path of a file"),
           "A JAAS file of Kafka's broker, with the sections `KafkaServer` and `name.KafkaServer`."
               + " Default: the JVM's option -D"
               + JaasFile.PROPERTY
               + ".");
 
-  static final NodeKey<String> ISSUER =
-      key(
-          "login.oauth.issuer",
-          "the issuer's URL",
+  static final ConfigKey<String> ISSUER =
+      KEYS.add(
+          ofText("login.oauth.issuer", "the issuer's URL"),
           "Lets clients log in by OAUTHBEARER with tokens of this OpenID Connect issuer. The same as"
               + " kafka.sasl.oauthbearer.expected.issuer.");
 
-  static final NodeKey<String> AUDIENCE =
-      key(
-          "login.oauth.audience",
-          "one or more audiences",
+  static final ConfigKey<String> AUDIENCE =
+      KEYS.add(
+          ofText("login.oauth.audience", "one or more audiences"),
           "A token must be meant for one of these. The same as"
               + " kafka.sasl.oauthbearer.expected.audience.");
 
-  static final NodeKey<String> CLAIM =
-      key(
-          "login.oauth.claim",
-          "the name of a claim",
+  static final ConfigKey<String> CLAIM =
+      KEYS.add(
+          ofText("login.oauth.claim", "the name of a claim"),
           "The claim of a token with the user's name; by default `sub`. The same as"
               + " kafka.sasl.oauthbearer.sub.claim.name.");
 
   /** These keys by Kafka's names for them. */
-  static final Map<String, NodeKey<String>> BY_KAFKA_NAME =
+  static final Map<String, ConfigKey<String>> BY_KAFKA_NAME =
       Map.of(
           "sasl.oauthbearer.expected.issuer", ISSUER,
           "sasl.oauthbearer.expected.audience", AUDIENCE,
@@ -106,9 +108,8 @@ final class LoginKeys {
     return conflicts;
   }
 
-  private static NodeKey<String> key(String name, String allowed, String documentation) {
-    return new NodeKey<>(
-        name, Optional.empty(), allowed, LoginKeys::notEmpty, documentation, Optional.empty());
+  private static KeyBuilder<String> ofText(String name, String allowed) {
+    return ofForm(name, null, allowed, LoginKeys::notEmpty);
   }
 
   private static String notEmpty(String text) {

@@ -4,6 +4,7 @@ import io.gofka.node.directory.FileVolumes;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigError;
+import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.IdleProtection;
 import io.gofka.platform.config.JaasConfig;
 import java.nio.file.Path;
@@ -220,8 +221,11 @@ public final class NodeConfigReader {
       if (setting.key().endsWith(".sasl.jaas.config")
           && SettingCheck.kafkaKey(setting.key()).isPresent()) {
         for (String option : JaasConfig.parse(setting.value()).ownLogin()) {
+          // They are for the logins between Kafka's brokers, like this setting.
+          String reason =
+              BrokerConfigs.noEffect("sasl.mechanism.inter.broker.protocol").orElseThrow();
           keysByReason
-              .computeIfAbsent(BrokerConfigs.OTHER_LOGINS, r -> new LinkedHashSet<>())
+              .computeIfAbsent(reason, r -> new LinkedHashSet<>())
               .add("the JAAS option " + option);
         }
       }
@@ -243,7 +247,7 @@ public final class NodeConfigReader {
 
   private static Optional<String> noEffect(String key, NodeValues values) {
     if (!key.startsWith(KAFKA)) {
-      return NodeKeys.find(key).flatMap(NodeKey::noEffect);
+      return NodeKeys.find(key).flatMap(ConfigKey::noEffect);
     }
     String name = key.substring(KAFKA.length());
     if (!NodeValues.KAFKA_NODE_SETTINGS.contains(name)) {

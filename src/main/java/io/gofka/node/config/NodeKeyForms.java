@@ -1,7 +1,11 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.KeyBuilder.ofForm;
+
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.platform.config.KeyBuilder;
+import io.gofka.platform.config.ValueRule;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -12,9 +16,29 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads the values of the node's own settings; IllegalArgumentException when one isn't allowed. */
+/**
+ * The forms of the node's own settings. A parser throws IllegalArgumentException for a value that
+ * isn't allowed.
+ */
 final class NodeKeyForms {
+  static final String POSITIVE_DURATION = Durations.TEXT + ", more than 0";
+
+  static final ValueRule DURATION_RULE =
+      new ValueRule(POSITIVE_DURATION, text -> Durations.parseMs((String) text) != 0);
+
   private NodeKeyForms() {}
+
+  static KeyBuilder<Boolean> ofSwitch(String name, String defaultText) {
+    return ofForm(name, defaultText, "true or false", NodeKeyForms::bool);
+  }
+
+  static KeyBuilder<String> ofHost(String name, String defaultText) {
+    return ofForm(name, defaultText, "a host name or an address", NodeKeyForms::host);
+  }
+
+  static KeyBuilder<Long> ofDuration(String name, long defaultMs) {
+    return ofForm(name, Durations.format(defaultMs), POSITIVE_DURATION, NodeKeyForms::positiveMs);
+  }
 
   static String name(String text) {
     return matching(text, "[A-Za-z0-9._-]{1,249}");
@@ -62,7 +86,7 @@ final class NodeKeyForms {
     return ms;
   }
 
-  static boolean bool(String text) {
+  private static boolean bool(String text) {
     return switch (text.toLowerCase(Locale.ROOT)) {
       case "true", "yes", "on" -> true;
       case "false", "no", "off" -> false;

@@ -1,5 +1,7 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_JAAS_CONFIG;
+
 import io.gofka.common.ClusterSecret;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.JaasText;
@@ -29,7 +31,7 @@ final class NodePortProtection {
     this.listener = kafka.listener(listener);
     this.protocol =
         kafka.securityProtocolOf(this.listener.name()).orElse(SecurityProtocol.PLAINTEXT);
-    this.authorizes = !kafka.authorizerClassName().isEmpty();
+    this.authorizes = kafka.hasAuthorizer();
   }
 
   /** Empty when the port isn't open, or Gofka's own settings say how nodes connect. */
@@ -58,7 +60,7 @@ final class NodePortProtection {
     return values
         .kafka(MECHANISM)
         .filter(mechanism -> protocol.sasl())
-        .flatMap(mechanism -> listener.ofMechanism(mechanism).text("sasl.jaas.config"))
+        .flatMap(mechanism -> listener.ofMechanism(mechanism).find(SASL_JAAS_CONFIG))
         .stream()
         .flatMap(text -> JaasText.modules(text).stream())
         .flatMap(module -> Stream.ofNullable(module.options().get("password")))

@@ -4,6 +4,7 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerConfigs;
+import io.gofka.platform.config.ConfigKey;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -27,7 +28,7 @@ final class NodeValues {
   static final String METADATA_LOG_DIR = "metadata.log.dir";
 
   /** Gofka's keys for settings that also have a name in Kafka. */
-  private static final Map<String, NodeKey<?>> ALIASES =
+  private static final Map<String, ConfigKey<?>> ALIASES =
       Map.of(
           "node.id", NodeKeys.ID,
           "broker.id", NodeKeys.ID,
@@ -74,7 +75,7 @@ final class NodeValues {
   }
 
   /** Whether the user has made this setting itself. */
-  boolean isWritten(NodeKey<?> key) {
+  boolean isWritten(ConfigKey<?> key) {
     return isSet(key.name()) && !derived.contains(key.name());
   }
 
@@ -86,7 +87,7 @@ final class NodeValues {
 
   /** The setting that the user wrote for a value that is stored under Kafka's name. */
   Setting origin(String kafkaName) {
-    NodeKey<?> alias = ALIASES.getOrDefault(kafkaName, LoginKeys.BY_KAFKA_NAME.get(kafkaName));
+    ConfigKey<?> alias = ALIASES.getOrDefault(kafkaName, LoginKeys.BY_KAFKA_NAME.get(kafkaName));
     boolean byAlias = alias != null && isSet(alias.name()) && kafka(kafkaName).isEmpty();
     return setting(byAlias ? alias.name() : NodeConfigReader.KAFKA + kafkaName);
   }
@@ -100,13 +101,13 @@ final class NodeValues {
   }
 
   /** The name that the user wrote, Gofka's or Kafka's; Gofka's when it isn't set. */
-  String nameUsed(NodeKey<?> key) {
+  String nameUsed(ConfigKey<?> key) {
     String kafkaName = NodeConfigReader.KAFKA + KAFKA_NAMES.get(key.name());
     return !isSet(key.name()) && isSet(kafkaName) ? kafkaName : key.name();
   }
 
   /** The configured value, or the default. */
-  <T> Optional<T> value(NodeKey<T> key) {
+  <T> Optional<T> value(ConfigKey<T> key) {
     Setting setting = settings.get(nameUsed(key));
     return setting == null
         ? key.defaultText().map(key.parser())
@@ -230,7 +231,7 @@ final class NodeValues {
     return value(NodeKeys.HTTP_PORT).map(OptionalInt::of).orElse(OptionalInt.empty());
   }
 
-  private long durationMs(NodeKey<Long> key, String kafkaName) {
+  private long durationMs(ConfigKey<Long> key, String kafkaName) {
     return value(key)
         .or(() -> kafka(kafkaName).map(Long::parseLong))
         .orElseGet(() -> Long.parseLong(defaultText(kafkaName)));
@@ -264,7 +265,7 @@ final class NodeValues {
     return kafka;
   }
 
-  private void putIfSet(Map<String, String> kafka, String name, NodeKey<Long> key) {
+  private void putIfSet(Map<String, String> kafka, String name, ConfigKey<Long> key) {
     if (isSet(key.name())) {
       kafka.put(name, value(key).orElseThrow().toString());
     }
@@ -294,9 +295,7 @@ final class NodeValues {
         new BrokerSettings(
             value(NodeKeys.CONTROLLER_ADDRESS).orElse(List.of()),
             value(NodeKeys.HEARTBEAT_INTERVAL).orElseThrow(),
-            value(NodeKeys.METADATA_INTERVAL).orElseThrow(),
             durationMs(NodeKeys.MAX_LAG_TIMEOUT, "replica.lag.time.max.ms"),
-            value(NodeKeys.REPLICA_FETCH_INTERVAL).orElseThrow(),
             durationMs(NodeKeys.JOINING_DURATION, "group.initial.rebalance.delay.ms")),
         new HttpEndpoint(
             value(NodeKeys.HTTP_ADDRESS).orElseThrow(),

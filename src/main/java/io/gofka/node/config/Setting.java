@@ -33,7 +33,7 @@ record Setting(String key, String value, String where, Form form) {
     ENVIRONMENT {
       @Override
       String assignment(String key, String value) {
-        return NodeKey.environmentVariable(key) + "=" + value;
+        return NodeKeys.environmentVariable(key) + "=" + value;
       }
     };
 

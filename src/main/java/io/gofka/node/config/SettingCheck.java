@@ -60,7 +60,7 @@ final class SettingCheck {
   }
 
   /** The value in Kafka's form. */
-  private static String plain(ConfigKey key, String value) {
+  private static String plain(ConfigKey<?> key, String value) {
     if (key.type() == ConfigType.BOOLEAN) {
       return switch (value.strip().toLowerCase(Locale.ROOT)) {
         case "yes", "on" -> "true";
@@ -133,7 +133,7 @@ final class SettingCheck {
     }
   }
 
-  static Optional<ConfigKey> kafkaKey(String key) {
+  static Optional<ConfigKey<?>> kafkaKey(String key) {
     return key.startsWith(KAFKA)
         ? BrokerConfigs.KEYS.find(key.substring(KAFKA.length()))
         : Optional.empty();
@@ -141,7 +141,9 @@ final class SettingCheck {
 
   /** What the value of a setting must be; empty when the setting doesn't exist. */
   static Optional<String> allowed(String key) {
-    return NodeKeys.find(key).map(NodeKey::allowed).or(() -> kafkaKey(key).map(ConfigKey::allowed));
+    return NodeKeys.find(key)
+        .map(ConfigKey::allowed)
+        .or(() -> kafkaKey(key).map(ConfigKey::allowed));
   }
 
   /** The mistake in a setting; empty when it is valid. */
@@ -149,7 +151,7 @@ final class SettingCheck {
     if (setting.key().startsWith(KAFKA)) {
       return checkKafka(setting, setting.key().substring(KAFKA.length()));
     }
-    Optional<NodeKey<?>> key = NodeKeys.find(setting.key());
+    Optional<ConfigKey<?>> key = NodeKeys.find(setting.key());
     if (key.isEmpty()) {
       return Optional.of(
           Mistake.refused(
@@ -158,7 +160,7 @@ final class SettingCheck {
     return check(setting, key.get());
   }
 
-  private static Optional<Mistake> check(Setting setting, NodeKey<?> key) {
+  private static Optional<Mistake> check(Setting setting, ConfigKey<?> key) {
     return key.allows(setting.value())
         ? Optional.empty()
         : Optional.of(Mistake.badValue(setting, key.allowed()));
@@ -204,7 +206,7 @@ final class SettingCheck {
     if (BrokerConfigs.KEYS.find(key).isPresent()) {
       return "; settings of Kafka have the prefix kafka. (kafka." + key + ")";
     }
-    List<String> names = NodeKeys.ALL.stream().map(NodeKey::name).toList();
+    List<String> names = NodeKeys.ALL.stream().map(ConfigKey::name).toList();
     String misplaced =
         Stream.concat(names.stream(), BrokerConfigs.KEYS.keys().stream().map(k -> KAFKA + k.name()))
             .filter(name -> name.endsWith("." + key) || key.endsWith("." + name))

@@ -46,7 +46,7 @@ final class YamlLayout {
   private static Set<String> names() {
     Set<String> names = new HashSet<>();
     NodeKeys.ALL.forEach(key -> addWithoutSections(key.name(), names));
-    for (ConfigKey key : BrokerConfigs.KEYS.keys()) {
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
       addWithoutSections(NodeConfigReader.KAFKA + key.name(), names);
     }
     return names;

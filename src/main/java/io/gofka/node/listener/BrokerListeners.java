@@ -1,5 +1,8 @@
 package io.gofka.node.listener;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES;
+
 import io.gofka.broker.network.ConnectionLimits;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -138,8 +141,8 @@ public final class BrokerListeners {
         .recover(
             cause -> {
               if (config
-                  .maxConnectionsPerIpOverrides()
-                  .equals(configured.maxConnectionsPerIpOverrides())) {
+                  .get(MAX_CONNECTIONS_PER_IP_OVERRIDES)
+                  .equals(configured.get(MAX_CONNECTIONS_PER_IP_OVERRIDES))) {
                 return Future.failedFuture(new StartException(cause.getMessage()));
               }
               LOG.error(
@@ -302,7 +305,7 @@ public final class BrokerListeners {
       mistakes.add("the controller's listeners can't be altered while the node runs");
     }
     Map<String, SecurityProtocol> fixed = listeners.protocols();
-    for (Listener ofFile : configured.listeners()) {
+    for (Listener ofFile : configured.get(LISTENERS)) {
       fixed.put(ofFile.name(), configured.listener(ofFile.name()).securityProtocol());
     }
     fixed.forEach(

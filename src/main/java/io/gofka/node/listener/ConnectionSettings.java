@@ -1,5 +1,9 @@
 package io.gofka.node.listener;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS;
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS_PER_IP;
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES;
+
 import io.gofka.broker.network.ConnectionLimits;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -27,10 +31,10 @@ public final class ConnectionSettings {
       perListener.put(listener.name(), config.maxConnectionsOf(listener.name()));
     }
     return new ConnectionLimits(
-        config.maxConnections(),
+        config.get(MAX_CONNECTIONS),
         perListener,
-        config.maxConnectionsPerIp(),
-        resolve(config.maxConnectionsPerIpOverrides()),
+        config.get(MAX_CONNECTIONS_PER_IP),
+        resolve(config.get(MAX_CONNECTIONS_PER_IP_OVERRIDES)),
         Optional.of(config.interBrokerListenerName()));
   }
 

@@ -1,5 +1,12 @@
 package io.gofka.node.listener;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.CONNECTIONS_MAX_IDLE_MS;
+import static io.gofka.platform.config.BrokerNetworkKeys.QUEUED_MAX_REQUEST_BYTES;
+import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_LISTEN_BACKLOG_SIZE;
+import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_RECEIVE_BUFFER_BYTES;
+import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_REQUEST_MAX_BYTES;
+import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_SEND_BUFFER_BYTES;
+
 import io.gofka.broker.api.ApiRegistry;
 import io.gofka.broker.network.ConnectionGate;
 import io.gofka.broker.network.KafkaServerVerticle;
@@ -91,17 +98,17 @@ final class KafkaListener {
   }
 
   private ListenerSettings settings() {
-    long queuedBytes = config.queuedMaxRequestBytes();
+    long queuedBytes = config.get(QUEUED_MAX_REQUEST_BYTES);
     return new ListenerSettings(
         listener.name(),
         addressToBind(listener),
         portToBind,
-        config.socketRequestMaxBytes(),
+        config.get(SOCKET_REQUEST_MAX_BYTES),
         queuedBytes > 0 ? queuedBytes : PlatformDependent.maxDirectMemory() / DIRECT_MEMORY_SHARE,
-        config.connectionsMaxIdleMs(),
-        config.socketSendBufferBytes(),
-        config.socketReceiveBufferBytes(),
-        config.socketListenBacklogSize(),
+        config.get(CONNECTIONS_MAX_IDLE_MS),
+        config.get(SOCKET_SEND_BUFFER_BYTES),
+        config.get(SOCKET_RECEIVE_BUFFER_BYTES),
+        config.get(SOCKET_LISTEN_BACKLOG_SIZE),
         protocol().tls() ? RecordTransfer.READ : RecordTransfer.SENDFILE);
   }
 

@@ -1,5 +1,8 @@
 package io.gofka.node.listener;
 
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_CLIENT_AUTH;
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_PRINCIPAL_MAPPING_RULES;
+
 import io.gofka.common.Loggers;
 import io.gofka.node.StartException;
 import io.gofka.platform.config.BrokerConfig;
@@ -19,9 +22,6 @@ import org.slf4j.Logger;
 /** Turns the {@code ssl.*} settings of a listener into its TLS. Reads files, and so blocks. */
 public final class ListenerTls {
   private static final Logger LOG = Loggers.of(ListenerTls.class);
-
-  private static final String CLIENT_AUTH = "ssl.client.auth";
-  private static final String RULES = "ssl.principal.mapping.rules";
 
   private ListenerTls() {}
 
@@ -65,19 +65,22 @@ public final class ListenerTls {
     TlsSettings settings = settings(listener);
     boolean sasl = listener.securityProtocol().sasl();
     // KIP-684: the setting without a prefix has never applied to SASL_SSL.
-    boolean ignored = sasl && listener.source(CLIENT_AUTH).equals(CLIENT_AUTH);
+    boolean ignored =
+        sasl && listener.source(SSL_CLIENT_AUTH.name()).equals(SSL_CLIENT_AUTH.name());
     ClientAuth clientAuth = ignored ? ClientAuth.NONE : asWritten(listener);
     if (clientAuth != ClientAuth.NONE && !settings.hasTrust()) {
       // Kafka would accept every certificate of a public CA.
       throw refusal(
           listener,
-          listener.source(CLIENT_AUTH)
+          listener.source(SSL_CLIENT_AUTH.name())
               + " needs the CAs of the clients, in ssl.truststore.location or"
               + " ssl.truststore.certificates");
     }
     try {
       PrincipalRules rules =
-          new PrincipalRules(listener.text(RULES).orElseThrow(), listener.source(RULES));
+          new PrincipalRules(
+              listener.get(SSL_PRINCIPAL_MAPPING_RULES),
+              listener.source(SSL_PRINCIPAL_MAPPING_RULES.name()));
       return new ServerTls(
           FileTls.load(
               clientAuth == ClientAuth.NONE ? settings.askingForNoCertificates() : settings,
@@ -90,7 +93,7 @@ public final class ListenerTls {
   }
 
   private static ClientAuth asWritten(ListenerConfig listener) {
-    return ClientAuth.valueOf(listener.text(CLIENT_AUTH).orElseThrow().toUpperCase(Locale.ROOT));
+    return ClientAuth.valueOf(listener.get(SSL_CLIENT_AUTH).toUpperCase(Locale.ROOT));
   }
 
   private static StartException refusal(ListenerConfig listener, String reason) {

@@ -1,5 +1,7 @@
 package io.gofka.node.listener;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+
 import io.gofka.common.Role;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -22,17 +24,17 @@ public record NodeListeners(List<Listener> brokers, List<Listener> controllers) 
     Set<String> names = kafka.controllerListenerNames();
     if (!roles.contains(Role.BROKER)) {
       // The default has the port of brokers.
-      boolean listens = roles.contains(Role.CONTROLLER) && kafka.setsListeners();
-      return new NodeListeners(List.of(), listens ? kafka.listeners() : List.of());
+      boolean listens = roles.contains(Role.CONTROLLER) && kafka.isSet(LISTENERS);
+      return new NodeListeners(List.of(), listens ? kafka.get(LISTENERS) : List.of());
     }
     List<Listener> controllers =
         roles.contains(Role.CONTROLLER)
-            ? kafka.listeners().stream()
+            ? kafka.get(LISTENERS).stream()
                 .filter(listener -> names.contains(listener.name()))
                 .toList()
             : List.of();
     List<Listener> brokers =
-        kafka.listeners().stream().filter(listener -> !names.contains(listener.name())).toList();
+        kafka.get(LISTENERS).stream().filter(listener -> !names.contains(listener.name())).toList();
     return new NodeListeners(brokers, controllers);
   }
 }

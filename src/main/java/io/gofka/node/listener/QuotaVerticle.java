@@ -1,5 +1,11 @@
 package io.gofka.node.listener;
 
+import static io.gofka.platform.config.BrokerGroupKeys.CONTROLLER_QUOTA_WINDOW_NUM;
+import static io.gofka.platform.config.BrokerGroupKeys.CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS;
+import static io.gofka.platform.config.BrokerGroupKeys.QUOTA_WINDOW_NUM;
+import static io.gofka.platform.config.BrokerGroupKeys.QUOTA_WINDOW_SIZE_SECONDS;
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTION_CREATION_RATE;
+
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -36,15 +42,16 @@ public final class QuotaVerticle extends VerticleBase {
   /** Quotas with the windows of this configuration. */
   public static ClientQuotas quotas(BrokerConfig config) {
     return new ClientQuotas(
-        QuotaWindow.ofSeconds(config.quotaWindowNum(), config.quotaWindowSizeSeconds()),
+        QuotaWindow.ofSeconds(config.get(QUOTA_WINDOW_NUM), config.get(QUOTA_WINDOW_SIZE_SECONDS)),
         QuotaWindow.ofSeconds(
-            config.controllerQuotaWindowNum(), config.controllerQuotaWindowSizeSeconds()),
+            config.get(CONTROLLER_QUOTA_WINDOW_NUM),
+            config.get(CONTROLLER_QUOTA_WINDOW_SIZE_SECONDS)),
         Clock.SYSTEM.nowMs());
   }
 
   @Override
   public Future<?> start() {
-    quotas.limitConnections(configured.maxConnectionCreationRate());
+    quotas.limitConnections(configured.get(MAX_CONNECTION_CREATION_RATE));
     vertx.setPeriodic(FORGET_INTERVAL_MS, timer -> quotas.forgetIdle(Clock.SYSTEM.nowMs()));
     return bus.listen(ImageAddresses.METADATA_CHANGED, change -> use(change.image()))
         .compose(
@@ -72,7 +79,7 @@ public final class QuotaVerticle extends VerticleBase {
     Map<String, String> own = next.overrides(ConfigResource.broker(nodeId));
     if (!ofAll.equals(image.overrides(ConfigResource.ALL_BROKERS))
         || !own.equals(image.overrides(ConfigResource.broker(nodeId)))) {
-      quotas.limitConnections(configured.withDynamic(ofAll, own).maxConnectionCreationRate());
+      quotas.limitConnections(configured.withDynamic(ofAll, own).get(MAX_CONNECTION_CREATION_RATE));
     }
     image = next;
   }

@@ -1,5 +1,7 @@
 package io.gofka.node.login;
 
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_CLIENT_AUTH;
+
 import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
@@ -57,8 +59,7 @@ public final class ListenerWarnings {
   private static boolean isOpen(BrokerConfig config, Listener listener) {
     ListenerConfig own = config.listener(listener.name());
     boolean needsCertificate =
-        own.securityProtocol().tls()
-            && own.text("ssl.client.auth").orElse("").strip().equalsIgnoreCase("required");
+        own.securityProtocol().tls() && own.get(SSL_CLIENT_AUTH).equalsIgnoreCase("required");
     return !LOOPBACK.matcher(listener.host()).matches()
         && !own.securityProtocol().sasl()
         && !needsCertificate;

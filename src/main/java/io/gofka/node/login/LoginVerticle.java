@@ -1,5 +1,7 @@
 package io.gofka.node.login;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -116,7 +118,7 @@ public final class LoginVerticle extends VerticleBase {
   }
 
   private List<String> saslListeners() {
-    return config.listeners().stream()
+    return config.get(LISTENERS).stream()
         .map(Listener::name)
         .filter(name -> config.listener(name).securityProtocol().sasl())
         .toList();

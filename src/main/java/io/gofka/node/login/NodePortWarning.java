@@ -1,5 +1,7 @@
 package io.gofka.node.login;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+
 import io.gofka.common.Loggers;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.ServerSettings;
@@ -39,11 +41,11 @@ public final class NodePortWarning {
       return Optional.empty();
     }
     List<SecurityProtocol> protocols =
-        kafka.listeners().stream()
+        kafka.get(LISTENERS).stream()
             .flatMap(listener -> kafka.securityProtocolOf(listener.name()).stream())
             .toList();
     boolean secured =
-        !kafka.authorizerClassName().isEmpty()
+        kafka.hasAuthorizer()
             || protocols.stream().anyMatch(protocol -> protocol.sasl() || protocol.tls());
     if (secured && !server.secret().required()) {
       return Optional.of(

@@ -1,5 +1,7 @@
 package io.gofka.node.login;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.CONNECTION_FAILED_AUTHENTICATION_DELAY_MS;
+
 import io.gofka.broker.network.ListenerLogin;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
@@ -30,7 +32,7 @@ public final class SaslListeners {
             listener,
             maxSessionMs,
             sasl.maxReceiveBytes(),
-            config.connectionFailedAuthenticationDelayMs()),
+            config.get(CONNECTION_FAILED_AUTHENTICATION_DELAY_MS)),
         step -> bus.request(LoginAddresses.SASL_STEP, step),
         (client, mechanism, refusal) ->
             audit.loginFailed(

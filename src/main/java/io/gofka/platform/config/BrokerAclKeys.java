@@ -1,5 +1,9 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.KeyBuilder.ofBoolean;
+import static io.gofka.platform.config.KeyBuilder.ofText;
+import static io.gofka.platform.config.ValueRule.readableBy;
+
 import io.gofka.common.Principal;
 import java.util.Arrays;
 import java.util.List;
@@ -8,10 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The settings of the authorizer. None can be altered while the node runs. */
-final class BrokerAclKeys {
-  static final String AUTHORIZER = "authorizer.class.name";
-  static final String SUPER_USERS = "super.users";
-  static final String ALLOW_EVERYONE = "allow.everyone.if.no.acl.found";
+public final class BrokerAclKeys {
 
   private static final String STANDARD = "org.apache.kafka.metadata.authorizer.StandardAuthorizer";
 
@@ -22,38 +23,41 @@ final class BrokerAclKeys {
   /** A name may contain commas, as those from certificates do, but not a further principal. */
   private static final Pattern WRONG_SEPARATOR = Pattern.compile("[, ]User:");
 
-  private BrokerAclKeys() {}
+  static final KeySection PERMISSION_KEYS = new KeySection("Permissions");
 
-  static List<ConfigKey> permissions() {
-    return List.of(
-        ConfigKey.of(
-                ConfigType.STRING,
-                AUTHORIZER,
-                "",
-                "Switches ACLs on. Set it on every node; without it, everybody may do everything."
-                    + " No class is loaded.")
-            .allowing(new ValueRule("empty, StandardAuthorizer or " + STANDARD, NAMES::contains)),
-        ConfigKey.of(
-                ConfigType.STRING,
-                SUPER_USERS,
-                "",
-                "Principals that may do everything, whatever the ACLs say.")
-            .allowing(
-                ValueRule.readableBy(
-                    "principals separated by semicolons, as in User:alice;User:bob",
-                    text ->
-                        principals((String) text).stream()
-                            .noneMatch(each -> WRONG_SEPARATOR.matcher(each.name()).find()))),
-        ConfigKey.ofBoolean(
-            ALLOW_EVERYONE,
-            false,
-            "Whether everybody may use a resource to which no ACL applies."));
-  }
+  public static final ConfigKey<String> AUTHORIZER_CLASS_NAME =
+      PERMISSION_KEYS.add(
+          ofText(
+              "authorizer.class.name",
+              "",
+              new ValueRule("empty, StandardAuthorizer or " + STANDARD, NAMES::contains)),
+          "Switches ACLs on. Set it on every node; without it, everybody may do everything."
+              + " No class is loaded.");
+
+  public static final ConfigKey<Set<Principal>> SUPER_USERS =
+      PERMISSION_KEYS.add(
+          ofText(
+                  "super.users",
+                  "",
+                  readableBy(
+                      "principals separated by semicolons, as in User:alice;User:bob",
+                      text ->
+                          principals((String) text).stream()
+                              .noneMatch(each -> WRONG_SEPARATOR.matcher(each.name()).find())))
+              .as(BrokerAclKeys::principals),
+          "Principals that may do everything, whatever the ACLs say.");
+
+  public static final ConfigKey<Boolean> ALLOW_EVERYONE_IF_NO_ACL_FOUND =
+      PERMISSION_KEYS.add(
+          ofBoolean("allow.everyone.if.no.acl.found", false),
+          "Whether everybody may use a resource to which no ACL applies.");
+
+  private BrokerAclKeys() {}
 
   /**
    * @throws IllegalArgumentException when a part is no principal
    */
-  static Set<Principal> principals(String text) {
+  private static Set<Principal> principals(String text) {
     return Arrays.stream(text.split(";"))
         .map(String::strip)
         .filter(part -> !part.isEmpty())
@@ -63,17 +67,19 @@ final class BrokerAclKeys {
 
   /** Settings that look like a restriction, while there is no authorizer to enforce it. */
   static List<ConfigError> mistakes(BrokerConfig config) {
-    boolean restricts =
-        !config.superUsers().isEmpty()
-            || (config.setText(ALLOW_EVERYONE).isPresent() && !config.allowEveryoneIfNoAclFound());
-    if (!restricts || !config.authorizerClassName().isEmpty()) {
+    boolean hasSuperUsers = !config.get(SUPER_USERS).isEmpty();
+    boolean closed =
+        config.isSet(ALLOW_EVERYONE_IF_NO_ACL_FOUND) && !config.get(ALLOW_EVERYONE_IF_NO_ACL_FOUND);
+    if (config.hasAuthorizer() || !(hasSuperUsers || closed)) {
       return List.of();
     }
-    String key = config.superUsers().isEmpty() ? ALLOW_EVERYONE : SUPER_USERS;
+    String key = hasSuperUsers ? SUPER_USERS.name() : ALLOW_EVERYONE_IF_NO_ACL_FOUND.name();
     return List.of(
         ConfigError.of(
             key,
             config.setText(key).orElseThrow(),
-            "set together with " + AUTHORIZER + ", without which everybody may do everything"));
+            "set together with "
+                + AUTHORIZER_CLASS_NAME.name()
+                + ", without which everybody may do everything"));
   }
 }

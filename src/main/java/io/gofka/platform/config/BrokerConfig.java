@@ -1,23 +1,36 @@
 package io.gofka.platform.config;
 
-import io.gofka.common.Principal;
-import io.gofka.platform.config.BrokerValues.Layer;
+import static io.gofka.platform.config.BrokerAclKeys.AUTHORIZER_CLASS_NAME;
+import static io.gofka.platform.config.BrokerClusterKeys.NODE_ID;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_RETENTION_MS;
+import static io.gofka.platform.config.BrokerNetworkKeys.CONTROLLER_LISTENER_NAMES;
+import static io.gofka.platform.config.BrokerNetworkKeys.INTER_BROKER_LISTENER_NAME;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENER_SECURITY_PROTOCOL_MAP;
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS;
+import static io.gofka.platform.config.BrokerSaslKeys.DELEGATION_TOKEN_SECRET_KEY;
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_CLIENT_AUTH;
+
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * The settings of one broker. Immutable: when a setting is altered while the broker runs, a new
- * instance replaces it. Each accessor is named after its key; {@link BrokerConfigs} explains them
- * with their units.
+ * The settings of one broker with their sources, in layers: dynamic settings of this broker take
+ * precedence over dynamic settings of all brokers, those over the file and the environment, and
+ * those over the defaults. Immutable: when a setting is altered while the broker runs, a new
+ * instance replaces it. All values are parsed in advance, so they may be read for each request.
  */
-public final class BrokerConfig extends BrokerValues {
+public final class BrokerConfig implements ConfigValues {
+  /** The allowed settings of one source; some may have no effect. */
+  record Layer(ConfigSource source, Map<String, String> values) {}
+
   /** Consumers read from leaders only. */
   public static final String LEADER_REPLICA_SELECTOR =
       "org.apache.kafka.common.replica.LeaderSelector";
@@ -29,11 +42,22 @@ public final class BrokerConfig extends BrokerValues {
   /** All settings have their defaults. */
   public static final BrokerConfig DEFAULTS = of(Map.of());
 
+  private final List<Layer> layers;
   private final Layer staticLayer;
+  private final List<ConfigError> refused;
+  private final IdentityHashMap<ConfigKey<?>, Optional<?>> parsed =
+      new IdentityHashMap<>(BrokerConfigs.KEYS.keys().size());
 
+  /**
+   * @param refused settings of the layers that were ignored because they are not allowed
+   */
   private BrokerConfig(List<Layer> layers, List<ConfigError> refused) {
-    super(layers, refused);
+    this.layers = List.copyOf(layers);
     this.staticLayer = layers.get(layers.size() - 1);
+    this.refused = List.copyOf(refused);
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
+      parsed.put(key, text(key.name()).map(key.parser()));
+    }
   }
 
   /**
@@ -71,37 +95,112 @@ public final class BrokerConfig extends BrokerValues {
   /** The same with the numeric id that the controllers have assigned to the node. */
   public BrokerConfig withNodeId(int nodeId) {
     Map<String, String> values = new TreeMap<>(staticLayer.values());
-    values.put("node.id", Integer.toString(nodeId));
+    values.put(NODE_ID.name(), Integer.toString(nodeId));
     return of(values);
   }
 
-  // Listeners and connections.
-
-  /** The addresses to listen at, at least one. */
-  public List<Listener> listeners() {
-    return Listener.parse(listValue("listeners"));
+  /** The allowed settings of a layer. */
+  private static Layer accepted(
+      ConfigSource source, Map<String, String> values, List<ConfigError> refused) {
+    Map<String, String> accepted = new TreeMap<>();
+    for (Map.Entry<String, String> entry : values.entrySet()) {
+      Optional<ConfigError> error = ConfigAlterations.refusal(source, entry);
+      if (error.isPresent()) {
+        refused.add(error.get());
+      } else {
+        accepted.put(entry.getKey(), entry.getValue().trim());
+      }
+    }
+    return new Layer(source, Collections.unmodifiableMap(accepted));
   }
 
-  /** Whether {@link #listeners} are not just the default. */
-  public boolean setsListeners() {
-    return setText("listeners").isPresent();
+  @Override
+  @SuppressWarnings("unchecked") // The key's own parser has made the value.
+  public <T> Optional<T> find(ConfigKey<T> key) {
+    Optional<?> value = parsed.get(key);
+    if (value == null) {
+      throw new IllegalArgumentException("this " + key.name() + " is no broker configuration");
+    }
+    return (Optional<T>) value;
+  }
+
+  /** Whether somebody has given the setting a value, be it the default one. */
+  public boolean isSet(ConfigKey<?> key) {
+    return setText(key.name()).isPresent();
+  }
+
+  /** The layers in order of precedence, without the defaults. */
+  List<Layer> layers() {
+    return layers;
+  }
+
+  /**
+   * Dynamic settings that the controllers store but this broker ignores, because they are not
+   * allowed.
+   */
+  public List<ConfigError> refusedDynamicValues() {
+    return refused;
+  }
+
+  /** The configured text of a setting; empty when the default applies. */
+  Optional<String> setText(String name) {
+    for (Layer layer : layers) {
+      String text = layer.values().get(name);
+      if (text != null) {
+        return Optional.of(text);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** The text of the effective value; empty when there is none. */
+  public Optional<String> text(String name) {
+    Optional<String> set = setText(name);
+    return set.isPresent() ? set : BrokerConfigs.definition(name).defaultText();
+  }
+
+  /** Configured settings that this release ignores, with the reason. */
+  public Map<String, String> settingsWithoutEffect() {
+    Map<String, String> reasons = new TreeMap<>();
+    for (Layer layer : layers) {
+      for (String name : layer.values().keySet()) {
+        BrokerConfigs.noEffect(name).ifPresent(reason -> reasons.put(name, reason));
+      }
+    }
+    return reasons;
+  }
+
+  /** The default of a topic or group setting, which comes from this broker. */
+  Optional<String> inheritedText(ConfigKey<?> key) {
+    List<String> byDefault = new ArrayList<>();
+    for (ConfigKey.Inherited inherited : key.inherited()) {
+      Optional<String> set = setText(inherited.name());
+      if (set.isPresent()) {
+        return Optional.of(converted(set.get(), inherited));
+      }
+      inherited.key().defaultText().ifPresent(text -> byDefault.add(converted(text, inherited)));
+    }
+    return byDefault.isEmpty() ? key.defaultText() : Optional.of(byDefault.get(0));
+  }
+
+  private static String converted(String text, ConfigKey.Inherited inherited) {
+    if (inherited.factor() == 1 && !inherited.name().equals(LOG_RETENTION_MS.name())) {
+      return text;
+    }
+    long number = Long.parseLong(text);
+    return Long.toString(number < 0 ? -1 : number * inherited.factor());
   }
 
   /** The names of the listeners that belong to the node's controller. */
   public Set<String> controllerListenerNames() {
-    List<?> names = (List<?>) optionalValue("controller.listener.names").orElse(List.of());
-    return names.stream()
-        .map(name -> name.toString().trim().toUpperCase(Locale.ROOT))
+    return find(CONTROLLER_LISTENER_NAMES).orElse(List.of()).stream()
+        .map(name -> name.trim().toUpperCase(Locale.ROOT))
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /**
-   * The addresses that clients are told to connect to; empty when each client uses the address at
-   * which it has connected.
-   */
-  public Optional<List<Listener>> advertisedListeners() {
-    return optionalValue("advertised.listeners")
-        .map(value -> Listener.parseAdvertised((List<?>) value));
+  /** The listener that stays reachable when {@code max.connections} is reached. */
+  public String interBrokerListenerName() {
+    return find(INTER_BROKER_LISTENER_NAME).orElse("PLAINTEXT").toUpperCase(Locale.ROOT);
   }
 
   /** The security settings of the listener with this name. */
@@ -114,13 +213,13 @@ public final class BrokerConfig extends BrokerValues {
    * controller listeners stand for PLAINTEXT as long as the map isn't set.
    */
   public Optional<SecurityProtocol> securityProtocolOf(String listener) {
-    String map = "listener.security.protocol.map";
-    for (Map.Entry<String, String> pair : Pairs.parse(stringValue(map)).entrySet()) {
+    for (Map.Entry<String, String> pair :
+        Pairs.parse(get(LISTENER_SECURITY_PROTOCOL_MAP)).entrySet()) {
       if (pair.getKey().equalsIgnoreCase(listener)) {
         return SecurityProtocol.named(pair.getValue());
       }
     }
-    return setText(map).isEmpty() && controllerListenerNames().contains(listener)
+    return !isSet(LISTENER_SECURITY_PROTOCOL_MAP) && controllerListenerNames().contains(listener)
         ? Optional.of(SecurityProtocol.PLAINTEXT)
         : Optional.empty();
   }
@@ -132,484 +231,23 @@ public final class BrokerConfig extends BrokerValues {
             protocol ->
                 protocol.sasl()
                     || (protocol.tls()
-                        && listener(listener)
-                            .text("ssl.client.auth")
-                            .filter("required"::equalsIgnoreCase)
-                            .isPresent()))
+                        && listener(listener).get(SSL_CLIENT_AUTH).equalsIgnoreCase("required")))
         .isPresent();
   }
 
-  /** Empty when there is no authorizer. */
-  public String authorizerClassName() {
-    return stringValue(BrokerAclKeys.AUTHORIZER);
-  }
-
-  public Set<Principal> superUsers() {
-    return BrokerAclKeys.principals(stringValue(BrokerAclKeys.SUPER_USERS));
-  }
-
-  public boolean allowEveryoneIfNoAclFound() {
-    return booleanValue(BrokerAclKeys.ALLOW_EVERYONE);
-  }
-
-  /** The listener that stays reachable when {@code max.connections} is reached. */
-  public String interBrokerListenerName() {
-    return optionalValue("inter.broker.listener.name")
-        .map(name -> name.toString().trim().toUpperCase(Locale.ROOT))
-        .orElse("PLAINTEXT");
-  }
-
-  public int socketListenBacklogSize() {
-    return intValue("socket.listen.backlog.size");
-  }
-
-  /** -1 for the operating system's choice. */
-  public int socketSendBufferBytes() {
-    return intValue("socket.send.buffer.bytes");
-  }
-
-  /** -1 for the operating system's choice. */
-  public int socketReceiveBufferBytes() {
-    return intValue("socket.receive.buffer.bytes");
-  }
-
-  public int socketRequestMaxBytes() {
-    return intValue("socket.request.max.bytes");
-  }
-
-  /** 0 or less when the node chooses a limit. */
-  public long queuedMaxRequestBytes() {
-    return longValue("queued.max.request.bytes");
-  }
-
-  public int maxConnections() {
-    return intValue("max.connections");
-  }
-
-  public int maxConnectionCreationRate() {
-    return intValue("max.connection.creation.rate");
-  }
-
-  public int quotaWindowNum() {
-    return intValue("quota.window.num");
-  }
-
-  public int quotaWindowSizeSeconds() {
-    return intValue("quota.window.size.seconds");
-  }
-
-  public int controllerQuotaWindowNum() {
-    return intValue("controller.quota.window.num");
-  }
-
-  public int controllerQuotaWindowSizeSeconds() {
-    return intValue("controller.quota.window.size.seconds");
-  }
-
-  public int telemetryMaxBytes() {
-    return intValue("telemetry.max.bytes");
-  }
-
-  public int maxShareSessions() {
-    return intValue("group.share.max.share.sessions");
-  }
-
-  public boolean errorsDeadletterqueueAutoCreateTopicsEnable() {
-    return booleanValue(DeadLetterKeys.AUTO_CREATE);
-  }
-
-  public String errorsDeadletterqueueTopicNamePrefix() {
-    return stringValue(DeadLetterKeys.TOPIC_PREFIX);
-  }
-
-  public int maxConnectionsPerIp() {
-    return intValue("max.connections.per.ip");
-  }
-
-  /** For one listener; {@link #maxConnections} if it isn't set. */
+  /** For one listener; {@code max.connections} if it isn't set. */
   public int maxConnectionsOf(String listener) {
     return setText(BrokerNetworkKeys.maxConnectionsOf(listener))
         .map(Integer::parseInt)
-        .orElseGet(this::maxConnections);
+        .orElse(get(MAX_CONNECTIONS));
   }
 
-  /** Limits by address or host name, which replace {@link #maxConnectionsPerIp}. */
-  public Map<String, Integer> maxConnectionsPerIpOverrides() {
-    return overridesPerIp();
-  }
-
-  public int connectionFailedAuthenticationDelayMs() {
-    return intValue("connection.failed.authentication.delay.ms");
+  public boolean hasAuthorizer() {
+    return !get(AUTHORIZER_CLASS_NAME).isEmpty();
   }
 
   /** Empty when delegation tokens are disabled. */
   public Optional<String> delegationTokenSecretKey() {
-    return optionalValue("delegation.token.secret.key")
-        .map(String.class::cast)
-        .filter(key -> !key.isEmpty());
-  }
-
-  public long delegationTokenExpiryTimeMs() {
-    return durationMs("delegation.token.expiry.time.ms");
-  }
-
-  public long delegationTokenMaxLifetimeMs() {
-    return durationMs("delegation.token.max.lifetime.ms");
-  }
-
-  /** Negative for no limit. */
-  public long connectionsMaxIdleMs() {
-    return longValue("connections.max.idle.ms");
-  }
-
-  public int requestTimeoutMs() {
-    return intValue("request.timeout.ms");
-  }
-
-  public int fetchMaxBytes() {
-    return intValue("fetch.max.bytes");
-  }
-
-  public int maxIncrementalFetchSessionCacheSlots() {
-    return intValue("max.incremental.fetch.session.cache.slots");
-  }
-
-  public int maxRequestPartitionSizeLimit() {
-    return intValue("max.request.partition.size.limit");
-  }
-
-  // Identity and topics.
-
-  public int nodeId() {
-    return intValue("node.id");
-  }
-
-  public int controllerQuorumElectionTimeoutMs() {
-    return intValue("controller.quorum.election.timeout.ms");
-  }
-
-  public long metadataLogMaxRecordBytesBetweenSnapshots() {
-    return longValue("metadata.log.max.record.bytes.between.snapshots");
-  }
-
-  public long metadataLogMaxSnapshotIntervalMs() {
-    return durationMs("metadata.log.max.snapshot.interval.ms");
-  }
-
-  /** One of the two class names above; empty for the leader. */
-  public Optional<String> replicaSelectorClass() {
-    return optionalValue("replica.selector.class").map(String.class::cast);
-  }
-
-  /** The rack or availability zone of this broker. */
-  public Optional<String> brokerRack() {
-    return optionalValue("broker.rack").map(String.class::cast);
-  }
-
-  public int numPartitions() {
-    return intValue("num.partitions");
-  }
-
-  public int defaultReplicationFactor() {
-    return intValue("default.replication.factor");
-  }
-
-  /** Whether somebody has given the setting a value, be it the default one. */
-  public boolean isSet(String name) {
-    return setText(name).isPresent();
-  }
-
-  public boolean autoCreateTopicsEnable() {
-    return booleanValue("auto.create.topics.enable");
-  }
-
-  public boolean deleteTopicEnable() {
-    return booleanValue("delete.topic.enable");
-  }
-
-  public int minInsyncReplicas() {
-    return intValue("min.insync.replicas");
-  }
-
-  public boolean uncleanLeaderElectionEnable() {
-    return booleanValue("unclean.leader.election.enable");
-  }
-
-  public boolean autoLeaderRebalanceEnable() {
-    return booleanValue("auto.leader.rebalance.enable");
-  }
-
-  public long leaderImbalanceCheckIntervalSeconds() {
-    return Math.min(longValue("leader.imbalance.check.interval.seconds"), Integer.MAX_VALUE);
-  }
-
-  public boolean controlledShutdownEnable() {
-    return booleanValue("controlled.shutdown.enable");
-  }
-
-  public long replicaLagTimeMaxMs() {
-    return durationMs("replica.lag.time.max.ms");
-  }
-
-  public long leaderReplicationThrottledRate() {
-    return longValue("leader.replication.throttled.rate");
-  }
-
-  public long followerReplicationThrottledRate() {
-    return longValue("follower.replication.throttled.rate");
-  }
-
-  public long replicaAlterLogDirsIoMaxBytesPerSecond() {
-    return longValue("replica.alter.log.dirs.io.max.bytes.per.second");
-  }
-
-  public long replicaHighWatermarkCheckpointIntervalMs() {
-    String name = "replica.high.watermark.checkpoint.interval.ms";
-    return pauseMs(name, longValue(name));
-  }
-
-  // Logs.
-
-  public int messageMaxBytes() {
-    return intValue("message.max.bytes");
-  }
-
-  /**
-   * Age at which segments are deleted, -1 for never. The setting in ms takes precedence over
-   * minutes, and minutes over hours.
-   */
-  public long logRetentionMs() {
-    return inheritedLong("retention.ms");
-  }
-
-  /** Negative for no limit. */
-  public long logRetentionBytes() {
-    return longValue("log.retention.bytes");
-  }
-
-  /** Time after which a new segment is started. The setting in ms takes precedence over hours. */
-  public long logRollMs() {
-    return inheritedLong("segment.ms");
-  }
-
-  /**
-   * Upper limit of the random time subtracted from {@link #logRollMs}. The setting in ms takes
-   * precedence over hours.
-   */
-  public long logRollJitterMs() {
-    return inheritedLong("segment.jitter.ms");
-  }
-
-  /** Time until appended records are synced to disk, {@link Long#MAX_VALUE} for never. */
-  public long logFlushIntervalMs() {
-    return inheritedLong("flush.ms");
-  }
-
-  public int logSegmentBytes() {
-    return intValue("log.segment.bytes");
-  }
-
-  public long logRetentionCheckIntervalMs() {
-    return durationMs("log.retention.check.interval.ms");
-  }
-
-  public long logFlushSchedulerIntervalMs() {
-    return longValue("log.flush.scheduler.interval.ms");
-  }
-
-  public int logFlushOffsetCheckpointIntervalMs() {
-    return intValue("log.flush.offset.checkpoint.interval.ms");
-  }
-
-  public int logFlushStartOffsetCheckpointIntervalMs() {
-    return intValue("log.flush.start.offset.checkpoint.interval.ms");
-  }
-
-  public long logInitialTaskDelayMs() {
-    return longValue("log.initial.task.delay.ms");
-  }
-
-  public long logSegmentDeleteDelayMs() {
-    return longValue("log.segment.delete.delay.ms");
-  }
-
-  public int producerIdExpirationMs() {
-    return intValue("producer.id.expiration.ms");
-  }
-
-  public int producerIdExpirationCheckIntervalMs() {
-    return intValue("producer.id.expiration.check.interval.ms");
-  }
-
-  public boolean logCleanerEnable() {
-    return booleanValue("log.cleaner.enable");
-  }
-
-  public int logCleanerThreads() {
-    return intValue("log.cleaner.threads");
-  }
-
-  public long logCleanerBackoffMs() {
-    return durationMs("log.cleaner.backoff.ms");
-  }
-
-  public long logCleanerDedupeBufferSize() {
-    return longValue("log.cleaner.dedupe.buffer.size");
-  }
-
-  public int logCleanerIoBufferSize() {
-    return intValue("log.cleaner.io.buffer.size");
-  }
-
-  public double logCleanerIoBufferLoadFactor() {
-    return Math.max(0, Math.min(1, doubleValue("log.cleaner.io.buffer.load.factor")));
-  }
-
-  public double logCleanerIoMaxBytesPerSecond() {
-    return doubleValue("log.cleaner.io.max.bytes.per.second");
-  }
-
-  // Groups and offsets.
-
-  public int groupMinSessionTimeoutMs() {
-    return intValue("group.min.session.timeout.ms");
-  }
-
-  public int groupMaxSessionTimeoutMs() {
-    return intValue("group.max.session.timeout.ms");
-  }
-
-  public int groupInitialRebalanceDelayMs() {
-    return Math.max(0, intValue("group.initial.rebalance.delay.ms"));
-  }
-
-  public int groupMaxSize() {
-    return intValue("group.max.size");
-  }
-
-  public int offsetMetadataMaxBytes() {
-    return intValue("offset.metadata.max.bytes");
-  }
-
-  /** How long committed offsets are kept after the group has become empty. */
-  public long offsetsRetentionMs() {
-    return TimeUnit.MINUTES.toMillis(intValue("offsets.retention.minutes"));
-  }
-
-  public long offsetsRetentionCheckIntervalMs() {
-    return durationMs("offsets.retention.check.interval.ms");
-  }
-
-  public int offsetsTopicNumPartitions() {
-    return intValue("offsets.topic.num.partitions");
-  }
-
-  public short offsetsTopicReplicationFactor() {
-    return shortValue("offsets.topic.replication.factor");
-  }
-
-  public int offsetsTopicSegmentBytes() {
-    return intValue("offsets.topic.segment.bytes");
-  }
-
-  public int offsetsTopicCompressionCodec() {
-    return intValue("offsets.topic.compression.codec");
-  }
-
-  public int offsetsLoadBufferSize() {
-    return intValue("offsets.load.buffer.size");
-  }
-
-  public int offsetsCommitTimeoutMs() {
-    return intValue("offsets.commit.timeout.ms");
-  }
-
-  // Transactions.
-
-  public boolean transactionPartitionVerificationEnable() {
-    return booleanValue("transaction.partition.verification.enable");
-  }
-
-  public int transactionMaxTimeoutMs() {
-    return intValue("transaction.max.timeout.ms");
-  }
-
-  public int transactionalIdExpirationMs() {
-    return intValue("transactional.id.expiration.ms");
-  }
-
-  public int transactionalIdExpiryCheckIntervalMs() {
-    return intValue("transaction.remove.expired.transaction.cleanup.interval.ms");
-  }
-
-  public int transactionStateLogLoadBufferSize() {
-    return intValue("transaction.state.log.load.buffer.size");
-  }
-
-  public int transactionStateLogNumPartitions() {
-    return intValue("transaction.state.log.num.partitions");
-  }
-
-  public short transactionStateLogReplicationFactor() {
-    return shortValue("transaction.state.log.replication.factor");
-  }
-
-  public int transactionStateLogMinIsr() {
-    return intValue("transaction.state.log.min.isr");
-  }
-
-  public int transactionStateLogSegmentBytes() {
-    return intValue("transaction.state.log.segment.bytes");
-  }
-
-  public int shareCoordinatorStateTopicNumPartitions() {
-    return intValue("share.coordinator.state.topic.num.partitions");
-  }
-
-  public short shareCoordinatorStateTopicReplicationFactor() {
-    return shortValue("share.coordinator.state.topic.replication.factor");
-  }
-
-  public short shareCoordinatorStateTopicMinIsr() {
-    return shortValue("share.coordinator.state.topic.min.isr");
-  }
-
-  public int shareCoordinatorStateTopicSegmentBytes() {
-    return intValue("share.coordinator.state.topic.segment.bytes");
-  }
-
-  public int shareCoordinatorStateTopicCompressionCodec() {
-    return intValue("share.coordinator.state.topic.compression.codec");
-  }
-
-  public int shareCoordinatorStateTopicPruneIntervalMs() {
-    return intValue("share.coordinator.state.topic.prune.interval.ms");
-  }
-
-  public int shareCoordinatorLoadBufferSize() {
-    return intValue("share.coordinator.load.buffer.size");
-  }
-
-  public int shareCoordinatorSnapshotUpdateRecordsPerSnapshot() {
-    return intValue("share.coordinator.snapshot.update.records.per.snapshot");
-  }
-
-  public int shareCoordinatorColdPartitionSnapshotIntervalMs() {
-    return intValue("share.coordinator.cold.partition.snapshot.interval.ms");
-  }
-
-  public int shareCoordinatorWriteTimeoutMs() {
-    return intValue("share.coordinator.write.timeout.ms");
-  }
-
-  private long inheritedLong(String topicKey) {
-    return inheritedText(TopicConfigs.KEYS.get(topicKey)).map(Long::valueOf).orElseThrow();
-  }
-
-  private Map<String, Integer> overridesPerIp() {
-    Map<String, Integer> limits = new TreeMap<>();
-    Pairs.parse(stringValue("max.connections.per.ip.overrides"))
-        .forEach((address, limit) -> limits.put(address, Integer.valueOf(limit)));
-    return limits;
+    return find(DELEGATION_TOKEN_SECRET_KEY).filter(key -> !key.isEmpty());
   }
 }

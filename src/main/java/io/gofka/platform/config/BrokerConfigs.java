@@ -1,7 +1,6 @@
 package io.gofka.platform.config;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,17 +11,50 @@ import java.util.TreeMap;
  * Kafka's, the documentation of the setting says so.
  */
 public final class BrokerConfigs {
-  /** Why settings for logins between Kafka's brokers have no effect. */
-  public static final String OTHER_LOGINS =
-      "nodes connect to each other by gRPC, protected by server.cluster.secret or certificates";
+  /** The settings that have an effect, the most important ones first. */
+  public static final List<KeySection> SECTIONS =
+      List.of(
+          BrokerNetworkKeys.LISTENER_KEYS,
+          BrokerNetworkKeys.CONNECTION_KEYS,
+          BrokerTlsKeys.TLS_KEYS,
+          BrokerSaslKeys.LOGIN_KEYS,
+          BrokerSaslKeys.BEARER_TOKEN_KEYS,
+          BrokerSaslKeys.DELEGATION_TOKEN_KEYS,
+          BrokerAclKeys.PERMISSION_KEYS,
+          BrokerClusterKeys.IDENTITY_KEYS,
+          BrokerClusterKeys.CONTROLLER_KEYS,
+          BrokerClusterKeys.TOPIC_KEYS,
+          BrokerLogKeys.CLEANUP_KEYS,
+          BrokerLogKeys.RECORD_KEYS,
+          BrokerLogKeys.SEGMENT_KEYS,
+          BrokerGroupKeys.OFFSET_KEYS,
+          BrokerGroupKeys.CLASSIC_GROUP_KEYS,
+          BrokerNetworkKeys.REQUEST_KEYS,
+          BrokerLogKeys.CLEANER_KEYS,
+          BrokerClusterKeys.ELECTION_KEYS,
+          BrokerClusterKeys.REPLICATION_KEYS,
+          BrokerGroupKeys.TRANSACTION_KEYS,
+          BrokerGroupKeys.QUOTA_KEYS,
+          BrokerGroupKeys.COORDINATOR_KEYS,
+          ModernGroupKeys.CONSUMER_GROUP_KEYS,
+          ModernGroupKeys.SHARE_GROUP_KEYS,
+          ModernGroupKeys.STREAMS_GROUP_KEYS);
 
+  /** The settings that DescribeConfigs shows, with or without effect. */
   public static final ConfigSet KEYS =
-      new ConfigSet("broker", definitions(), BrokerConfigs::ofListener);
+      new ConfigSet("broker", withThoseWithoutEffect(), BrokerConfigs::ofListener);
 
   private BrokerConfigs() {}
 
+  private static List<KeySection> withThoseWithoutEffect() {
+    List<KeySection> all = new ArrayList<>(SECTIONS);
+    all.add(
+        KeysWithoutEffect.of("broker", Map.of("built-in class", BrokerSaslKeys.BUILT_IN_CLASS)));
+    return all;
+  }
+
   /** The definition of a setting for a single listener; empty for any other name. */
-  private static Optional<ConfigKey> ofListener(String name) {
+  private static Optional<ConfigKey<?>> ofListener(String name) {
     return BrokerNetworkKeys.ofListener(name).or(() -> ListenerKey.definition(name, KEYS));
   }
 
@@ -53,11 +85,11 @@ public final class BrokerConfigs {
    * has are refused, because most are spelling mistakes.
    */
   public static Optional<ConfigError> check(String name, String value) {
-    Optional<ConfigKey> key = KEYS.find(name);
+    Optional<ConfigKey<?>> key = KEYS.find(name);
     if (key.isPresent()) {
       return key.get().check(value);
     }
-    Optional<ConfigKey> absent = UnsupportedKeys.find(name);
+    Optional<ConfigKey<?>> absent = UnsupportedKeys.find(name);
     if (absent.isPresent()) {
       return UnsupportedKeys.error(absent.get(), value);
     }
@@ -74,24 +106,25 @@ public final class BrokerConfigs {
    * The definition of a setting that a user has made; for an unknown name, one that says that it
    * has no effect.
    */
-  static ConfigKey definition(String name) {
+  static ConfigKey<?> definition(String name) {
     return KEYS.find(name).or(() -> UnsupportedKeys.find(name)).orElseGet(() -> unknown(name));
   }
 
-  private static ConfigKey unknown(String name) {
+  private static ConfigKey<?> unknown(String name) {
     String reason =
         TopicConfigs.KEYS
             .find(name)
             .filter(key -> !key.inherited().isEmpty())
-            .map(key -> key.inherited().get(0).brokerKey())
+            .map(key -> key.inherited().get(0).name())
             .map(
                 brokerKey ->
                     "it is a setting of topics; the default for all topics is " + brokerKey)
             .or(() -> ForeignKeys.noEffect(name))
             .orElse(
                 RefusedKeys.isIgnored(name) ? RefusedKeys.GONE : "brokers have no such setting");
-    return ConfigKey.of(ConfigType.UNKNOWN, name, null, "Unknown to brokers.")
-        .withoutEffect(reason);
+    return KeyBuilder.of(ConfigType.UNKNOWN, name, null, ValueRule.ANY)
+        .withoutEffect(reason)
+        .build("Unknown to brokers.");
   }
 
   /** Whether neither this release nor Kafka has a setting with this name. */
@@ -110,42 +143,5 @@ public final class BrokerConfigs {
         || RefusedKeys.isIgnored(name)
         || ForeignKeys.noEffect(name).isPresent()
         || RefusedKeys.error(name, "").isPresent();
-  }
-
-  private static List<ConfigKey> definitions() {
-    List<ConfigKey> keys = new ArrayList<>();
-    sections().values().forEach(keys::addAll);
-    return keys;
-  }
-
-  /** All definitions by heading, the most important ones first. */
-  public static Map<String, List<ConfigKey>> sections() {
-    Map<String, List<ConfigKey>> sections = new LinkedHashMap<>();
-    sections.put("Listeners", BrokerNetworkKeys.listeners());
-    sections.put("Connections", BrokerNetworkKeys.connections());
-    sections.put("TLS", BrokerTlsKeys.all());
-    sections.put("Logins", BrokerSaslKeys.logins());
-    sections.put("Logins: bearer tokens", BrokerSaslKeys.bearerTokens());
-    sections.put("Logins: delegation tokens", BrokerSaslKeys.delegationTokens());
-    sections.put("Permissions", BrokerAclKeys.permissions());
-    sections.put("Identity", BrokerClusterKeys.identity());
-    sections.put("Controllers", BrokerClusterKeys.controllers());
-    sections.put("Topics", BrokerClusterKeys.topics());
-    sections.put("Log: retention and cleanup", BrokerLogKeys.cleanup());
-    sections.put("Log: records", BrokerLogKeys.records());
-    sections.put("Log: segments and disk", BrokerLogKeys.segments());
-    sections.put("Committed offsets", BrokerGroupKeys.offsets());
-    sections.put("Consumer groups, classic protocol", BrokerGroupKeys.classicGroups());
-    sections.put("Requests", BrokerNetworkKeys.requests());
-    sections.put("Log: compaction", BrokerLogKeys.cleaner());
-    sections.put("Elections", BrokerClusterKeys.elections());
-    sections.put("Replication", BrokerClusterKeys.replication());
-    sections.put("Transactions", BrokerGroupKeys.transactions());
-    sections.put("Quotas", BrokerGroupKeys.quotas());
-    sections.put("Group coordinator", BrokerGroupKeys.coordinator());
-    sections.put("Consumer groups, new protocol", BrokerGroupKeys.consumerGroups());
-    sections.put("Share groups", ModernGroupKeys.shareGroups());
-    sections.put("Streams groups", BrokerGroupKeys.streamsGroups());
-    return sections;
   }
 }

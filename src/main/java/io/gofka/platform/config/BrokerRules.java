@@ -1,5 +1,12 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.QUEUED_MAX_REQUEST_BYTES;
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_KEYSTORE_KEY;
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_KEYSTORE_LOCATION;
+
+import io.gofka.common.GroupType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,10 +48,10 @@ final class BrokerRules {
     rules.checkOrder("log.cleaner.min.compaction.lag.ms", "log.cleaner.max.compaction.lag.ms");
     rules.checkOrder("replica.fetch.wait.max.ms", "replica.socket.timeout.ms");
     rules.checkOrder("replica.fetch.wait.max.ms", "replica.lag.time.max.ms");
-    if (config.queuedMaxRequestBytes() > 0) {
+    if (config.get(QUEUED_MAX_REQUEST_BYTES) > 0) {
       rules.checkOrder("socket.request.max.bytes", "queued.max.request.bytes");
     }
-    for (String kind : List.of("consumer", "share", "streams")) {
+    for (GroupType kind : ModernGroupKeys.TYPES) {
       rules.checkBounds("group." + kind + ".", "session.timeout.ms");
       rules.checkBounds("group." + kind + ".", "heartbeat.interval.ms");
       rules.checkBounds("group." + kind + ".", "assignment.interval.ms");
@@ -58,7 +65,7 @@ final class BrokerRules {
   }
 
   private void checkListeners() {
-    List<Listener> listeners = config.listeners();
+    List<Listener> listeners = config.get(LISTENERS);
     for (Listener listener : listeners) {
       Optional<SecurityProtocol> protocol = config.securityProtocolOf(listener.name());
       if (protocol.isEmpty()) {
@@ -69,7 +76,7 @@ final class BrokerRules {
     }
     checkPrefixes();
     Set<String> names = listeners.stream().map(Listener::name).collect(Collectors.toSet());
-    for (Listener advertised : config.advertisedListeners().orElse(List.of())) {
+    for (Listener advertised : config.find(ADVERTISED_LISTENERS).orElse(List.of())) {
       if (!names.contains(advertised.name())
           && !config.controllerListenerNames().contains(advertised.name())) {
         errors.add(
@@ -100,8 +107,8 @@ final class BrokerRules {
   }
 
   private static boolean hasKey(ListenerConfig listener) {
-    return !listener.text("ssl.keystore.location").orElse("").isEmpty()
-        || !listener.text("ssl.keystore.key").orElse("").isEmpty();
+    return !listener.find(SSL_KEYSTORE_LOCATION).orElse("").isEmpty()
+        || !listener.find(SSL_KEYSTORE_KEY).orElse("").isEmpty();
   }
 
   private void refuseProtocol(Listener listener, String allowed, String standsFor) {
@@ -119,7 +126,7 @@ final class BrokerRules {
 
   /** A misspelled name of a listener would leave the listener without the setting. */
   private void checkPrefixes() {
-    for (BrokerValues.Layer layer : config.layers()) {
+    for (BrokerConfig.Layer layer : config.layers()) {
       for (String name : layer.values().keySet()) {
         ListenerKey.parse(name)
             .map(key -> key.listener().toUpperCase(Locale.ROOT))
@@ -167,6 +174,6 @@ final class BrokerRules {
   }
 
   private long number(String name) {
-    return ((Number) config.optionalValue(name).orElseThrow()).longValue();
+    return Long.parseLong(config.text(name).orElseThrow());
   }
 }

@@ -1,5 +1,7 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.KeyBuilder.ofInt;
+import static io.gofka.platform.config.KeyBuilder.ofList;
 import static io.gofka.platform.config.ValueRule.between;
 
 import java.util.List;
@@ -17,32 +19,31 @@ public final class ClientMetricsConfigs {
           "client_source_address",
           "client_source_port");
 
-  public static final ConfigSet KEYS =
-      new ConfigSet(
-          "client metrics",
-          List.of(
-              ConfigKey.of(
-                  ConfigType.LIST,
-                  "metrics",
-                  "",
-                  "Prefixes of the metrics that clients should send; * stands for all."),
-              ConfigKey.ofInt(
-                  "interval.ms",
-                  300_000,
-                  between(100, 3_600_000),
-                  "Time between two pushes of metrics by a client."),
-              ConfigKey.of(
-                      ConfigType.LIST,
-                      "match",
-                      "",
-                      "Which clients the subscription applies to, as name=pattern; a client must"
-                          + " match all of them.")
-                  .allowing(
-                      ValueRule.readableBy(
-                          "of name=pattern, where name is one of "
-                              + MATCHABLE.stream().sorted().toList(),
-                          value ->
-                              ((List<?>) value).stream().allMatch(ClientMetricsConfigs::match)))));
+  private static final KeySection SUBSCRIPTION_KEYS = new KeySection("Client metrics");
+
+  public static final ConfigKey<List<String>> METRICS =
+      SUBSCRIPTION_KEYS.add(
+          ofList("metrics", "", ValueRule.ANY),
+          "Prefixes of the metrics that clients should send; * stands for all.");
+
+  public static final ConfigKey<Integer> INTERVAL_MS =
+      SUBSCRIPTION_KEYS.add(
+          ofInt("interval.ms", 300_000, between(100, 3_600_000)),
+          "Time between two pushes of metrics by a client.");
+
+  public static final ConfigKey<List<String>> MATCH =
+      SUBSCRIPTION_KEYS.add(
+          ofList(
+              "match",
+              "",
+              ValueRule.readableBy(
+                  "of name=pattern, where name is one of " + MATCHABLE.stream().sorted().toList(),
+                  value -> ((List<?>) value).stream().allMatch(ClientMetricsConfigs::match))),
+          "Which clients the subscription applies to, as name=pattern; a client must"
+              + " match all of them.");
+
+  /** It must follow the declarations. */
+  public static final ConfigSet KEYS = new ConfigSet("client metrics", List.of(SUBSCRIPTION_KEYS));
 
   private ClientMetricsConfigs() {}
 

@@ -86,14 +86,14 @@ public final class ConfigAlterations {
       case SET -> overrides.put(name, operation.value().orElseThrow());
       case DELETE -> overrides.remove(name);
       case APPEND, SUBTRACT -> {
-        ConfigKey key = listed(resource, keys, operation);
+        ConfigKey<?> key = listed(resource, keys, operation);
         overrides.put(name, mergedList(key, overrides.get(name), operation, broker));
       }
     }
   }
 
-  private static ConfigKey listed(ConfigResource resource, ConfigSet keys, ConfigOp operation) {
-    Optional<ConfigKey> key = keys.find(operation.name());
+  private static ConfigKey<?> listed(ConfigResource resource, ConfigSet keys, ConfigOp operation) {
+    Optional<ConfigKey<?>> key = keys.find(operation.name());
     if (key.isEmpty() && resource.type() == ConfigResource.Type.BROKER) {
       key = UnsupportedKeys.find(operation.name());
     }
@@ -108,7 +108,7 @@ public final class ConfigAlterations {
    * Adds items to the effective value or removes them, also if that value is inherited (KIP-339).
    */
   private static String mergedList(
-      ConfigKey key, String override, ConfigOp operation, BrokerConfig broker) {
+      ConfigKey<?> key, String override, ConfigOp operation, BrokerConfig broker) {
     if (key.type() != ConfigType.LIST) {
       throw new ApiException(
           ErrorCode.INVALID_CONFIG,
@@ -217,7 +217,7 @@ public final class ConfigAlterations {
     if (error.isPresent() || source == ConfigSource.STATIC_BROKER_CONFIG) {
       return error;
     }
-    ConfigKey key = BrokerConfigs.definition(name);
+    ConfigKey<?> key = BrokerConfigs.definition(name);
     UpdateMode mode = key.updateMode();
     String shown = key.sensitive() ? "[hidden]" : value;
     if (mode == UpdateMode.READ_ONLY) {

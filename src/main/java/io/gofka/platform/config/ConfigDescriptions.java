@@ -2,7 +2,7 @@ package io.gofka.platform.config;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.platform.config.BrokerValues.Layer;
+import io.gofka.platform.config.BrokerConfig.Layer;
 import io.gofka.platform.config.ConfigEntry.Synonym;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,13 +57,12 @@ public final class ConfigDescriptions {
   }
 
   private static ConfigEntry entry(
-      ConfigKey key, ConfigSource source, Map<String, String> overrides, BrokerConfig broker) {
+      ConfigKey<?> key, ConfigSource source, Map<String, String> overrides, BrokerConfig broker) {
     List<Synonym> synonyms = new ArrayList<>();
-    Optional<String> override =
-        Optional.ofNullable(overrides.get(key.name())).filter(text -> key.check(text).isEmpty());
+    Optional<String> override = Optional.ofNullable(overrides.get(key.name())).filter(key::allows);
     override.ifPresent(
         text -> synonyms.add(synonym(key, key.name(), canonical(key, text), source)));
-    List<String> names = key.inherited().stream().map(ConfigKey.Inherited::brokerKey).toList();
+    List<String> names = key.inherited().stream().map(ConfigKey.Inherited::name).toList();
     synonyms.addAll(synonyms(key, names, broker));
     if (names.isEmpty()) {
       key.defaultText()
@@ -76,7 +75,7 @@ public final class ConfigDescriptions {
   }
 
   private static List<ConfigEntry> broker(BrokerConfig broker) {
-    SortedMap<String, ConfigKey> shown = new TreeMap<>();
+    SortedMap<String, ConfigKey<?>> shown = new TreeMap<>();
     BrokerConfigs.KEYS.keys().stream()
         .filter(key -> !key.internal())
         .forEach(key -> shown.put(key.name(), key));
@@ -88,7 +87,7 @@ public final class ConfigDescriptions {
     return shown.values().stream().map(key -> entry(key, broker)).toList();
   }
 
-  private static ConfigEntry entry(ConfigKey key, BrokerConfig broker) {
+  private static ConfigEntry entry(ConfigKey<?> key, BrokerConfig broker) {
     List<Synonym> synonyms = new ArrayList<>(synonyms(key, namesFor(key), broker));
     // Older names appear only in lower layers; otherwise a default would look like the configured
     // value.
@@ -107,7 +106,7 @@ public final class ConfigDescriptions {
             .values()
             .forEach(
                 (name, text) -> {
-                  ConfigKey key = BrokerConfigs.definition(name);
+                  ConfigKey<?> key = BrokerConfigs.definition(name);
                   Synonym only = synonym(key, name, text, layer.source());
                   boolean readOnly = key.updateMode() == UpdateMode.READ_ONLY;
                   entries.add(entry(key, Optional.of(text), List.of(only), readOnly));
@@ -118,7 +117,7 @@ public final class ConfigDescriptions {
   }
 
   private static ConfigEntry entry(
-      ConfigKey key, Optional<String> text, List<Synonym> synonyms, boolean readOnly) {
+      ConfigKey<?> key, Optional<String> text, List<Synonym> synonyms, boolean readOnly) {
     return new ConfigEntry(
         key.name(),
         text.filter(shown -> !key.sensitive()).map(shown -> canonical(key, shown)),
@@ -131,7 +130,7 @@ public final class ConfigDescriptions {
   }
 
   /** The broker's values for these names, the defaults last. */
-  private static List<Synonym> synonyms(ConfigKey key, List<String> names, BrokerConfig broker) {
+  private static List<Synonym> synonyms(ConfigKey<?> key, List<String> names, BrokerConfig broker) {
     List<Synonym> synonyms = new ArrayList<>();
     for (Layer layer : broker.layers()) {
       for (String name : names) {
@@ -149,31 +148,31 @@ public final class ConfigDescriptions {
     return synonyms;
   }
 
-  private static Synonym synonym(ConfigKey key, String name, String text, ConfigSource source) {
+  private static Synonym synonym(ConfigKey<?> key, String name, String text, ConfigSource source) {
     return new Synonym(name, Optional.of(text).filter(shown -> !key.sensitive()), source);
   }
 
   /** All names for the same setting, in order of precedence. */
-  private static List<String> namesFor(ConfigKey key) {
+  private static List<String> namesFor(ConfigKey<?> key) {
     return TopicConfigs.KEYS.keys().stream()
-        .map(heir -> heir.inherited().stream().map(ConfigKey.Inherited::brokerKey).toList())
+        .map(heir -> heir.inherited().stream().map(ConfigKey.Inherited::name).toList())
         .filter(names -> names.size() > 1 && names.contains(key.name()))
         .findFirst()
         .orElse(List.of(key.name()));
   }
 
-  private static String canonical(ConfigKey key, String text) {
+  private static String canonical(ConfigKey<?> key, String text) {
     return key.type().format(key.type().parse(text));
   }
 
-  private static String documentation(ConfigKey key) {
+  private static String documentation(ConfigKey<?> key) {
     return key.noEffect()
         .map(reason -> key.documentation() + " It has no effect in this release: " + reason + ".")
         .orElse(key.documentation());
   }
 
   /** Internal settings are included only if they are set. */
-  private static Stream<ConfigKey> shown(ConfigSet keys, Predicate<String> isSet) {
+  private static Stream<ConfigKey<?>> shown(ConfigSet keys, Predicate<String> isSet) {
     return keys.keys().stream().filter(key -> !key.internal() || isSet.test(key.name()));
   }
 }

@@ -10,11 +10,7 @@ package io.gofka.platform.config;
  */
 public record ConfigError(String key, String value, String allowed, String message) {
 
-  static ConfigError badValue(ConfigKey key, String value) {
-    return badValue(key, value, key.allowed());
-  }
-
-  static ConfigError badValue(ConfigKey key, String value, String allowed) {
+  static ConfigError badValue(ConfigKey<?> key, String value, String allowed) {
     return of(key.name(), key.sensitive() ? "[hidden]" : value, allowed);
   }
 

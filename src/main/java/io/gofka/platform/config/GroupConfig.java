@@ -1,17 +1,17 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.BrokerGroupKeys.GROUP_COORDINATOR_REBALANCE_PROTOCOLS;
+
 import io.gofka.common.GroupType;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * The settings that apply to one consumer, share or streams group: its own, or else the broker's.
  * An own value is brought within the broker's limits, which may have changed since it was set; one
- * that can't be read is ignored. Times are in ms.
+ * that can't be read is ignored. The keys are in {@link GroupConfigs}.
  */
-public final class GroupConfig {
+public final class GroupConfig implements ConfigValues {
   /** In which directions a group with members may change between the two protocols of consumers. */
   public enum MigrationPolicy {
     DISABLED,
@@ -41,110 +41,26 @@ public final class GroupConfig {
   public static boolean isEnabled(GroupType type, BrokerConfig broker) {
     // As in Kafka, only share.version decides about share groups.
     return type == GroupType.SHARE
-        || broker.listValue("group.coordinator.rebalance.protocols").contains(type.toString());
+        || broker.get(GROUP_COORDINATOR_REBALANCE_PROTOCOLS).contains(type.toString());
   }
 
-  // ---- all three kinds
-
-  public int sessionTimeoutMs(GroupType type) {
-    return number(type + ".session.timeout.ms");
+  /** For the settings that a group can't override. */
+  public BrokerConfig broker() {
+    return broker;
   }
 
-  public int heartbeatIntervalMs(GroupType type) {
-    return number(type + ".heartbeat.interval.ms");
-  }
-
-  /** The heartbeat interval during a rebalance; 0 for the usual one. */
-  public int rebalanceHeartbeatIntervalMs() {
-    return broker.intValue(GofkaKeys.REBALANCE_HEARTBEAT_INTERVAL);
-  }
-
-  public int assignmentIntervalMs(GroupType type) {
-    return number(type + ".assignment.interval.ms");
-  }
-
-  public int maxSize(GroupType type) {
-    return broker.intValue("group." + type + ".max.size");
-  }
-
-  // ---- consumer groups
-
-  /** Names; the first one is the default. */
-  public List<String> consumerAssignors() {
-    return ModernGroupKeys.assignorNames(broker.listValue("group.consumer.assignors"));
-  }
-
-  public MigrationPolicy migrationPolicy() {
-    return MigrationPolicy.valueOf(
-        broker.stringValue("group.consumer.migration.policy").toUpperCase(Locale.ROOT));
-  }
-
-  public int regexRefreshIntervalMs() {
-    return broker.intValue("group.consumer.regex.refresh.interval.ms");
-  }
-
-  // ---- share groups
-
-  public int deliveryCountLimit() {
-    return number("share.delivery.count.limit");
-  }
-
-  public int recordLockDurationMs() {
-    return number("share.record.lock.duration.ms");
-  }
-
-  public int partitionMaxRecordLocks() {
-    return number("share.partition.max.record.locks");
-  }
-
-  /** {@code earliest}, {@code latest}, or {@code by_duration:} and an ISO 8601 duration. */
-  public String autoOffsetReset() {
-    return (String) value("share.auto.offset.reset");
-  }
-
-  public boolean readsCommitted() {
-    return value("share.isolation.level").equals("read_committed");
-  }
-
-  public boolean renewAcknowledgeEnable() {
-    return (Boolean) value("share.renew.acknowledge.enable");
-  }
-
-  /** Empty when records that are given up go nowhere. */
-  public Optional<String> deadLetterTopic() {
-    return Optional.of((String) value(DeadLetterKeys.GROUP_TOPIC)).filter(name -> !name.isEmpty());
-  }
-
-  public boolean copiesDeadLetters() {
-    return (Boolean) value(DeadLetterKeys.GROUP_COPY);
-  }
-
-  // ---- streams groups
-
-  public int numStandbyReplicas() {
-    return number("streams.num.standby.replicas");
-  }
-
-  public int initialRebalanceDelayMs() {
-    return number("streams.initial.rebalance.delay.ms");
-  }
-
-  private int number(String name) {
-    Optional<Object> own = own(name);
-    return own.isPresent()
-        ? GroupConfigs.withinBounds(name, (Integer) own.get(), broker)
-        : broker.intValue("group." + name);
-  }
-
-  private Object value(String name) {
-    ConfigKey key = GroupConfigs.KEYS.get(name);
-    return own(name).orElseGet(() -> key.parse(broker.inheritedText(key).orElseThrow()));
-  }
-
-  private Optional<Object> own(String name) {
-    String text = overrides.get(name);
-    return text == null || !GroupConfigs.KEYS.validate(Map.of(name, text)).isEmpty()
-        ? Optional.empty()
-        : Optional.of(GroupConfigs.KEYS.get(name).parse(text));
+  @Override
+  @SuppressWarnings("unchecked") // A group setting has the type of its default and of its limits.
+  public <T> Optional<T> find(ConfigKey<T> key) {
+    GroupConfigs.KEYS.require(key);
+    Optional<T> own = key.overrideIn(overrides);
+    if (own.isPresent()) {
+      return own.get() instanceof Integer number
+          ? Optional.of((T) Integer.valueOf(GroupConfigs.withinBounds(key, number, broker)))
+          : own;
+    }
+    return key.inherited().isEmpty()
+        ? key.defaultText().map(key.parser())
+        : (Optional<T>) broker.find(key.inherited().get(0).key());
   }
 }

@@ -1,9 +1,16 @@
 package io.gofka.platform.config;
 
-import static io.gofka.platform.config.ConfigKey.ofInt;
+import static io.gofka.platform.config.KeyBuilder.inheriting;
+import static io.gofka.platform.config.KeyBuilder.ofBoolean;
+import static io.gofka.platform.config.KeyBuilder.ofInt;
+import static io.gofka.platform.config.KeyBuilder.ofText;
+import static io.gofka.platform.config.ModernGroupKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX;
+import static io.gofka.platform.config.ModernGroupKeys.PREVIEW;
+import static io.gofka.platform.config.ModernGroupKeys.perType;
 import static io.gofka.platform.config.ValueRule.atLeast;
 import static io.gofka.platform.config.ValueRule.oneOf;
 
+import io.gofka.common.GroupType;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
@@ -18,7 +25,108 @@ import java.util.Optional;
 public final class GroupConfigs {
   private static final String BY_DURATION = "by_duration:";
 
-  public static final ConfigSet KEYS = new ConfigSet("group", definitions());
+  private static final KeySection GROUP_KEYS = new KeySection("Groups");
+
+  public static final Map<GroupType, ConfigKey<Integer>> SESSION_TIMEOUT_MS =
+      perType(
+          type ->
+              GROUP_KEYS.add(
+                  inheriting(
+                      type + ".session.timeout.ms",
+                      ModernGroupKeys.GROUP_SESSION_TIMEOUT_MS.get(type)),
+                  "Time without a heartbeat after which a member is removed from the group."));
+
+  public static final Map<GroupType, ConfigKey<Integer>> HEARTBEAT_INTERVAL_MS =
+      perType(
+          type ->
+              GROUP_KEYS.add(
+                  inheriting(
+                      type + ".heartbeat.interval.ms",
+                      ModernGroupKeys.GROUP_HEARTBEAT_INTERVAL_MS.get(type)),
+                  "Time between two heartbeats of a member."));
+
+  public static final Map<GroupType, ConfigKey<Integer>> ASSIGNMENT_INTERVAL_MS =
+      perType(
+          type ->
+              GROUP_KEYS.add(
+                  inheriting(
+                      type + ".assignment.interval.ms",
+                      ModernGroupKeys.GROUP_ASSIGNMENT_INTERVAL_MS.get(type)),
+                  "Minimum time between two assignments."));
+
+  public static final ConfigKey<Integer> SHARE_DELIVERY_COUNT_LIMIT =
+      GROUP_KEYS.add(
+          ofInt("share.delivery.count.limit", 5, atLeast(2))
+              .from(ModernGroupKeys.GROUP_SHARE_DELIVERY_COUNT_LIMIT),
+          "Number of deliveries after which a record is given up.");
+
+  public static final ConfigKey<Integer> SHARE_RECORD_LOCK_DURATION_MS =
+      GROUP_KEYS.add(
+          ofInt("share.record.lock.duration.ms", 30_000, atLeast(1000))
+              .from(ModernGroupKeys.GROUP_SHARE_RECORD_LOCK_DURATION_MS),
+          "Time for which a delivered record is locked for other members.");
+
+  public static final ConfigKey<Integer> SHARE_PARTITION_MAX_RECORD_LOCKS =
+      GROUP_KEYS.add(
+          ofInt("share.partition.max.record.locks", 2000, atLeast(100))
+              .from(ModernGroupKeys.GROUP_SHARE_PARTITION_MAX_RECORD_LOCKS),
+          "Maximum number of locked records in a partition.");
+
+  public static final ConfigKey<String> SHARE_AUTO_OFFSET_RESET =
+      GROUP_KEYS.add(
+          ofText(
+              "share.auto.offset.reset",
+              "latest",
+              new ValueRule(
+                  "earliest, latest or by_duration:PnDTnHnMn.nS",
+                  value -> offsetReset((String) value))),
+          "Where a share group starts in a partition that it hasn't read: earliest, latest,"
+              + " or by_duration: followed by an ISO 8601 duration, which starts that long"
+              + " ago.");
+
+  public static final ConfigKey<String> SHARE_ISOLATION_LEVEL =
+      GROUP_KEYS.add(
+          ofText(
+              "share.isolation.level",
+              "read_uncommitted",
+              oneOf("read_committed", "read_uncommitted")),
+          "Whether a share group also reads records of transactions that were not committed.");
+
+  public static final ConfigKey<Boolean> SHARE_RENEW_ACKNOWLEDGE_ENABLE =
+      GROUP_KEYS.add(
+          ofBoolean("share.renew.acknowledge.enable", true),
+          "Whether members of a share group may extend the lock of a record.");
+
+  public static final ConfigKey<String> ERRORS_DEADLETTERQUEUE_TOPIC_NAME =
+      GROUP_KEYS.add(
+          ofText(
+              "errors.deadletterqueue.topic.name",
+              "",
+              new ValueRule(
+                  "empty, or the name of a topic that doesn't begin with __",
+                  value -> ((String) value).matches("(?!__)[a-zA-Z0-9._-]{0,249}"))),
+          "The topic for records that a share group gives up; empty for none." + PREVIEW);
+
+  public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE =
+      GROUP_KEYS.add(
+          ofBoolean("errors.deadletterqueue.copy.record.enable", false),
+          "Whether a dead letter has the key, value and headers of its record." + PREVIEW);
+
+  public static final ConfigKey<Integer> STREAMS_NUM_STANDBY_REPLICAS =
+      GROUP_KEYS.add(
+          inheriting(
+              "streams.num.standby.replicas", ModernGroupKeys.GROUP_STREAMS_NUM_STANDBY_REPLICAS),
+          "Number of standby replicas of each task.");
+
+  public static final ConfigKey<Integer> STREAMS_INITIAL_REBALANCE_DELAY_MS =
+      GROUP_KEYS.add(
+          inheriting(
+              "streams.initial.rebalance.delay.ms",
+              ModernGroupKeys.GROUP_STREAMS_INITIAL_REBALANCE_DELAY_MS),
+          "Time that an empty group waits for more members before its first rebalance.");
+
+  /** It must follow the declarations. */
+  public static final ConfigSet KEYS = new ConfigSet("group", List.of(GROUP_KEYS));
 
   private GroupConfigs() {}
 
@@ -40,24 +148,43 @@ public final class GroupConfigs {
           .filter(key -> key.type() == ConfigType.INT)
           .ifPresent(key -> checkBounds(key, overrides.get(name), broker, errors));
     }
-    DeadLetterKeys.conflict(overrides, broker).ifPresent(errors::add);
-    for (String kind : List.of("consumer.", "share.", "streams.")) {
-      String heartbeat = kind + "heartbeat.interval.ms";
+    deadLetterConflict(overrides, broker).ifPresent(errors::add);
+    for (GroupType type : ModernGroupKeys.TYPES) {
+      ConfigKey<Integer> heartbeat = HEARTBEAT_INTERVAL_MS.get(type);
+      ConfigKey<Integer> session = SESSION_TIMEOUT_MS.get(type);
       long heartbeatMs = number(heartbeat, overrides, broker);
-      long sessionMs = number(kind + "session.timeout.ms", overrides, broker);
+      long sessionMs = number(session, overrides, broker);
       if (heartbeatMs >= sessionMs) {
         errors.add(
             ConfigError.of(
-                heartbeat,
+                heartbeat.name(),
                 Long.toString(heartbeatMs),
-                "less than " + kind + "session.timeout.ms, which is " + sessionMs));
+                "less than " + session.name() + ", which is " + sessionMs));
       }
     }
     return errors;
   }
 
+  /** A group's dead-letter topic whose name the broker doesn't allow. */
+  private static Optional<ConfigError> deadLetterConflict(
+      Map<String, String> overrides, BrokerConfig broker) {
+    String name = ERRORS_DEADLETTERQUEUE_TOPIC_NAME.name();
+    String topic = overrides.getOrDefault(name, "").trim();
+    String prefix = broker.get(ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
+    return topic.isEmpty() || topic.startsWith(prefix)
+        ? Optional.empty()
+        : Optional.of(
+            ConfigError.of(
+                name,
+                topic,
+                "a name that begins with '"
+                    + prefix
+                    + "', the broker's "
+                    + ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX.name()));
+  }
+
   private static void checkBounds(
-      ConfigKey key, String text, BrokerConfig broker, List<ConfigError> errors) {
+      ConfigKey<?> key, String text, BrokerConfig broker, List<ConfigError> errors) {
     long value = ((Number) key.parse(text)).longValue();
     bound("min.", key.name())
         .filter(min -> value < number(min, broker))
@@ -68,14 +195,15 @@ public final class GroupConfigs {
   }
 
   /** The value nearest to this one that the broker's limits allow for a setting. */
-  static int withinBounds(String name, int value, BrokerConfig broker) {
+  static int withinBounds(ConfigKey<?> key, int value, BrokerConfig broker) {
+    String name = key.name();
     long least = bound("min.", name).map(min -> number(min, broker)).orElse((long) value);
     long most = bound("max.", name).map(max -> number(max, broker)).orElse((long) value);
     return (int) (value < least ? least : Math.min(value, most));
   }
 
   /** The broker setting that limits a group's setting, if there is one. */
-  private static Optional<ConfigKey> bound(String which, String name) {
+  static Optional<ConfigKey<?>> bound(String which, String name) {
     int dot = name.indexOf('.') + 1;
     String what = name.substring(dot);
     // Standby replicas have only an upper limit, whose name doesn't contain "num".
@@ -84,101 +212,21 @@ public final class GroupConfigs {
   }
 
   private static ConfigError outside(
-      ConfigKey key, String text, String relation, ConfigKey bound, BrokerConfig broker) {
+      ConfigKey<?> key, String text, String relation, ConfigKey<?> bound, BrokerConfig broker) {
     return ConfigError.of(
         key.name(),
         text,
         relation + " the broker's " + bound.name() + ", which is " + number(bound, broker));
   }
 
-  private static long number(ConfigKey brokerKey, BrokerConfig broker) {
-    return ((Number) broker.optionalValue(brokerKey.name()).orElseThrow()).longValue();
+  private static long number(ConfigKey<?> brokerKey, BrokerConfig broker) {
+    return ((Number) broker.get(brokerKey)).longValue();
   }
 
-  private static long number(String name, Map<String, String> overrides, BrokerConfig broker) {
-    ConfigKey key = KEYS.get(name);
-    String override = overrides.get(name);
+  private static long number(ConfigKey<?> key, Map<String, String> overrides, BrokerConfig broker) {
+    String override = overrides.get(key.name());
     String text = override == null ? broker.inheritedText(key).orElseThrow() : override;
     return ((Number) key.type().parse(text)).longValue();
-  }
-
-  private static List<ConfigKey> definitions() {
-    List<ConfigKey> keys = new ArrayList<>();
-    for (String kind : List.of("consumer", "share", "streams")) {
-      keys.add(
-          of(
-              kind,
-              "session.timeout.ms",
-              45_000,
-              1,
-              "Time without a heartbeat after which a member is removed from the group."));
-      keys.add(
-          of(kind, "heartbeat.interval.ms", 5000, 1, "Time between two heartbeats of a member."));
-      keys.add(
-          of(kind, "assignment.interval.ms", 1000, 0, "Minimum time between two assignments."));
-    }
-    keys.add(
-        of(
-            "share",
-            "delivery.count.limit",
-            5,
-            2,
-            "Number of deliveries after which a record is given up."));
-    keys.add(
-        of(
-            "share",
-            "record.lock.duration.ms",
-            30_000,
-            1000,
-            "Time for which a delivered record is locked for other members."));
-    keys.add(
-        of(
-            "share",
-            "partition.max.record.locks",
-            2000,
-            100,
-            "Maximum number of locked records in a partition."));
-    keys.add(
-        ConfigKey.of(
-                ConfigType.STRING,
-                "share.auto.offset.reset",
-                "latest",
-                "Where a share group starts in a partition that it hasn't read: earliest, latest,"
-                    + " or by_duration: followed by an ISO 8601 duration, which starts that long"
-                    + " ago.")
-            .allowing(
-                new ValueRule(
-                    "earliest, latest or by_duration:PnDTnHnMn.nS",
-                    value -> offsetReset((String) value))));
-    keys.add(
-        ConfigKey.of(
-                ConfigType.STRING,
-                "share.isolation.level",
-                "read_uncommitted",
-                "Whether a share group also reads records of transactions that were not committed.")
-            .allowing(oneOf("read_committed", "read_uncommitted")));
-    keys.add(
-        ConfigKey.ofBoolean(
-            "share.renew.acknowledge.enable",
-            true,
-            "Whether members of a share group may extend the lock of a record."));
-    keys.addAll(DeadLetterKeys.ofGroups());
-    keys.add(
-        of("streams", "num.standby.replicas", 0, 0, "Number of standby replicas of each task."));
-    keys.add(
-        of(
-            "streams",
-            "initial.rebalance.delay.ms",
-            3000,
-            0,
-            "Time that an empty group waits for more members before its first rebalance."));
-    return keys;
-  }
-
-  private static ConfigKey of(
-      String kind, String what, int byDefault, int least, String documentation) {
-    String name = kind + "." + what;
-    return ofInt(name, byDefault, atLeast(least), documentation).from("group." + name);
   }
 
   private static boolean offsetReset(String value) {

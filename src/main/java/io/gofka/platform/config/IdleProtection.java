@@ -1,5 +1,8 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_JAAS_CONFIG;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -12,7 +15,7 @@ public final class IdleProtection {
   /** A sentence for each. Kafka's broker starts with them, so a node does, too. */
   public static List<String> notes(BrokerConfig config) {
     List<String> notes = new ArrayList<>();
-    for (BrokerValues.Layer layer : config.layers()) {
+    for (BrokerConfig.Layer layer : config.layers()) {
       layer
           .values()
           .forEach(
@@ -36,18 +39,19 @@ public final class IdleProtection {
 
   private static Optional<String> usersWithoutPlain(
       String name, String value, BrokerConfig config) {
-    if (!name.endsWith(BrokerSaslKeys.JAAS)
+    if (!name.endsWith(SASL_JAAS_CONFIG.name())
         || BrokerConfigs.KEYS.find(name).isEmpty()
         || JaasConfig.parse(value).plainUsers().isEmpty()) {
       return Optional.empty();
     }
     boolean used =
-        config.listeners().stream()
+        config.get(LISTENERS).stream()
             .map(listener -> config.listener(listener.name()))
             .filter(listener -> listener.securityProtocol().sasl())
             .filter(listener -> new SaslConfig(listener).mechanisms().contains("PLAIN"))
             .anyMatch(
-                listener -> listener.ofMechanism("PLAIN").source(BrokerSaslKeys.JAAS).equals(name));
+                listener ->
+                    listener.ofMechanism("PLAIN").source(SASL_JAAS_CONFIG.name()).equals(name));
     return Optional.of("no listener offers PLAIN with its users").filter(reason -> !used);
   }
 }

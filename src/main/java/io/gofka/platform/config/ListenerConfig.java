@@ -1,14 +1,13 @@
 package io.gofka.platform.config;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
  * The security settings as one listener sees them: {@code listener.name.LISTENER.SETTING} takes
- * precedence over {@code SETTING}, and that over its default. Settings are asked for by their names
- * without a prefix. Immutable.
+ * precedence over {@code SETTING}, and that over its default. Settings are asked for by their keys
+ * or names without a prefix. Immutable.
  */
-public final class ListenerConfig {
+public final class ListenerConfig implements ConfigValues {
   private final BrokerConfig broker;
   private final String listener;
   private final Optional<String> mechanism;
@@ -62,8 +61,8 @@ public final class ListenerConfig {
   }
 
   /** Whether the user has made the setting, with or without a prefix. */
-  public boolean isSet(String setting) {
-    return isMade(source(setting));
+  public boolean isSet(ConfigKey<?> key) {
+    return isMade(source(key.name()));
   }
 
   /** The text of the effective value; empty when it isn't set and has no default. */
@@ -71,14 +70,9 @@ public final class ListenerConfig {
     return broker.text(source(setting));
   }
 
-  /** The effective value, of the class that {@link ConfigType#parse} gives for its type. */
-  public Optional<Object> value(String setting) {
-    return text(setting).map(BrokerConfigs.definition(setting)::parse);
-  }
-
-  /** The effective value of a list; empty when it has no value. */
-  public List<String> list(String setting) {
-    List<?> items = (List<?>) value(setting).orElse(List.of());
-    return items.stream().map(String.class::cast).toList();
+  @Override
+  public <T> Optional<T> find(ConfigKey<T> key) {
+    BrokerConfigs.KEYS.require(key);
+    return text(key.name()).map(key.parser());
   }
 }

@@ -43,7 +43,7 @@ record ListenerKey(String listener, Optional<String> mechanism, String setting) 
   }
 
   /** The definition of a name with a listener's prefix, if its setting is one of these. */
-  static Optional<ConfigKey> definition(String name, ConfigSet settings) {
+  static Optional<ConfigKey<?>> definition(String name, ConfigSet settings) {
     return parse(name).flatMap(key -> settings.find(key.setting)).map(key -> key.named(name));
   }
 

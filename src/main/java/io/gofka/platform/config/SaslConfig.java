@@ -1,5 +1,19 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.SOCKET_REQUEST_MAX_BYTES;
+import static io.gofka.platform.config.BrokerSaslKeys.CONNECTIONS_MAX_REAUTH_MS;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_ENABLED_MECHANISMS;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_JAAS_CONFIG;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_EXPECTED_AUDIENCE;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_EXPECTED_ISSUER;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_JWKS_ENDPOINT_URL;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_OAUTHBEARER_SUB_CLAIM_NAME;
+import static io.gofka.platform.config.BrokerSaslKeys.SASL_SERVER_MAX_RECEIVE_SIZE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -39,10 +53,10 @@ public final class SaslConfig {
   /** The offered mechanisms, in upper case. */
   public List<String> mechanisms() {
     List<String> mechanisms = new ArrayList<>();
-    for (String name : listener.list(BrokerSaslKeys.MECHANISMS)) {
+    for (String name : listener.get(SASL_ENABLED_MECHANISMS)) {
       mechanisms.add(name.toUpperCase(Locale.ROOT));
     }
-    if (!listener.isSet(BrokerSaslKeys.MECHANISMS) && hasKeys()) {
+    if (!listener.isSet(SASL_ENABLED_MECHANISMS) && hasKeys()) {
       mechanisms.add(OAUTHBEARER);
     }
     return mechanisms;
@@ -50,20 +64,19 @@ public final class SaslConfig {
 
   /** 0 for no limit. */
   public long maxSessionMs(String mechanism) {
-    return BrokerValues.boundedMs(
-        number(listener.ofMechanism(mechanism), BrokerSaslKeys.MAX_REAUTH));
+    return listener.ofMechanism(mechanism).get(CONNECTIONS_MAX_REAUTH_MS);
   }
 
   public int maxReceiveBytes() {
-    long bytes = number(listener, BrokerSaslKeys.MAX_RECEIVE);
-    return (int) (bytes < 0 ? number(listener, "socket.request.max.bytes") : bytes);
+    int bytes = listener.get(SASL_SERVER_MAX_RECEIVE_SIZE);
+    return bytes < 0 ? listener.get(SOCKET_REQUEST_MAX_BYTES) : bytes;
   }
 
   /** Passwords by user, from {@code sasl.jaas.config}; none if PLAIN isn't offered. */
   public Map<String, String> plainUsers() {
     return listener
         .ofMechanism("PLAIN")
-        .text(BrokerSaslKeys.JAAS)
+        .find(SASL_JAAS_CONFIG)
         .filter(text -> mechanisms().contains("PLAIN"))
         .map(text -> JaasConfig.parse(text).plainUsers())
         .orElse(Map.of());
@@ -76,87 +89,78 @@ public final class SaslConfig {
     }
     return Optional.of(
         new Bearer(
-            text(BrokerSaslKeys.ISSUER),
-            oauth.list(BrokerSaslKeys.AUDIENCE),
-            text(BrokerSaslKeys.CLAIM).orElse("sub"),
-            number(oauth, BrokerSaslKeys.SKEW) * 1000,
-            text(BrokerSaslKeys.KEYS_URL),
-            number(oauth, BrokerSaslKeys.KEYS_REFRESH),
-            pauseMs(BrokerSaslKeys.KEYS_BACKOFF),
-            pauseMs(BrokerSaslKeys.KEYS_MAX_BACKOFF)));
-  }
-
-  private long pauseMs(String setting) {
-    return BrokerValues.pauseMs(setting, number(oauth, setting));
+            text(SASL_OAUTHBEARER_EXPECTED_ISSUER),
+            oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE),
+            text(SASL_OAUTHBEARER_SUB_CLAIM_NAME).orElse("sub"),
+            oauth.get(SASL_OAUTHBEARER_CLOCK_SKEW_SECONDS) * 1000L,
+            text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL),
+            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_REFRESH_MS),
+            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MS),
+            oauth.get(SASL_OAUTHBEARER_JWKS_ENDPOINT_RETRY_BACKOFF_MAX_MS)));
   }
 
   private boolean hasKeys() {
-    return text(BrokerSaslKeys.ISSUER).isPresent() || text(BrokerSaslKeys.KEYS_URL).isPresent();
+    return text(SASL_OAUTHBEARER_EXPECTED_ISSUER).isPresent()
+        || text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL).isPresent();
   }
 
-  private Optional<String> text(String setting) {
-    return oauth.text(setting).map(String::strip).filter(text -> !text.isEmpty());
-  }
-
-  private static long number(ListenerConfig config, String setting) {
-    return ((Number) config.value(setting).orElseThrow()).longValue();
+  private Optional<String> text(ConfigKey<String> key) {
+    return oauth.find(key).map(String::strip).filter(text -> !text.isEmpty());
   }
 
   /** Why clients couldn't log in with these settings; empty when they can. */
   Optional<ConfigError> mistake() {
     List<String> mechanisms = mechanisms();
     if (mechanisms.isEmpty() || !SUPPORTED.containsAll(mechanisms)) {
-      return mistake(
-          listener, BrokerSaslKeys.MECHANISMS, "some of " + String.join(", ", SUPPORTED));
+      return mistake(listener, SASL_ENABLED_MECHANISMS, "some of " + String.join(", ", SUPPORTED));
     }
     return usersOfAnotherMechanism().or(this::bearerMistake);
   }
 
   private Optional<ConfigError> usersOfAnotherMechanism() {
-    String forAll = listener.source(BrokerSaslKeys.JAAS);
+    String forAll = listener.source(SASL_JAAS_CONFIG.name());
     return mechanisms().stream()
         .filter(mechanism -> !mechanism.equals("PLAIN"))
         .map(listener::ofMechanism)
-        .filter(config -> !config.source(BrokerSaslKeys.JAAS).equals(forAll))
+        .filter(config -> !config.source(SASL_JAAS_CONFIG.name()).equals(forAll))
         .filter(
             config ->
-                !JaasConfig.parse(config.text(BrokerSaslKeys.JAAS).orElse(""))
-                    .plainUsers()
-                    .isEmpty())
+                !JaasConfig.parse(config.find(SASL_JAAS_CONFIG).orElse("")).plainUsers().isEmpty())
         .findFirst()
         .map(
             config ->
                 ConfigError.of(
-                    config.source(BrokerSaslKeys.JAAS),
+                    config.source(SASL_JAAS_CONFIG.name()),
                     "[hidden]",
                     "without options user_NAME, which only PLAIN has; login.users.NAME creates a"
                         + " user for SCRAM"));
   }
 
   private Optional<ConfigError> bearerMistake() {
-    if (!mechanisms().contains(OAUTHBEARER) || text(BrokerSaslKeys.KEYS_URL).isPresent()) {
+    if (!mechanisms().contains(OAUTHBEARER)
+        || text(SASL_OAUTHBEARER_JWKS_ENDPOINT_URL).isPresent()) {
       return Optional.empty();
     }
     if (!hasKeys()) {
       return mistake(
           listener,
-          BrokerSaslKeys.MECHANISMS,
+          SASL_ENABLED_MECHANISMS,
           "without OAUTHBEARER, unless login.oauth.issuer or "
-              + BrokerSaslKeys.KEYS_URL
+              + SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name()
               + " says whose tokens count; unsigned tokens are never accepted");
     }
-    if (!isUrl(text(BrokerSaslKeys.ISSUER).orElseThrow())) {
+    if (!isUrl(text(SASL_OAUTHBEARER_EXPECTED_ISSUER).orElseThrow())) {
       return mistake(
           oauth,
-          BrokerSaslKeys.ISSUER,
+          SASL_OAUTHBEARER_EXPECTED_ISSUER,
           "a URL with https or http at which its keys are found, unless "
-              + BrokerSaslKeys.KEYS_URL
+              + SASL_OAUTHBEARER_JWKS_ENDPOINT_URL.name()
               + " is set");
     }
-    return oauth.list(BrokerSaslKeys.AUDIENCE).isEmpty()
+    return oauth.get(SASL_OAUTHBEARER_EXPECTED_AUDIENCE).isEmpty()
         ? mistake(
             oauth,
-            BrokerSaslKeys.ISSUER,
+            SASL_OAUTHBEARER_EXPECTED_ISSUER,
             "set together with login.oauth.audience, the audience of the tokens for this cluster")
         : Optional.empty();
   }
@@ -170,8 +174,8 @@ public final class SaslConfig {
   }
 
   private static Optional<ConfigError> mistake(
-      ListenerConfig config, String setting, String allowed) {
+      ListenerConfig config, ConfigKey<?> key, String allowed) {
     return Optional.of(
-        ConfigError.of(config.source(setting), config.text(setting).orElse(""), allowed));
+        ConfigError.of(config.source(key.name()), config.text(key.name()).orElse(""), allowed));
   }
 }

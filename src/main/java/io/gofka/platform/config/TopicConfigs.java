@@ -1,16 +1,16 @@
 package io.gofka.platform.config;
 
-import static io.gofka.platform.config.ConfigKey.ofBoolean;
-import static io.gofka.platform.config.ConfigKey.ofInt;
-import static io.gofka.platform.config.ConfigKey.ofLong;
+import static io.gofka.platform.config.KeyBuilder.inheriting;
+import static io.gofka.platform.config.KeyBuilder.ofBoolean;
+import static io.gofka.platform.config.KeyBuilder.ofInt;
+import static io.gofka.platform.config.KeyBuilder.ofList;
+import static io.gofka.platform.config.KeyBuilder.ofLong;
 import static io.gofka.platform.config.ValueRule.ANY;
 import static io.gofka.platform.config.ValueRule.atLeast;
-import static io.gofka.platform.config.ValueRule.between;
-import static io.gofka.platform.config.ValueRule.fraction;
-import static io.gofka.platform.config.ValueRule.oneOf;
-import static io.gofka.platform.config.ValueRule.someOf;
 
-import io.gofka.platform.config.ConfigKey.Inherited;
+import io.gofka.platform.config.TopicConfig.CompressionType;
+import io.gofka.platform.config.TopicConfig.Durability;
+import io.gofka.platform.config.TopicConfig.TimestampType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,8 +22,6 @@ import java.util.regex.Pattern;
  * the defaults.
  */
 public final class TopicConfigs {
-  public static final int MIN_SEGMENT_BYTES = 1 << 20;
-
   private static final long HOUR_MS = TimeUnit.HOURS.toMillis(1);
   private static final long MINUTE_MS = TimeUnit.MINUTES.toMillis(1);
 
@@ -38,7 +36,195 @@ public final class TopicConfigs {
                   || ((List<?>) value)
                       .stream().allMatch(item -> REPLICAS.matcher((String) item).matches()));
 
-  public static final ConfigSet KEYS = new ConfigSet("topic", definitions());
+  private static final KeySection TOPIC_KEYS = new KeySection("Topics");
+
+  public static final ConfigKey<Integer> SEGMENT_BYTES =
+      TOPIC_KEYS.add(
+          inheriting("segment.bytes", BrokerLogKeys.LOG_SEGMENT_BYTES),
+          "Size at which the log continues in a new segment file. Retention and compaction"
+              + " work on whole segments, never on the one being written.");
+
+  public static final ConfigKey<Integer> INTERNAL_SEGMENT_BYTES =
+      TOPIC_KEYS.add(
+          ofInt("internal.segment.bytes", ANY).hidden(),
+          "Segment size in place of segment.bytes and without its lower limit. For tests.");
+
+  public static final ConfigKey<Long> SEGMENT_MS =
+      TOPIC_KEYS.add(
+          ofLong("segment.ms", TimeUnit.DAYS.toMillis(7), atLeast(1))
+              .from(BrokerLogKeys.LOG_ROLL_MS)
+              .from(BrokerLogKeys.LOG_ROLL_HOURS, HOUR_MS),
+          "Time after which the log continues in a new segment file even if the last one"
+              + " isn't full, so that retention can delete old records.");
+
+  public static final ConfigKey<Long> SEGMENT_JITTER_MS =
+      TOPIC_KEYS.add(
+          ofLong("segment.jitter.ms", 0, atLeast(0))
+              .from(BrokerLogKeys.LOG_ROLL_JITTER_MS)
+              .from(BrokerLogKeys.LOG_ROLL_JITTER_HOURS, HOUR_MS),
+          "Upper limit of a random time that is subtracted from segment.ms, so that many logs"
+              + " don't start new segments at the same moment.");
+
+  public static final ConfigKey<Integer> INDEX_INTERVAL_BYTES =
+      TOPIC_KEYS.add(
+          inheriting("index.interval.bytes", BrokerLogKeys.LOG_INDEX_INTERVAL_BYTES),
+          "Number of bytes between two entries of the offset index. A smaller value makes"
+              + " lookups read less and indexes larger.");
+
+  public static final ConfigKey<Long> FLUSH_MESSAGES =
+      TOPIC_KEYS.add(
+          inheriting("flush.messages", BrokerLogKeys.LOG_FLUSH_INTERVAL_MESSAGES),
+          "Number of records after which the log is synced to disk (fsync). By default the"
+              + " operating system decides when to write.");
+
+  public static final ConfigKey<Long> FLUSH_MS =
+      TOPIC_KEYS.add(
+          ofLong("flush.ms", Long.MAX_VALUE, atLeast(0))
+              .from(BrokerLogKeys.LOG_FLUSH_INTERVAL_MS)
+              .from(BrokerLogKeys.LOG_FLUSH_SCHEDULER_INTERVAL_MS),
+          "Time after which appended records are synced to disk (fsync). By default the"
+              + " operating system decides when to write.");
+
+  public static final ConfigKey<Durability> GOFKA_DURABILITY =
+      TOPIC_KEYS.add(
+          inheriting("gofka.durability", BrokerLogKeys.GOFKA_DURABILITY),
+          "What an acknowledgement guarantees. os: the operating system has the records, so"
+              + " they survive a crash of the broker process. fsync: the records are on disk,"
+              + " so they survive a power failure. Appends that arrive at the same time share"
+              + " one fsync. Not a setting of Apache Kafka.");
+
+  public static final ConfigKey<Long> FILE_DELETE_DELAY_MS =
+      TOPIC_KEYS.add(
+          inheriting("file.delete.delay.ms", BrokerLogKeys.LOG_SEGMENT_DELETE_DELAY_MS),
+          "Time between the removal of a segment from the log and the deletion of its files.");
+
+  public static final ConfigKey<List<String>> CLEANUP_POLICY =
+      TOPIC_KEYS.add(
+          inheriting("cleanup.policy", BrokerLogKeys.LOG_CLEANUP_POLICY),
+          "What happens to old segments. delete: they are deleted by age and size. compact:"
+              + " only the last record of each key is kept. Both can be combined; an empty"
+              + " value keeps everything.");
+
+  public static final ConfigKey<Long> RETENTION_MS =
+      TOPIC_KEYS.add(
+          ofLong("retention.ms", TimeUnit.DAYS.toMillis(7), atLeast(-1))
+              .from(BrokerLogKeys.LOG_RETENTION_MS)
+              .from(BrokerLogKeys.LOG_RETENTION_MINUTES, MINUTE_MS)
+              .from(BrokerLogKeys.LOG_RETENTION_HOURS, HOUR_MS),
+          "Age at which segments are deleted, if cleanup.policy contains delete; -1 keeps"
+              + " them forever.");
+
+  public static final ConfigKey<Long> RETENTION_BYTES =
+      TOPIC_KEYS.add(
+          inheriting("retention.bytes", BrokerLogKeys.LOG_RETENTION_BYTES),
+          "Size of a partition above which its oldest segments are deleted, if cleanup.policy"
+              + " contains delete; a negative value means no limit. It applies to each"
+              + " partition separately.");
+
+  public static final ConfigKey<Long> DELETE_RETENTION_MS =
+      TOPIC_KEYS.add(
+          inheriting("delete.retention.ms", BrokerLogKeys.LOG_CLEANER_DELETE_RETENTION_MS),
+          "Time for which compaction keeps tombstones (records without a value), so that"
+              + " consumers that started earlier see the deletion.");
+
+  public static final ConfigKey<Long> MIN_COMPACTION_LAG_MS =
+      TOPIC_KEYS.add(
+          inheriting("min.compaction.lag.ms", BrokerLogKeys.LOG_CLEANER_MIN_COMPACTION_LAG_MS),
+          "Minimum age of a record before compaction may remove it.");
+
+  public static final ConfigKey<Long> MAX_COMPACTION_LAG_MS =
+      TOPIC_KEYS.add(
+          inheriting("max.compaction.lag.ms", BrokerLogKeys.LOG_CLEANER_MAX_COMPACTION_LAG_MS),
+          "Maximum age of a record before its log becomes due for compaction.");
+
+  public static final ConfigKey<Double> MIN_CLEANABLE_DIRTY_RATIO =
+      TOPIC_KEYS.add(
+          inheriting("min.cleanable.dirty.ratio", BrokerLogKeys.LOG_CLEANER_MIN_CLEANABLE_RATIO),
+          "Share of a log that is not compacted yet, from 0 to 1, above which it is"
+              + " compacted. A smaller value wastes less space and compacts more often.");
+
+  public static final ConfigKey<Integer> MAX_MESSAGE_BYTES =
+      TOPIC_KEYS.add(
+          inheriting("max.message.bytes", BrokerLogKeys.MESSAGE_MAX_BYTES),
+          "Maximum size of a record batch as it is stored, after compression.");
+
+  public static final ConfigKey<TimestampType> MESSAGE_TIMESTAMP_TYPE =
+      TOPIC_KEYS.add(
+          inheriting("message.timestamp.type", BrokerLogKeys.LOG_MESSAGE_TIMESTAMP_TYPE),
+          "Timestamp that records carry. CreateTime: the producer's. LogAppendTime: the"
+              + " broker's time at the append.");
+
+  public static final ConfigKey<Long> MESSAGE_TIMESTAMP_BEFORE_MAX_MS =
+      TOPIC_KEYS.add(
+          inheriting(
+              "message.timestamp.before.max.ms", BrokerLogKeys.LOG_MESSAGE_TIMESTAMP_BEFORE_MAX_MS),
+          "How far a record's timestamp may lie before the broker's clock; older records are"
+              + " refused. Ignored with LogAppendTime.");
+
+  public static final ConfigKey<Long> MESSAGE_TIMESTAMP_AFTER_MAX_MS =
+      TOPIC_KEYS.add(
+          inheriting(
+              "message.timestamp.after.max.ms", BrokerLogKeys.LOG_MESSAGE_TIMESTAMP_AFTER_MAX_MS),
+          "How far a record's timestamp may lie after the broker's clock; later records are"
+              + " refused. Ignored with LogAppendTime.");
+
+  public static final ConfigKey<CompressionType> COMPRESSION_TYPE =
+      TOPIC_KEYS.add(
+          inheriting("compression.type", BrokerLogKeys.COMPRESSION_TYPE),
+          "How batches are stored. producer: as the producer sent them. A codec: compressed"
+              + " with it. uncompressed: without compression.");
+
+  public static final ConfigKey<Integer> COMPRESSION_GZIP_LEVEL =
+      TOPIC_KEYS.add(
+          inheriting("compression.gzip.level", BrokerLogKeys.COMPRESSION_GZIP_LEVEL),
+          "Compression level when compression.type is gzip.");
+
+  public static final ConfigKey<Integer> COMPRESSION_LZ4_LEVEL =
+      TOPIC_KEYS.add(
+          inheriting("compression.lz4.level", BrokerLogKeys.COMPRESSION_LZ4_LEVEL),
+          "Compression level when compression.type is lz4.");
+
+  public static final ConfigKey<Integer> COMPRESSION_ZSTD_LEVEL =
+      TOPIC_KEYS.add(
+          inheriting("compression.zstd.level", BrokerLogKeys.COMPRESSION_ZSTD_LEVEL),
+          "Compression level when compression.type is zstd.");
+
+  public static final ConfigKey<Integer> MIN_INSYNC_REPLICAS =
+      TOPIC_KEYS.add(
+          inheriting("min.insync.replicas", BrokerClusterKeys.MIN_INSYNC_REPLICAS),
+          "Number of replicas, the leader included, that must have a record before a producer"
+              + " with acks=all gets its acknowledgement. With fewer in-sync replicas its"
+              + " records are refused. Never more than the partition has replicas.");
+
+  public static final ConfigKey<Boolean> UNCLEAN_LEADER_ELECTION_ENABLE =
+      TOPIC_KEYS.add(
+          inheriting(
+              "unclean.leader.election.enable", BrokerClusterKeys.UNCLEAN_LEADER_ELECTION_ENABLE),
+          "Whether a replica that is not in sync may become leader when no other is left."
+              + " This loses records.");
+
+  public static final ConfigKey<ThrottledReplicas> LEADER_REPLICATION_THROTTLED_REPLICAS =
+      TOPIC_KEYS.add(
+          ofList("leader.replication.throttled.replicas", "", THROTTLED_REPLICAS)
+              .as(ThrottledReplicas::of),
+          "Replicas to which leader.replication.throttled.rate applies, as partition:broker"
+              + " pairs; * stands for all.");
+
+  public static final ConfigKey<ThrottledReplicas> FOLLOWER_REPLICATION_THROTTLED_REPLICAS =
+      TOPIC_KEYS.add(
+          ofList("follower.replication.throttled.replicas", "", THROTTLED_REPLICAS)
+              .as(ThrottledReplicas::of),
+          "Replicas to which follower.replication.throttled.rate applies, as partition:broker"
+              + " pairs; * stands for all.");
+
+  public static final ConfigKey<Boolean> ERRORS_DEADLETTERQUEUE_GROUP_ENABLE =
+      TOPIC_KEYS.add(
+          ofBoolean("errors.deadletterqueue.group.enable", false),
+          "Whether share groups may write dead letters to the topic." + ModernGroupKeys.PREVIEW);
+
+  /** It must follow the declarations. */
+  public static final ConfigSet KEYS =
+      new ConfigSet("topic", List.of(TOPIC_KEYS, KeysWithoutEffect.of("topic", Map.of())));
 
   private TopicConfigs() {}
 
@@ -57,12 +243,12 @@ public final class TopicConfigs {
   static List<ConfigError> conflicts(Map<String, String> overrides, BrokerConfig broker) {
     List<ConfigError> errors = new ArrayList<>();
     TopicConfig config = TopicConfig.of(broker, overrides);
-    if (config.minCompactionLagMs() > config.maxCompactionLagMs()) {
+    if (config.get(MIN_COMPACTION_LAG_MS) > config.get(MAX_COMPACTION_LAG_MS)) {
       errors.add(
           ConfigError.of(
-              "min.compaction.lag.ms",
-              Long.toString(config.minCompactionLagMs()),
-              "at most max.compaction.lag.ms, which is " + config.maxCompactionLagMs()));
+              MIN_COMPACTION_LAG_MS.name(),
+              Long.toString(config.get(MIN_COMPACTION_LAG_MS)),
+              "at most max.compaction.lag.ms, which is " + config.get(MAX_COMPACTION_LAG_MS)));
     }
     if (Boolean.parseBoolean(overrides.getOrDefault("remote.storage.enable", "false").trim())) {
       errors.add(
@@ -72,283 +258,5 @@ public final class TopicConfigs {
               "false, because this release has no tiered storage"));
     }
     return errors;
-  }
-
-  private static List<ConfigKey> definitions() {
-    List<ConfigKey> keys = new ArrayList<>();
-    keys.addAll(segments());
-    keys.addAll(cleanup());
-    keys.addAll(records());
-    keys.addAll(replication());
-    keys.addAll(tieredStorage());
-    return keys;
-  }
-
-  private static List<ConfigKey> segments() {
-    return List.of(
-        ofInt(
-                "segment.bytes",
-                1 << 30,
-                atLeast(MIN_SEGMENT_BYTES),
-                "Size at which the log continues in a new segment file. Retention and compaction"
-                    + " work on whole segments, never on the one being written.")
-            .from("log.segment.bytes"),
-        ConfigKey.of(
-                ConfigType.INT,
-                "internal.segment.bytes",
-                null,
-                "Segment size in place of segment.bytes and without its lower limit. For tests.")
-            .hidden(),
-        ofLong(
-                "segment.ms",
-                TimeUnit.DAYS.toMillis(7),
-                atLeast(1),
-                "Time after which the log continues in a new segment file even if the last one"
-                    + " isn't full, so that retention can delete old records.")
-            .from(
-                List.of(new Inherited("log.roll.ms", 1), new Inherited("log.roll.hours", HOUR_MS))),
-        ofLong(
-                "segment.jitter.ms",
-                0,
-                atLeast(0),
-                "Upper limit of a random time that is subtracted from segment.ms, so that many logs"
-                    + " don't start new segments at the same moment.")
-            .from(
-                List.of(
-                    new Inherited("log.roll.jitter.ms", 1),
-                    new Inherited("log.roll.jitter.hours", HOUR_MS))),
-        ofInt(
-                "segment.index.bytes",
-                10 << 20,
-                atLeast(4),
-                "Maximum size of the index of a segment. A full index starts a new segment.")
-            .from("log.index.size.max.bytes")
-            .withoutEffect(NoEffect.GROWING_FILES),
-        ofInt(
-                "index.interval.bytes",
-                4096,
-                atLeast(0),
-                "Number of bytes between two entries of the offset index. A smaller value makes"
-                    + " lookups read less and indexes larger.")
-            .from("log.index.interval.bytes"),
-        ofBoolean("preallocate", false, "Whether a new segment file is created at its full size.")
-            .from("log.preallocate")
-            .withoutEffect(NoEffect.GROWING_FILES),
-        ofLong(
-                "flush.messages",
-                Long.MAX_VALUE,
-                atLeast(1),
-                "Number of records after which the log is synced to disk (fsync). By default the"
-                    + " operating system decides when to write.")
-            .from("log.flush.interval.messages"),
-        ofLong(
-                "flush.ms",
-                Long.MAX_VALUE,
-                atLeast(0),
-                "Time after which appended records are synced to disk (fsync). By default the"
-                    + " operating system decides when to write.")
-            .from("log.flush.interval.ms", "log.flush.scheduler.interval.ms"),
-        ConfigKey.of(
-                ConfigType.STRING,
-                GofkaKeys.DURABILITY,
-                "os",
-                "What an acknowledgement guarantees. os: the operating system has the records, so"
-                    + " they survive a crash of the broker process. fsync: the records are on disk,"
-                    + " so they survive a power failure. Appends that arrive at the same time share"
-                    + " one fsync. Not a setting of Apache Kafka.")
-            .allowing(oneOf("os", "fsync"))
-            .from(GofkaKeys.DURABILITY),
-        DeadLetterKeys.ofTopics(),
-        ofLong(
-                "file.delete.delay.ms",
-                60_000,
-                atLeast(0),
-                "Time between the removal of a segment from the log and the deletion of its files.")
-            .from("log.segment.delete.delay.ms"));
-  }
-
-  private static List<ConfigKey> cleanup() {
-    return List.of(
-        ConfigKey.of(
-                ConfigType.LIST,
-                "cleanup.policy",
-                "delete",
-                "What happens to old segments. delete: they are deleted by age and size. compact:"
-                    + " only the last record of each key is kept. Both can be combined; an empty"
-                    + " value keeps everything.")
-            .allowing(someOf("compact", "delete"))
-            .from("log.cleanup.policy"),
-        ofLong(
-                "retention.ms",
-                TimeUnit.DAYS.toMillis(7),
-                atLeast(-1),
-                "Age at which segments are deleted, if cleanup.policy contains delete; -1 keeps"
-                    + " them forever.")
-            .from(
-                List.of(
-                    new Inherited("log.retention.ms", 1),
-                    new Inherited("log.retention.minutes", MINUTE_MS),
-                    new Inherited("log.retention.hours", HOUR_MS))),
-        ofLong(
-                "retention.bytes",
-                -1,
-                ANY,
-                "Size of a partition above which its oldest segments are deleted, if cleanup.policy"
-                    + " contains delete; a negative value means no limit. It applies to each"
-                    + " partition separately.")
-            .from("log.retention.bytes"),
-        ofLong(
-                "delete.retention.ms",
-                TimeUnit.DAYS.toMillis(1),
-                atLeast(0),
-                "Time for which compaction keeps tombstones (records without a value), so that"
-                    + " consumers that started earlier see the deletion.")
-            .from("log.cleaner.delete.retention.ms"),
-        ofLong(
-                "min.compaction.lag.ms",
-                0,
-                atLeast(0),
-                "Minimum age of a record before compaction may remove it.")
-            .from("log.cleaner.min.compaction.lag.ms"),
-        ofLong(
-                "max.compaction.lag.ms",
-                Long.MAX_VALUE,
-                atLeast(1),
-                "Maximum age of a record before its log becomes due for compaction.")
-            .from("log.cleaner.max.compaction.lag.ms"),
-        ConfigKey.of(
-                ConfigType.DOUBLE,
-                "min.cleanable.dirty.ratio",
-                "0.5",
-                "Share of a log that is not compacted yet, from 0 to 1, above which it is"
-                    + " compacted. A smaller value wastes less space and compacts more often.")
-            .allowing(fraction(0, 1))
-            .from("log.cleaner.min.cleanable.ratio"));
-  }
-
-  private static List<ConfigKey> records() {
-    return List.of(
-        ofInt(
-                "max.message.bytes",
-                1024 * 1024 + 12,
-                atLeast(0),
-                "Maximum size of a record batch as it is stored, after compression.")
-            .from("message.max.bytes"),
-        ConfigKey.of(
-                ConfigType.STRING,
-                "message.timestamp.type",
-                "CreateTime",
-                "Timestamp that records carry. CreateTime: the producer's. LogAppendTime: the"
-                    + " broker's time at the append.")
-            .allowing(oneOf("CreateTime", "LogAppendTime"))
-            .from("log.message.timestamp.type"),
-        ofLong(
-                "message.timestamp.before.max.ms",
-                Long.MAX_VALUE,
-                atLeast(0),
-                "How far a record's timestamp may lie before the broker's clock; older records are"
-                    + " refused. Ignored with LogAppendTime.")
-            .from("log.message.timestamp.before.max.ms"),
-        ofLong(
-                "message.timestamp.after.max.ms",
-                HOUR_MS,
-                atLeast(0),
-                "How far a record's timestamp may lie after the broker's clock; later records are"
-                    + " refused. Ignored with LogAppendTime.")
-            .from("log.message.timestamp.after.max.ms"),
-        ConfigKey.of(
-                ConfigType.STRING,
-                "compression.type",
-                "producer",
-                "How batches are stored. producer: as the producer sent them. A codec: compressed"
-                    + " with it. uncompressed: without compression.")
-            .allowing(oneOf("uncompressed", "zstd", "lz4", "snappy", "gzip", "producer"))
-            .from("compression.type"),
-        ofInt(
-                "compression.gzip.level",
-                -1,
-                between(1, 9).or(-1, "for zlib's own default"),
-                "Compression level when compression.type is gzip.")
-            .from("compression.gzip.level"),
-        ofInt(
-                "compression.lz4.level",
-                9,
-                between(1, 17),
-                "Compression level when compression.type is lz4.")
-            .from("compression.lz4.level"),
-        ofInt(
-                "compression.zstd.level",
-                3,
-                between(-131072, 22),
-                "Compression level when compression.type is zstd.")
-            .from("compression.zstd.level"));
-  }
-
-  private static List<ConfigKey> replication() {
-    return List.of(
-        ofInt(
-                "min.insync.replicas",
-                1,
-                atLeast(1),
-                "Number of replicas, the leader included, that must have a record before a producer"
-                    + " with acks=all gets its acknowledgement. With fewer in-sync replicas its"
-                    + " records are refused. Never more than the partition has replicas.")
-            .from("min.insync.replicas"),
-        ofBoolean(
-                "unclean.leader.election.enable",
-                false,
-                "Whether a replica that is not in sync may become leader when no other is left."
-                    + " This loses records.")
-            .from("unclean.leader.election.enable"),
-        ConfigKey.of(
-                ConfigType.LIST,
-                "leader.replication.throttled.replicas",
-                "",
-                "Replicas to which leader.replication.throttled.rate applies, as partition:broker"
-                    + " pairs; * stands for all.")
-            .allowing(THROTTLED_REPLICAS),
-        ConfigKey.of(
-                ConfigType.LIST,
-                "follower.replication.throttled.replicas",
-                "",
-                "Replicas to which follower.replication.throttled.rate applies, as partition:broker"
-                    + " pairs; * stands for all.")
-            .allowing(THROTTLED_REPLICAS));
-  }
-
-  private static List<ConfigKey> tieredStorage() {
-    return List.of(
-        ofBoolean(
-                "remote.storage.enable",
-                false,
-                "Whether old segments are moved to remote storage. This release accepts only"
-                    + " false.")
-            .withoutEffect(NoEffect.TIERED_STORAGE),
-        ofBoolean(
-                "remote.log.copy.disable",
-                false,
-                "Whether copying segments to remote storage is turned off.")
-            .withoutEffect(NoEffect.TIERED_STORAGE),
-        ofBoolean(
-                "remote.log.delete.on.disable",
-                false,
-                "Whether turning off remote storage deletes the segments that are there.")
-            .withoutEffect(NoEffect.TIERED_STORAGE),
-        ofLong(
-                "local.retention.ms",
-                -2,
-                atLeast(-2),
-                "Age up to which segments in remote storage are also kept on the broker; -2 uses"
-                    + " retention.ms.")
-            .from("log.local.retention.ms")
-            .withoutEffect(NoEffect.TIERED_STORAGE),
-        ofLong(
-                "local.retention.bytes",
-                -2,
-                atLeast(-2),
-                "Size up to which segments in remote storage are also kept on the broker; -2 uses"
-                    + " retention.bytes.")
-            .from("log.local.retention.bytes")
-            .withoutEffect(NoEffect.TIERED_STORAGE));
   }
 }

@@ -19,6 +19,16 @@ public record ValueRule(String text, Predicate<Object> test) {
     Objects.requireNonNull(test, "test");
   }
 
+  /** What a value of this type must be, for error messages and documentation. */
+  String describe(ConfigType type) {
+    if (text.isEmpty()) {
+      return type.text();
+    }
+    // In "text, earliest or latest", the type would look like one of the values.
+    boolean saysAll = type == ConfigType.STRING && !text.startsWith("of ");
+    return saysAll ? text : type.text() + ", " + text;
+  }
+
   static ValueRule atLeast(long least) {
     return new ValueRule("at least " + least, value -> number(value) >= least);
   }

@@ -1,9 +1,26 @@
 /**
  * Kafka's settings for brokers, topics, groups and client metrics: names, types, defaults, limits
- * and meaning.
+ * and meaning. The settings of the node itself are in {@link io.gofka.node.config}.
  *
- * <p>A setting is a {@link ConfigKey}; {@link BrokerConfigs} and {@link TopicConfigs} list them.
- * {@link BrokerConfig} and {@link TopicConfig} are what the rest of the code reads. The settings of
- * the node itself are in {@link io.gofka.node.config}.
+ * <p>A setting is a constant of type {@link ConfigKey}, named like the setting, and is read as
+ * {@code config.get(KEY)}, or {@code config.find(KEY)} if it has no default. {@link BrokerConfig},
+ * {@link ListenerConfig}, {@link TopicConfig}, {@link GroupConfig} and the node's {@code
+ * NodeConfig} all read that way.
+ *
+ * <p>To add a setting, declare it once, by adding it to its {@link KeySection}:
+ *
+ * <pre>{@code
+ * public static final ConfigKey<Integer> LOG_CLEANER_THREADS =
+ *     CLEANER_KEYS.add(
+ *         ofInt("log.cleaner.threads", 1, atLeast(0)).clusterWide(),
+ *         "Number of logs that are compacted at the same time.");
+ * }</pre>
+ *
+ * <p>The sections are in the classes {@code Broker…Keys}, {@link ModernGroupKeys}, {@link
+ * TopicConfigs}, {@link GroupConfigs} and {@code NodeKeys}; {@link KeyBuilder} has the types and
+ * options. Checks, DescribeConfigs and environment variables follow from the declaration, and
+ * {@code SettingsPageTest} with {@code -Dgofka.rewrite=true} writes it to {@code docs/settings.md}.
+ * A setting that is accepted but has no effect is a row of the resource {@code without-effect.txt}
+ * instead. {@code SettingsInUseTest} fails for a constant that nothing reads.
  */
 package io.gofka.platform.config;

@@ -18,6 +18,8 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigOp;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import java.util.List;
@@ -104,7 +106,10 @@ class ConfigDecisionsTest {
     assertEquals(Map.of("log.retention.ms", "88"), image.overrides(ConfigResource.broker(2)));
     assertEquals(Map.of("consumer.session.timeout.ms", "46000"), image.overrides(group));
     assertEquals(Map.of("interval.ms", "30000"), image.overrides(subscription));
-    assertEquals(77, new ClusterConfig(BrokerConfig.DEFAULTS).under(image).logRetentionMs());
+    assertEquals(
+        77,
+        TopicConfig.of(new ClusterConfig(BrokerConfig.DEFAULTS).under(image), Map.of())
+            .get(TopicConfigs.RETENTION_MS));
   }
 
   /**

@@ -1,5 +1,7 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -54,7 +56,7 @@ class BitnamiImageTest {
     NodeConfig config =
         image.read(SASL + "KAFKA_CLIENT_USERS=shop,Ann\nKAFKA_CLIENT_PASSWORDS=pw;a\"b\\");
     assertEquals(OptionalInt.of(0), config.server().id());
-    assertEquals("[CLIENT://:9092, CONTROLLER://:9093]", config.kafka().listeners().toString());
+    assertEquals("[CLIENT://:9092, CONTROLLER://:9093]", config.kafka().get(LISTENERS).toString());
     assertTrue(config.kafka().listener("CLIENT").securityProtocol().sasl());
     assertEquals(Map.of("shop", "pw", "Ann", "a\"b\\"), plainUsers(config, "CLIENT"));
     assertEquals(Map.of("shop", "pw", "Ann", "a\"b\\"), config.login().firstUsers());
@@ -184,7 +186,7 @@ class BitnamiImageTest {
   @Test
   void nameWithoutThePrefixTakesPrecedence() {
     NodeConfig config = image.read(PLAIN + "KAFKA_CFG_NUM_PARTITIONS=2\nKAFKA_NUM_PARTITIONS=5");
-    assertEquals(5, config.kafka().numPartitions());
+    assertEquals(5, config.kafka().get(NUM_PARTITIONS));
     assertNoted(config, "KAFKA_CFG_NUM_PARTITIONS: KAFKA_NUM_PARTITIONS takes precedence");
   }
 

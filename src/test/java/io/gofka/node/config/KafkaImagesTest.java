@@ -1,5 +1,7 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -151,8 +153,8 @@ class KafkaImagesTest {
   void mountedPropertiesStandBetweenTheImagesDefaultsAndTheVariables(String path) {
     image.mount(path, "listeners=PLAINTEXT://:19092\nnum.partitions=4");
     NodeConfig config = image.read("KAFKA_NUM_PARTITIONS=6");
-    assertEquals("[PLAINTEXT://:19092]", config.kafka().listeners().toString());
-    assertEquals(6, config.kafka().numPartitions());
+    assertEquals("[PLAINTEXT://:19092]", config.kafka().get(LISTENERS).toString());
+    assertEquals(6, config.kafka().get(NUM_PARTITIONS));
   }
 
   @Test
@@ -163,9 +165,9 @@ class KafkaImagesTest {
             KAFKA_ADVERTISED_LISTENERS=IN://kafka:29092,OUT://localhost:9092
             KAFKA_LISTENER_SECURITY_PROTOCOL_MAP=IN:PLAINTEXT,OUT:PLAINTEXT
             """);
-    assertEquals("[IN://0.0.0.0:29092, OUT://0.0.0.0:9092]", two.kafka().listeners().toString());
+    assertEquals("[IN://0.0.0.0:29092, OUT://0.0.0.0:9092]", two.kafka().get(LISTENERS).toString());
     NodeConfig one = image.read("KAFKA_ADVERTISED_LISTENERS=PLAINTEXT://localhost:19092");
-    assertEquals("[PLAINTEXT://0.0.0.0:9092]", one.kafka().listeners().toString());
+    assertEquals("[PLAINTEXT://0.0.0.0:9092]", one.kafka().get(LISTENERS).toString());
   }
 
   @Test

@@ -1,5 +1,9 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.Role;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -72,7 +78,7 @@ class KafkaPropertiesTest {
     NodeListeners listeners = NodeListeners.of(config.kafka(), config.server().roles());
     assertEquals(List.of(new Listener("PLAINTEXT", "", 9092)), listeners.brokers());
     assertEquals(List.of(new Listener("CONTROLLER", "", 9093)), listeners.controllers());
-    assertEquals(1, config.kafka().offsetsTopicReplicationFactor());
+    assertEquals((short) 1, config.kafka().get(OFFSETS_TOPIC_REPLICATION_FACTOR));
     assertTrue(
         config
             .notes()
@@ -87,7 +93,7 @@ class KafkaPropertiesTest {
   @ValueSource(strings = {"server.properties", "kafka.conf", "server"})
   void fileIsKnownByItsNameOrItsFirstSetting(String name) {
     assertEquals(
-        7, files().read(name, "! note\n\n# note\nnum.partitions = 7").kafka().numPartitions());
+        7, files().read(name, "! note\n\n# note\nnum.partitions = 7").kafka().get(NUM_PARTITIONS));
   }
 
   @Test
@@ -104,12 +110,13 @@ class KafkaPropertiesTest {
             "log.dirs=/data/a\\\\b",
             "broker.rack=r=1:2  ");
     NodeConfig config = files().read("server.properties", text);
-    assertEquals(3, config.kafka().numPartitions());
-    assertEquals(86_400_000, config.kafka().logRetentionMs());
-    assertEquals(2, config.kafka().listeners().size());
+    assertEquals(3, config.kafka().get(NUM_PARTITIONS));
+    assertEquals(
+        86_400_000, TopicConfig.of(config.kafka(), Map.of()).get(TopicConfigs.RETENTION_MS));
+    assertEquals(2, config.kafka().get(LISTENERS).size());
     assertEquals(Set.of("CONTROLLER"), config.kafka().controllerListenerNames());
     assertEquals(List.of(Path.of("/data/a\\b")), config.server().logDirs());
-    assertEquals(Optional.of("r=1:2"), config.kafka().brokerRack());
+    assertEquals(Optional.of("r=1:2"), config.kafka().find(BROKER_RACK));
   }
 
   @Test
@@ -118,7 +125,7 @@ class KafkaPropertiesTest {
     for (var charset : List.of(StandardCharsets.UTF_8, StandardCharsets.ISO_8859_1)) {
       assertEquals(
           Optional.of("Zürich"),
-          files().read("server.properties", text.getBytes(charset)).kafka().brokerRack());
+          files().read("server.properties", text.getBytes(charset)).kafka().find(BROKER_RACK));
     }
   }
 
@@ -127,7 +134,7 @@ class KafkaPropertiesTest {
     byte[] text = "# ?\nbroker.rack=Zürich".getBytes(StandardCharsets.UTF_8);
     text[2] = (byte) 0xFC;
     NodeConfig config = files().read("server.properties", text);
-    assertEquals(Optional.of("Zürich"), config.kafka().brokerRack());
+    assertEquals(Optional.of("Zürich"), config.kafka().find(BROKER_RACK));
   }
 
   @Test
@@ -189,7 +196,7 @@ class KafkaPropertiesTest {
   void lastOneOfTwoHoldsAndTheOtherIsNamed() {
     NodeConfig config =
         files().read("server.properties", "num.partitions=1\nnum.partitions=5\nbroker.rack=a");
-    assertEquals(5, config.kafka().numPartitions());
+    assertEquals(5, config.kafka().get(NUM_PARTITIONS));
     assertEquals(
         List.of(
             folder

@@ -1,5 +1,8 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.NODE_ID;
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_CONSUMER_ASSIGNORS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,6 +11,7 @@ import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.GroupConfig;
 import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.InetAddress;
@@ -164,7 +168,7 @@ class KafkaValuesTest {
       })
   void whatKafkaTakesIsTaken(String lines) {
     assertTrue(kafkaTakes(lines));
-    assertEquals(1, ours(lines).kafka().nodeId());
+    assertEquals(1, ours(lines).kafka().get(NODE_ID));
   }
 
   @ParameterizedTest
@@ -241,7 +245,7 @@ class KafkaValuesTest {
   void retentionIsKafkas(String line) throws IOException {
     assertEquals(
         kafkas(line).logRetentionTimeMillis(),
-        TopicConfig.of(ours(line).kafka(), Map.of()).retentionMs());
+        TopicConfig.of(ours(line).kafka(), Map.of()).get(TopicConfigs.RETENTION_MS));
   }
 
   @Test
@@ -250,7 +254,7 @@ class KafkaValuesTest {
 
     assertEquals(
         Optional.of(List.of(new Listener("PLAINTEXT", name, 19092))),
-        ours("advertised.listeners=PLAINTEXT://:19092").kafka().advertisedListeners());
+        ours("advertised.listeners=PLAINTEXT://:19092").kafka().find(ADVERTISED_LISTENERS));
   }
 
   @Test
@@ -273,6 +277,6 @@ class KafkaValuesTest {
         kafkas(line).groupCoordinatorConfig().consumerGroupAssignors().stream()
             .map(assignor -> assignor.name())
             .toList(),
-        new GroupConfig(Map.of(), config).consumerAssignors());
+        new GroupConfig(Map.of(), config).broker().get(GROUP_CONSUMER_ASSIGNORS));
   }
 }

@@ -1,5 +1,15 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.AUTO_CREATE_TOPICS_ENABLE;
+import static io.gofka.platform.config.BrokerClusterKeys.CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerClusterKeys.NODE_ID;
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_LAG_TIME_MAX_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.GROUP_INITIAL_REBALANCE_DELAY_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
+import static io.gofka.platform.config.BrokerLogKeys.MESSAGE_MAX_BYTES;
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +19,8 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -41,12 +53,13 @@ class NodeConfigReaderTest {
     assertEquals(250, config.server().initialBackoffMs());
     assertEquals(Map.of("gofka-1", new HostPort("localhost", 42069)), config.server().peers());
     assertEquals(new KraftSettings(5000, 10_000), config.kraft());
-    assertEquals(new BrokerSettings(List.of(), 250, 250, 30_000, 750, 3000), config.broker());
+    assertEquals(new BrokerSettings(List.of(), 250, 30_000, 3000), config.broker());
     assertEquals(new VisualizerSettings(true, Optional.empty()), config.visualizer());
-    assertEquals(List.of(new Listener("PLAINTEXT", "127.0.0.1", 9092)), config.kafka().listeners());
-    assertEquals(Optional.empty(), config.kafka().advertisedListeners());
-    assertEquals(3, config.kafka().offsetsTopicReplicationFactor());
-    assertEquals(1, config.kafka().nodeId());
+    assertEquals(
+        List.of(new Listener("PLAINTEXT", "127.0.0.1", 9092)), config.kafka().get(LISTENERS));
+    assertEquals(Optional.empty(), config.kafka().find(ADVERTISED_LISTENERS));
+    assertEquals((short) 3, config.kafka().get(OFFSETS_TOPIC_REPLICATION_FACTOR));
+    assertEquals(1, config.kafka().get(NODE_ID));
     assertEquals(List.of(), config.notes());
   }
 
@@ -85,9 +98,9 @@ class NodeConfigReaderTest {
     assertEquals(3, config.server().maxReconnectionRetries());
     assertEquals(new KraftSettings(6000, 60_000), config.kraft());
     HostPort self = new HostPort("node7.example", 42067);
-    assertEquals(new BrokerSettings(List.of(self), 300, 1000, 15_000, 500, 750), config.broker());
-    assertEquals(15_000, config.kafka().replicaLagTimeMaxMs());
-    assertEquals(750, config.kafka().groupInitialRebalanceDelayMs());
+    assertEquals(new BrokerSettings(List.of(self), 300, 15_000, 750), config.broker());
+    assertEquals(15_000, config.kafka().get(REPLICA_LAG_TIME_MAX_MS));
+    assertEquals(750, config.kafka().get(GROUP_INITIAL_REBALANCE_DELAY_MS));
     assertEquals(
         List.of(
             "Settings without effect in this release: broker.replica.fetch_interval (leaders push"
@@ -127,11 +140,12 @@ class NodeConfigReaderTest {
               log.cleanup.policy: [compact, delete]
             kafka.message.max.bytes: 5
             """);
-    assertEquals(86_400_000, config.kafka().logRetentionMs());
-    assertEquals(3, config.kafka().numPartitions());
-    assertEquals(false, config.kafka().autoCreateTopicsEnable());
+    assertEquals(
+        86_400_000, TopicConfig.of(config.kafka(), Map.of()).get(TopicConfigs.RETENTION_MS));
+    assertEquals(3, config.kafka().get(NUM_PARTITIONS));
+    assertEquals(false, config.kafka().get(AUTO_CREATE_TOPICS_ENABLE));
     assertEquals(Optional.of("compact,delete"), config.kafka().text("log.cleanup.policy"));
-    assertEquals(5, config.kafka().messageMaxBytes());
+    assertEquals(5, config.kafka().get(MESSAGE_MAX_BYTES));
     assertEquals(Path.of("/tmp/x"), config.server().dataDir());
   }
 
@@ -148,8 +162,9 @@ class NodeConfigReaderTest {
                 "SERVER_PORT", " "));
     assertEquals("six", config.server().nodeId());
     assertEquals(OptionalInt.of(5), config.server().id());
-    assertEquals(9, config.kafka().numPartitions());
-    assertEquals(7_200_000, config.kafka().logRetentionMs());
+    assertEquals(9, config.kafka().get(NUM_PARTITIONS));
+    assertEquals(
+        7_200_000, TopicConfig.of(config.kafka(), Map.of()).get(TopicConfigs.RETENTION_MS));
     assertEquals(List.of(), config.notes());
   }
 
@@ -294,7 +309,7 @@ class NodeConfigReaderTest {
     assertEquals(List.of("a", "b", "c"), List.copyOf(config.server().peers().keySet()));
     assertEquals(false, config.server().isAlone());
     assertEquals(true, config.opensNodePort());
-    assertEquals(500, config.kafka().controllerQuorumElectionTimeoutMs());
+    assertEquals(500, config.kafka().get(CONTROLLER_QUORUM_ELECTION_TIMEOUT_MS));
   }
 
   @Test
@@ -551,9 +566,9 @@ class NodeConfigReaderTest {
   void everySettingHasAnEnvironmentVariableOfItsOwn() {
     List<String> variables =
         Stream.concat(
-                NodeKeys.ALL.stream().map(NodeKey::environmentVariable),
+                NodeKeys.ALL.stream().map(key -> NodeKeys.environmentVariable(key.name())),
                 BrokerConfigs.KEYS.keys().stream()
-                    .map(key -> NodeKey.environmentVariable("kafka." + key.name())))
+                    .map(key -> NodeKeys.environmentVariable("kafka." + key.name())))
             .toList();
     assertEquals(variables.size(), variables.stream().distinct().count());
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
+import io.gofka.platform.config.ConfigKey;
 import io.gofka.support.ClassesThatUse;
 import java.util.HashSet;
 import java.util.List;
@@ -74,7 +75,7 @@ class NodeSettingsInUseTest {
     List<String> idle =
         NodeKeys.ALL.stream()
             .filter(key -> key.noEffect().isEmpty())
-            .map(NodeKey::name)
+            .map(ConfigKey::name)
             .filter(name -> !name.startsWith("login.")) // See LoginSettingsTest.
             .filter(name -> !DONE_BY_THE_READER.contains(name))
             .filter(name -> !called.contains(accessor(name)))

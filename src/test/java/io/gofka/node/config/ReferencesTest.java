@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -92,7 +93,7 @@ class ReferencesTest {
                     .replace("X", text));
 
     assertEquals(Map.of(text, text), config.login().firstUsers());
-    assertEquals(Optional.of(text), config.kafka().brokerRack());
+    assertEquals(Optional.of(text), config.kafka().find(BROKER_RACK));
     assertEquals(Optional.of(text), config.kafka().text("ssl.key.password"));
   }
 

@@ -1,8 +1,14 @@
 package io.gofka.node.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.AUTO_CREATE_TOPICS_ENABLE;
+import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_ROLL_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +40,7 @@ class WrittenByPeopleTest {
     String text = "# Größe\nserver:\n  port: 42070\nkafka:\n  broker.rack: Zürich\n";
     NodeConfig config = files().read("a.yaml", ("\uFEFF" + text).getBytes(charset));
     assertEquals(42070, config.server().port());
-    assertEquals(Optional.of("Zürich"), config.kafka().brokerRack());
+    assertEquals(Optional.of("Zürich"), config.kafka().find(BROKER_RACK));
     if (!name.equals("UTF-32LE")) {
       String ascii = "server:\n  port: 42070\n";
       assertEquals(42070, files().read("a.yaml", ascii.getBytes(charset)).server().port());
@@ -76,7 +82,7 @@ class WrittenByPeopleTest {
     NodeConfig config = files().read("a.yaml", text.replace('~', '\u00a0'));
     assertEquals(42070, config.server().port());
     assertEquals(3, config.server().id().orElseThrow());
-    assertEquals(Optional.of("a\u00a0b"), config.kafka().brokerRack());
+    assertEquals(Optional.of("a\u00a0b"), config.kafka().find(BROKER_RACK));
   }
 
   @Test
@@ -142,14 +148,15 @@ class WrittenByPeopleTest {
             .read(
                 "a.yaml",
                 "kafka.auto.create.topics.enable: " + written + "\nvisualizer.enabled: off");
-    assertEquals(meant, config.kafka().autoCreateTopicsEnable());
+    assertEquals(meant, config.kafka().get(AUTO_CREATE_TOPICS_ENABLE));
   }
 
   @Test
   void kafkasTimesMayHaveAUnit() {
     NodeConfig config = files().read("a.yaml", "kafka: {log.retention.ms: 7d, log.roll.ms: 5 min}");
-    assertEquals(604_800_000, config.kafka().logRetentionMs());
-    assertEquals(300_000, config.kafka().logRollMs());
+    assertEquals(
+        604_800_000, TopicConfig.of(config.kafka(), Map.of()).get(TopicConfigs.RETENTION_MS));
+    assertEquals(300_000, config.kafka().get(LOG_ROLL_MS));
     assertEquals(
         List.of(
             "a.yaml:1: kafka.log.retention.ms is \"7 parsecs\", but must be a whole number (64"
@@ -229,7 +236,7 @@ class WrittenByPeopleTest {
                 "GOFKA_SERVER_PROT", "1",
                 "GOFKA_PORT", "tcp://10.0.0.1:9092"));
     assertEquals(42070, config.server().port());
-    assertEquals(4, config.kafka().numPartitions());
+    assertEquals(4, config.kafka().get(NUM_PARTITIONS));
     assertEquals(
         List.of(
             "Settings from environment variables: GOFKA_KAFKA_NUM_PARTITIONS, GOFKA_SERVER_PORT."),

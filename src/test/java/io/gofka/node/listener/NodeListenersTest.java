@@ -1,5 +1,6 @@
 package io.gofka.node.listener;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Role;
@@ -11,7 +12,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class NodeListenersTest {
-  private static final List<Listener> CONFIGURED = BrokerConfig.DEFAULTS.listeners();
+  private static final List<Listener> CONFIGURED = BrokerConfig.DEFAULTS.get(LISTENERS);
 
   private static NodeListeners of(Role... roles) {
     return NodeListeners.of(BrokerConfig.DEFAULTS, Set.of(roles));

@@ -1,5 +1,6 @@
 package io.gofka.node.login;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -24,8 +25,8 @@ class ListenerWarningsTest {
     log.start();
     logger.addAppender(log);
     ListenerWarnings warnings = new ListenerWarnings();
-    warnings.check(config, config.listeners(), ClusterImage.EMPTY);
-    warnings.check(config, config.listeners(), ClusterImage.EMPTY);
+    warnings.check(config, config.get(LISTENERS), ClusterImage.EMPTY);
+    warnings.check(config, config.get(LISTENERS), ClusterImage.EMPTY);
     logger.detachAppender(log);
     return log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
   }

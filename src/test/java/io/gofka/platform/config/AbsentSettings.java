@@ -6,7 +6,7 @@ import java.util.List;
 public final class AbsentSettings {
   private AbsentSettings() {}
 
-  public static List<ConfigKey> all() {
-    return List.copyOf(UnsupportedKeys.all().keys());
+  public static List<ConfigKey<?>> all() {
+    return List.copyOf(UnsupportedKeys.KEYS.keys());
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,7 @@ class BrokerAclKeysTest {
   void superUsersAreSeparatedBySemicolonsBecauseNamesMayHaveCommas() {
     assertEquals(
         Set.of(Principal.parse("User:CN=a,O=b"), Principal.parse("User:bob")),
-        BrokerConfig.of(Map.of("super.users", "User:CN=a,O=b; User:bob;")).superUsers());
+        BrokerConfig.of(Map.of("super.users", "User:CN=a,O=b; User:bob;")).get(SUPER_USERS));
     assertTrue(BrokerConfigs.check("super.users", "User:alice,User:bob").isPresent());
     assertTrue(BrokerConfigs.check("super.users", "alice").isPresent());
   }

@@ -1,15 +1,19 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.BrokerClusterKeys.NODE_ID;
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_SEGMENT_BYTES;
+import static io.gofka.platform.config.BrokerLogKeys.LOG_SEGMENT_DELETE_DELAY_MS;
+import static io.gofka.platform.config.BrokerLogKeys.MESSAGE_MAX_BYTES;
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_CONNECTIONS_PER_IP_OVERRIDES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,44 +31,35 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class BrokerConfigTest {
   @Test
-  void everyAccessorAnswersWithNothingSet() throws ReflectiveOperationException {
-    int accessors = 0;
-    for (Method method : BrokerConfig.class.getDeclaredMethods()) {
-      if (method.getParameterCount() == 0 && Modifier.isPublic(method.getModifiers())) {
-        assertNotNull(method.invoke(BrokerConfig.DEFAULTS), method.getName());
-        accessors++;
-      }
+  void everySettingHasAValueUnlessItHasNoDefault() {
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
+      assertEquals(
+          key.defaultText().isPresent(), BrokerConfig.DEFAULTS.find(key).isPresent(), key.name());
     }
-    assertTrue(accessors > 60, accessors + " accessors");
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> BrokerConfig.DEFAULTS.get(BrokerClusterKeys.BROKER_RACK));
   }
 
   @Test
-  void everyAccessorReadsTheSettingOfItsName() throws ReflectiveOperationException {
-    for (ConfigKey key : BrokerConfigs.KEYS.keys()) {
-      if (key.type() == ConfigType.INT || key.type() == ConfigType.LONG) {
-        String other = key.check("7").isEmpty() ? "7" : "3000000";
-        Optional<Method> accessor = accessor(key.name());
-        if (accessor.isPresent() && key.check(other).isEmpty()) {
-          Object value = accessor.get().invoke(BrokerConfig.of(Map.of(key.name(), other)));
-          assertEquals(other, value.toString(), key.name());
-        }
+  void everyKeyReadsTheSettingOfItsName() {
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
+      String other = key.allows("7") ? "7" : "3000000";
+      if ((key.type() == ConfigType.INT || key.type() == ConfigType.LONG) && key.allows(other)) {
+        Object value = BrokerConfig.of(Map.of(key.name(), other)).get(key);
+        assertEquals(other, value.toString(), key.name());
       }
     }
   }
 
-  private static Optional<Method> accessor(String name) {
-    StringBuilder camel = new StringBuilder();
-    for (String word : name.split("\\.", -1)) {
-      camel.append(
-          camel.length() == 0
-              ? word
-              : word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1));
-    }
-    try {
-      return Optional.of(BrokerConfig.class.getMethod(camel.toString()));
-    } catch (NoSuchMethodException none) {
-      return Optional.empty();
-    }
+  @Test
+  void keyOfAnotherKindOfResourceIsRefusedAlthoughItHasTheSameName() {
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> BrokerConfig.DEFAULTS.find(TopicConfigs.MIN_INSYNC_REPLICAS));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> TopicConfig.DEFAULTS.find(BrokerClusterKeys.MIN_INSYNC_REPLICAS));
   }
 
   @ParameterizedTest
@@ -83,18 +78,18 @@ class BrokerConfigTest {
       values.put(setting.split("=", -1)[0], setting.split("=", -1)[1]);
     }
     BrokerConfig broker = BrokerConfig.of(values);
-    assertEquals(ms, broker.logRetentionMs());
-    assertEquals(ms, TopicConfig.of(broker, Map.of()).retentionMs());
+    assertEquals(ms, TopicConfig.of(broker, Map.of()).get(TopicConfigs.RETENTION_MS));
   }
 
   @Test
   void alteredForThisBrokerGoesBeforeAlteredForAllAndThatBeforeTheFile() {
     BrokerConfig file = BrokerConfig.of(Map.of("message.max.bytes", "1"));
-    assertEquals(1, file.messageMaxBytes());
-    assertEquals(2, dynamic(file, "2", null).messageMaxBytes());
-    assertEquals(3, dynamic(file, "2", "3").messageMaxBytes());
-    assertEquals(1, dynamic(file, "2", "3").withDynamic(Map.of(), Map.of()).messageMaxBytes());
-    assertEquals(3, TopicConfig.of(dynamic(file, "2", "3"), Map.of()).maxMessageBytes());
+    assertEquals(1, file.get(MESSAGE_MAX_BYTES));
+    assertEquals(2, dynamic(file, "2", null).get(MESSAGE_MAX_BYTES));
+    assertEquals(3, dynamic(file, "2", "3").get(MESSAGE_MAX_BYTES));
+    assertEquals(1, dynamic(file, "2", "3").withDynamic(Map.of(), Map.of()).get(MESSAGE_MAX_BYTES));
+    assertEquals(
+        3, TopicConfig.of(dynamic(file, "2", "3"), Map.of()).get(TopicConfigs.MAX_MESSAGE_BYTES));
   }
 
   private static BrokerConfig dynamic(BrokerConfig file, String forAll, String forThis) {
@@ -106,7 +101,7 @@ class BrokerConfigTest {
   @Test
   void idThatTheClusterGaveIsToldAsIfItStoodInTheFile() {
     BrokerConfig config = BrokerConfig.of(Map.of("log.retention.hours", "3")).withNodeId(7);
-    assertEquals(7, config.nodeId());
+    assertEquals(7, config.get(NODE_ID));
     assertEquals(Optional.of("7"), config.setText("node.id"));
     assertEquals(Optional.of("3"), config.setText("log.retention.hours"));
   }
@@ -117,8 +112,8 @@ class BrokerConfigTest {
         BrokerConfig.DEFAULTS.withDynamic(
             Map.of("num.partitions", "9", "log.segment.bytes", "1"),
             Map.of("super.users", "User:me", "nobody", "1"));
-    assertEquals(1, config.numPartitions());
-    assertEquals(1 << 30, config.logSegmentBytes());
+    assertEquals(1, config.get(NUM_PARTITIONS));
+    assertEquals(1 << 30, config.get(LOG_SEGMENT_BYTES));
     assertEquals(
         Set.of("super.users", "log.segment.bytes", "num.partitions"),
         config.refusedDynamicValues().stream().map(ConfigError::key).collect(Collectors.toSet()));
@@ -139,8 +134,10 @@ class BrokerConfigTest {
     assertEquals(List.of(), BrokerConfigs.validate(brought));
     BrokerConfig config = BrokerConfig.of(brought);
     assertEquals(brought.keySet(), config.settingsWithoutEffect().keySet());
-    assertEquals(BrokerConfig.DEFAULTS.logRetentionMs(), config.logRetentionMs());
-    assertEquals(60_000, config.logSegmentDeleteDelayMs());
+    assertEquals(
+        TopicConfig.DEFAULTS.get(TopicConfigs.RETENTION_MS),
+        TopicConfig.of(config, Map.of()).get(TopicConfigs.RETENTION_MS));
+    assertEquals(60_000, config.get(LOG_SEGMENT_DELETE_DELAY_MS));
   }
 
   @ParameterizedTest
@@ -185,7 +182,7 @@ class BrokerConfigTest {
   void listenersAreReadAsKafkaWritesThem(String text, String name, String host, int port) {
     assertEquals(
         List.of(new Listener(name, host, port)),
-        BrokerConfig.of(Map.of("listeners", text)).listeners());
+        BrokerConfig.of(Map.of("listeners", text)).get(LISTENERS));
   }
 
   @ParameterizedTest
@@ -283,7 +280,7 @@ class BrokerConfigTest {
     assertEquals(List.of(), BrokerConfigs.validate(values));
     assertEquals(
         Optional.of(List.of(new Listener("OUTSIDE", "kafka.example", 19093))),
-        BrokerConfig.of(values).advertisedListeners());
+        BrokerConfig.of(values).find(ADVERTISED_LISTENERS));
   }
 
   @Test
@@ -291,14 +288,15 @@ class BrokerConfigTest {
     assertEquals(
         Map.of("10.0.0.1", 5, "::1", 0),
         BrokerConfig.of(Map.of("max.connections.per.ip.overrides", "10.0.0.1:5, ::1:0"))
-            .maxConnectionsPerIpOverrides());
+            .get(MAX_CONNECTIONS_PER_IP_OVERRIDES));
   }
 
   @Test
   void settingsWithoutEffectAreToldWhenSomebodyMadeThem() {
     assertEquals(Map.of(), BrokerConfig.DEFAULTS.settingsWithoutEffect());
     assertEquals(
-        Map.of("num.io.threads", NoEffect.THREADS),
+        Map.of(
+            "num.io.threads", "Gofka uses one event loop per two cores instead of these threads"),
         BrokerConfig.of(Map.of("num.io.threads", "3", "num.partitions", "3"))
             .settingsWithoutEffect());
   }

@@ -176,7 +176,9 @@ class ConfigAlterationsTest {
               ConfigOp.of("zookeeper.connect", DELETE, null)));
       BrokerConfig running = broker.withDynamic(kept, kept);
       assertEquals(List.of(), running.refusedDynamicValues());
-      assertEquals(broker.logRetentionMs(), running.logRetentionMs());
+      assertEquals(
+          TopicConfig.of(broker, Map.of()).get(TopicConfigs.RETENTION_MS),
+          TopicConfig.of(running, Map.of()).get(TopicConfigs.RETENTION_MS));
       ApiException list = refused(resource, kept, ConfigOp.of("nobody.knows.it", APPEND, "2"));
       assertEquals(ErrorCode.INVALID_CONFIG, list.errorCode());
     }

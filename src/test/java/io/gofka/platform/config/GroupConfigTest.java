@@ -1,7 +1,13 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.GroupConfigs.ASSIGNMENT_INTERVAL_MS;
+import static io.gofka.platform.config.GroupConfigs.HEARTBEAT_INTERVAL_MS;
+import static io.gofka.platform.config.GroupConfigs.SESSION_TIMEOUT_MS;
+import static io.gofka.platform.config.GroupConfigs.SHARE_DELIVERY_COUNT_LIMIT;
+import static io.gofka.platform.config.GroupConfigs.SHARE_RECORD_LOCK_DURATION_MS;
+import static io.gofka.platform.config.GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS;
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_MAX_SIZE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.GroupType;
@@ -35,10 +41,10 @@ class GroupConfigTest {
     assertEquals(
         List.of(50_000, 9_000, 7, 8),
         List.of(
-            config.sessionTimeoutMs(type),
-            config.heartbeatIntervalMs(type),
-            config.assignmentIntervalMs(type),
-            config.maxSize(type)));
+            config.get(SESSION_TIMEOUT_MS.get(type)),
+            config.get(HEARTBEAT_INTERVAL_MS.get(type)),
+            config.get(ASSIGNMENT_INTERVAL_MS.get(type)),
+            config.broker().get(GROUP_MAX_SIZE.get(type))));
   }
 
   private static String mistake(String name, String value) {
@@ -78,9 +84,9 @@ class GroupConfigTest {
     assertEquals(
         List.of(6, 15_000, 2),
         List.of(
-            config.deliveryCountLimit(),
-            config.recordLockDurationMs(),
-            config.numStandbyReplicas()));
+            config.get(SHARE_DELIVERY_COUNT_LIMIT),
+            config.get(SHARE_RECORD_LOCK_DURATION_MS),
+            config.get(STREAMS_NUM_STANDBY_REPLICAS)));
   }
 
   @Test
@@ -89,8 +95,8 @@ class GroupConfigTest {
         config(
             Map.of("consumer.session.timeout.ms", "soon", "share.isolation.level", "strict"),
             Map.of());
-    assertEquals(45_000, config.sessionTimeoutMs(GroupType.CONSUMER));
-    assertFalse(config.readsCommitted());
+    assertEquals(45_000, config.get(SESSION_TIMEOUT_MS.get(GroupType.CONSUMER)));
+    assertEquals("read_uncommitted", config.get(GroupConfigs.SHARE_ISOLATION_LEVEL));
   }
 
   @Test

@@ -38,8 +38,8 @@ class KafkaDefinitionsTest {
   @Test
   void everyBrokerSettingOfKafkaIsDefinedOnce() {
     Set<String> defined = new TreeSet<>();
-    for (ConfigSet keys : List.of(BrokerConfigs.KEYS, UnsupportedKeys.all())) {
-      for (ConfigKey key : KafkaKeys.of(keys)) {
+    for (ConfigSet keys : List.of(BrokerConfigs.KEYS, UnsupportedKeys.KEYS)) {
+      for (ConfigKey<?> key : KafkaKeys.of(keys)) {
         assertTrue(defined.add(key.name()), key.name() + " is defined twice");
       }
     }
@@ -60,11 +60,11 @@ class KafkaDefinitionsTest {
   @Test
   void settingsOfWhatThisReleaseLacksHaveKafkasTypesDefaultsAndUpdateModes() {
     Map<String, String> modes = DynamicBrokerConfig.dynamicConfigUpdateModes();
-    for (ConfigKey key : UnsupportedKeys.all().keys()) {
+    for (ConfigKey<?> key : UnsupportedKeys.KEYS.keys()) {
       ConfigDef.ConfigKey theirs = AbstractKafkaConfig.CONFIG_DEF.configKeys().get(key.name());
       String mode = modes.getOrDefault(key.name(), "read-only");
-      ConfigKey shownAsTheirs = theirs.internalConfig ? key.hidden() : key;
-      assertEquals(describe(theirs, defaultText(theirs), mode), describe(shownAsTheirs));
+      assertEquals(
+          describe(theirs, defaultText(theirs), mode), describe(key, theirs.internalConfig));
       assertTrue(key.noEffect().isPresent(), key.name());
     }
   }
@@ -72,7 +72,7 @@ class KafkaDefinitionsTest {
   @Test
   void noSettingIsBothDefinedAndRefused() {
     for (ConfigSet keys : List.of(BrokerConfigs.KEYS, TopicConfigs.KEYS)) {
-      for (ConfigKey key : keys.keys()) {
+      for (ConfigKey<?> key : keys.keys()) {
         assertTrue(RefusedKeys.error(key.name(), "x").isEmpty(), key.name());
       }
     }
@@ -81,7 +81,7 @@ class KafkaDefinitionsTest {
   @Test
   void brokerSettingsHaveKafkasTypesDefaultsAndUpdateModes() {
     Map<String, String> modes = DynamicBrokerConfig.dynamicConfigUpdateModes();
-    for (ConfigKey key : KafkaKeys.of(BrokerConfigs.KEYS)) {
+    for (ConfigKey<?> key : KafkaKeys.of(BrokerConfigs.KEYS)) {
       ConfigDef.ConfigKey theirs = AbstractKafkaConfig.CONFIG_DEF.configKeys().get(key.name());
       assertTrue(theirs != null, key.name() + " is unknown to Kafka");
       String defaultText = OTHER_DEFAULTS.getOrDefault(key.name(), defaultText(theirs));
@@ -107,7 +107,7 @@ class KafkaDefinitionsTest {
   void topicSettingsAreThoseOfKafka() {
     Map<String, ConfigDef.ConfigKey> theirs = LogConfig.configKeys();
     assertEquals(new TreeSet<>(theirs.keySet()), names(TopicConfigs.KEYS));
-    for (ConfigKey key : KafkaKeys.of(TopicConfigs.KEYS)) {
+    for (ConfigKey<?> key : KafkaKeys.of(TopicConfigs.KEYS)) {
       ConfigDef.ConfigKey their = theirs.get(key.name());
       assertEquals(describe(their, defaultText(their), "read-only"), describe(key));
     }
@@ -136,7 +136,7 @@ class KafkaDefinitionsTest {
   @Test
   void groupSettingsAreThoseOfKafka() {
     assertEquals(new TreeSet<>(GroupConfig.CONFIG_DEF.names()), names(GroupConfigs.KEYS));
-    for (ConfigKey key : KafkaKeys.of(GroupConfigs.KEYS)) {
+    for (ConfigKey<?> key : KafkaKeys.of(GroupConfigs.KEYS)) {
       ConfigDef.ConfigKey their = GroupConfig.CONFIG_DEF.configKeys().get(key.name());
       assertEquals(describe(their, defaultText(their), "read-only"), describe(key));
     }
@@ -151,7 +151,7 @@ class KafkaDefinitionsTest {
     assertEquals(
         new TreeSet<>(ClientMetricsConfigs.names()),
         names(io.gofka.platform.config.ClientMetricsConfigs.KEYS));
-    for (ConfigKey key : io.gofka.platform.config.ClientMetricsConfigs.KEYS.keys()) {
+    for (ConfigKey<?> key : io.gofka.platform.config.ClientMetricsConfigs.KEYS.keys()) {
       ConfigDef.ConfigKey their = ClientMetricsConfigs.configDef().configKeys().get(key.name());
       assertEquals(describe(their, defaultText(their), "read-only"), describe(key));
     }
@@ -159,21 +159,25 @@ class KafkaDefinitionsTest {
 
   private static Map<String, List<String>> inheritance(ConfigSet keys) {
     Map<String, List<String>> ours = new TreeMap<>();
-    for (ConfigKey key : KafkaKeys.of(keys)) {
+    for (ConfigKey<?> key : KafkaKeys.of(keys)) {
       if (!key.inherited().isEmpty()) {
-        ours.put(key.name(), key.inherited().stream().map(ConfigKey.Inherited::brokerKey).toList());
+        ours.put(key.name(), key.inherited().stream().map(ConfigKey.Inherited::name).toList());
       }
     }
     return ours;
   }
 
-  private static String describe(ConfigKey key) {
+  private static String describe(ConfigKey<?> key) {
+    return describe(key, key.internal());
+  }
+
+  private static String describe(ConfigKey<?> key, boolean internal) {
     return key.name()
         + " "
         + key.type()
         + " default="
         + key.defaultText().orElse("none")
-        + (key.internal() ? " internal " : " ")
+        + (internal ? " internal " : " ")
         + key.updateMode();
   }
 
@@ -202,8 +206,9 @@ class KafkaDefinitionsTest {
 
   @Test
   void settingsThatKafkaDoesNotHaveSayWhoseTheyAre() {
-    GofkaKeys.ALL.forEach(name -> assertTrue(name.startsWith("gofka."), name));
-    GofkaKeys.ALL.forEach(
+    KafkaKeys.ONLY_OURS.forEach(
+        name -> assertTrue(name.matches("(gofka|errors\\.deadletterqueue)\\..+"), name));
+    KafkaKeys.ONLY_OURS.forEach(
         name -> assertTrue(AbstractKafkaConfig.CONFIG_DEF.configKeys().get(name) == null, name));
   }
 }

@@ -186,7 +186,7 @@ class KafkaDescriptionsTest {
   private Map<String, String> ours(ConfigResource resource, Map<String, String> overrides) {
     Map<String, String> described = new TreeMap<>();
     for (ConfigEntry entry : ConfigDescriptions.describe(resource, overrides, ours)) {
-      if (GofkaKeys.ALL.contains(entry.name()) || DeadLetterKeys.ALL.contains(entry.name())) {
+      if (KafkaKeys.ONLY_OURS.contains(entry.name())) {
         continue;
       }
       List<String> synonyms = new ArrayList<>();

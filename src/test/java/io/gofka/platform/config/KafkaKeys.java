@@ -15,12 +15,22 @@ final class KafkaKeys {
   /** Kafka passes them to its authorizer without defining them. */
   static final Set<String> OF_AUTHORIZER = Set.of("super.users", "allow.everyone.if.no.acl.found");
 
+  /** Gofka's own, and those for dead letters (KIP-1191), which Kafka 4.3 doesn't have. */
+  static final Set<String> ONLY_OURS =
+      Set.of(
+          "gofka.durability",
+          "gofka.group.rebalance.heartbeat.interval.ms",
+          "errors.deadletterqueue.group.enable",
+          "errors.deadletterqueue.topic.name.prefix",
+          "errors.deadletterqueue.auto.create.topics.enable",
+          "errors.deadletterqueue.topic.name",
+          "errors.deadletterqueue.copy.record.enable");
+
   private KafkaKeys() {}
 
-  static List<ConfigKey> of(ConfigSet keys) {
+  static List<ConfigKey<?>> of(ConfigSet keys) {
     return keys.keys().stream()
-        .filter(key -> !GofkaKeys.ALL.contains(key.name()))
-        .filter(key -> !DeadLetterKeys.ALL.contains(key.name()))
+        .filter(key -> !ONLY_OURS.contains(key.name()))
         .filter(key -> !OF_AUTHORIZER.contains(key.name()))
         .filter(key -> !OF_RUNNING_BROKERS.contains(key.name()))
         .toList();

@@ -166,7 +166,7 @@ class KafkaVerdictsTest {
   @Test
   void topicValuesAreAcceptedExactlyWhenKafkaAcceptsThem() {
     List<String> differences = new ArrayList<>();
-    for (ConfigKey key : KafkaKeys.of(TopicConfigs.KEYS)) {
+    for (ConfigKey<?> key : KafkaKeys.of(TopicConfigs.KEYS)) {
       compare(key, value -> kafkaAcceptsForTopic(key.name(), value), differences);
     }
     assertEquals(List.of(), differences);
@@ -175,7 +175,7 @@ class KafkaVerdictsTest {
   @Test
   void groupValuesAreAcceptedExactlyWhenKafkaAcceptsThem() {
     List<String> differences = new ArrayList<>();
-    for (ConfigKey key : KafkaKeys.of(GroupConfigs.KEYS)) {
+    for (ConfigKey<?> key : KafkaKeys.of(GroupConfigs.KEYS)) {
       ConfigDef.ConfigKey their = GroupConfig.CONFIG_DEF.configKeys().get(key.name());
       compare(key, value -> kafkaAccepts(their, value), differences);
     }
@@ -185,7 +185,7 @@ class KafkaVerdictsTest {
   @Test
   void brokerValuesAreAcceptedExactlyWhenKafkaAcceptsThemOrMoreStrictlyWhereTheyMeanNothing() {
     List<String> differences = new ArrayList<>();
-    for (ConfigKey key : KafkaKeys.of(BrokerConfigs.KEYS)) {
+    for (ConfigKey<?> key : KafkaKeys.of(BrokerConfigs.KEYS)) {
       ConfigDef.ConfigKey their = AbstractKafkaConfig.CONFIG_DEF.configKeys().get(key.name());
       compare(key, value -> kafkaAccepts(their, value), differences);
     }
@@ -197,7 +197,7 @@ class KafkaVerdictsTest {
   }
 
   private static void compare(
-      ConfigKey key, Predicate<String> kafkaAccepts, List<String> differences) {
+      ConfigKey<?> key, Predicate<String> kafkaAccepts, List<String> differences) {
     for (String value : VALUES) {
       boolean ours = key.check(value).isEmpty();
       String difference =

@@ -1,5 +1,7 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.BrokerSaslKeys.CONNECTIONS_MAX_REAUTH_MS;
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_ENABLED_PROTOCOLS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -24,13 +26,13 @@ class ListenerConfigTest {
                 "listener.name.sasl_ssl.scram-sha-256." + REAUTH,
                 "3"));
     ListenerConfig listener = config.listener("SASL_SSL");
-    assertEquals(Optional.of(1L), config.listener("SSL").value(REAUTH));
-    assertEquals(Optional.of(2L), listener.value(REAUTH));
-    assertEquals(Optional.of(2L), listener.ofMechanism("PLAIN").value(REAUTH));
-    assertEquals(Optional.of(3L), listener.ofMechanism("SCRAM-SHA-256").value(REAUTH));
+    assertEquals(1L, config.listener("SSL").get(CONNECTIONS_MAX_REAUTH_MS));
+    assertEquals(2L, listener.get(CONNECTIONS_MAX_REAUTH_MS));
+    assertEquals(2L, listener.ofMechanism("PLAIN").get(CONNECTIONS_MAX_REAUTH_MS));
+    assertEquals(3L, listener.ofMechanism("SCRAM-SHA-256").get(CONNECTIONS_MAX_REAUTH_MS));
     assertEquals("listener.name.sasl_ssl." + REAUTH, listener.source(REAUTH));
-    assertFalse(listener.isSet("ssl.enabled.protocols"));
-    assertEquals(List.of("TLSv1.2", "TLSv1.3"), listener.list("ssl.enabled.protocols"));
+    assertFalse(listener.isSet(SSL_ENABLED_PROTOCOLS));
+    assertEquals(List.of("TLSv1.2", "TLSv1.3"), listener.get(SSL_ENABLED_PROTOCOLS));
   }
 
   @Test

@@ -3,45 +3,30 @@ package io.gofka.platform.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaCodeUnitAccess;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaFieldAccess;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import io.gofka.platform.security.tls.TlsSettings;
 import io.gofka.support.ClassesThatUse;
-import java.util.HashSet;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/**
- * A setting either has its value read by somebody, or says in its definition that it has no effect
- * and why.
- */
+/** A setting either has its value read by the product, or says that it has no effect and why. */
 class SettingsInUseTest {
-  private static final Set<String> HOLDERS =
-      Set.of(BrokerConfig.class.getName(), TopicConfig.class.getName());
-
-  private static final Map<String, String> OTHER_ACCESSORS =
-      Map.ofEntries(
-          Map.entry("offsets.retention.minutes", "offsetsRetentionMs"),
-          Map.entry(
-              "transaction.remove.expired.transaction.cleanup.interval.ms",
-              "transactionalIdExpiryCheckIntervalMs"),
-          Map.entry("cleanup.policy", "deletes"),
-          Map.entry("message.timestamp.type", "timestampType"),
-          Map.entry("message.timestamp.before.max.ms", "timestampBeforeMaxMs"),
-          Map.entry("message.timestamp.after.max.ms", "timestampAfterMaxMs"),
-          Map.entry("compression.gzip.level", "gzipLevel"),
-          Map.entry("compression.lz4.level", "lz4Level"),
-          Map.entry("compression.zstd.level", "zstdLevel"),
-          Map.entry("internal.segment.bytes", "segmentBytes"),
-          Map.entry(GofkaKeys.DURABILITY, "durability"));
-
-  /** Read by the node as settings of its own, or looked at when the configuration is read. */
+  /** Read by the node as settings of its own. */
   private static final Set<String> DONE_BY_THE_READER =
       Set.of(
           "node.id",
@@ -49,100 +34,124 @@ class SettingsInUseTest {
           "broker.heartbeat.interval.ms",
           "broker.session.timeout.ms",
           "log.dir",
-          "log.dirs",
-          "listener.security.protocol.map");
+          "log.dirs");
 
-  private static final Set<String> CALLED = new HashSet<>();
+  /** The first allows only the one assignor that there is; the second is accepted and ignored. */
+  private static final Set<String> UNREAD =
+      Set.of("group.share.assignors", "group.share.initialize.retry.interval.ms");
 
+  /** Checking a value, or showing it, gives it no effect. */
+  private static final Pattern NO_READERS =
+      Pattern.compile(
+          "io\\.gofka\\.(dashboard\\..*|platform\\.config\\.(BrokerRules|\\w+Configs|\\w+Keys))");
+
+  private static final Set<ConfigKey<?>> READ = Collections.newSetFromMap(new IdentityHashMap<>());
+
+  /** A constant is read if it is used by a method that asks for the value of a setting. */
   @BeforeAll
-  static void collectCalls() {
-    for (JavaClass caller :
+  static void collectKeysThatAreRead() throws ReflectiveOperationException {
+    Set<String> holders =
+        Stream.of(
+                ConfigValues.class,
+                BrokerConfig.class,
+                ListenerConfig.class,
+                TopicConfig.class,
+                GroupConfig.class)
+            .map(Class::getName)
+            .collect(Collectors.toSet());
+    for (JavaClass reader :
         new ClassFileImporter()
             .withImportOption(new DoNotIncludeTests())
-            .withImportOption(new ClassesThatUse(HOLDERS))
-            .importPackages(
-                "io.gofka.broker.api",
-                "io.gofka.coordinator.group",
-                "io.gofka.log",
-                "io.gofka.metadata",
-                "io.gofka.node",
-                "io.gofka.coordinator.share",
-                "io.gofka.coordinator.transaction")) {
-      Stream.concat(
-              caller.getMethodCallsFromSelf().stream(),
-              caller.getMethodReferencesFromSelf().stream())
-          .filter(SettingsInUseTest::readsASetting)
-          .forEach(call -> CALLED.add(call.getTarget().getName()));
+            .withImportOption(new ClassesThatUse(holders))
+            .importPackages("io.gofka")) {
+      for (JavaCodeUnit method : reader.getCodeUnits()) {
+        if (!NO_READERS.matcher(reader.getName()).matches() && asksForAValue(method, holders)) {
+          for (JavaFieldAccess access : method.getFieldAccesses()) {
+            READ.addAll(keysIn(access));
+          }
+        }
+      }
     }
   }
 
-  private static boolean readsASetting(JavaCodeUnitAccess<?> call) {
-    return HOLDERS.contains(call.getTargetOwner().getName());
+  private static boolean asksForAValue(JavaCodeUnit method, Set<String> holders) {
+    return method.getMethodCallsFromSelf().stream()
+        .anyMatch(
+            call ->
+                call.getName().matches("get|find")
+                    && holders.contains(call.getTargetOwner().getName()));
+  }
+
+  /** A constant is a key, or a map with one for each type of group. */
+  private static List<ConfigKey<?>> keysIn(JavaFieldAccess access)
+      throws ReflectiveOperationException {
+    String owner = access.getTargetOwner().getName();
+    if (!owner.matches(".*\\.config\\.\\w+(Keys|Configs)")) {
+      return List.of();
+    }
+    Field field = Class.forName(owner).getDeclaredField(access.getName());
+    field.setAccessible(true);
+    Object constant = field.get(null);
+    List<ConfigKey<?>> keys = new ArrayList<>();
+    for (Object each : constant instanceof Map<?, ?> byType ? byType.values() : List.of(constant)) {
+      if (each instanceof ConfigKey<?> key) {
+        keys.add(key);
+      }
+    }
+    return keys;
   }
 
   @Test
-  void settingsOfTopicsAreReadOrHaveNoEffect() {
-    List<String> idle =
-        TopicConfigs.KEYS.keys().stream()
-            .filter(key -> key.noEffect().isEmpty() && !isRead(key))
-            .map(ConfigKey::name)
-            .toList();
-    assertEquals(List.of(), idle);
+  void settingsOfTopicsAndGroupsAreReadOrHaveNoEffect() {
+    assertEquals(List.of(), idle(TopicConfigs.KEYS.keys(), key -> false));
+    assertEquals(List.of(), idle(GroupConfigs.KEYS.keys(), key -> false));
   }
 
   @Test
-  void settingsOfBrokersAreReadOrPassedOnToTopicsOrHaveNoEffect() {
-    List<String> idle =
-        BrokerConfigs.KEYS.keys().stream()
-            .filter(key -> key.noEffect().isEmpty() && !isRead(key) && !isPassedOn(key))
-            .filter(key -> !isOfTls(key.name()))
-            .map(ConfigKey::name)
-            .filter(name -> !DONE_BY_THE_READER.contains(name))
-            // GroupConfig reads these for each kind of group; GroupConfigTest shows that it does.
-            .filter(
-                name ->
-                    !name.matches(
-                        "group\\.(consumer|share|streams)\\..*|.*\\.rebalance\\.(protocols|heartbeat.*)"))
-            // SaslConfig reads these for each listener; LoginSettingsTest shows that it does.
-            .filter(name -> !name.matches("sasl\\..*|connections\\.max\\.reauth\\.ms"))
-            .toList();
-    assertEquals(List.of(), idle);
+  void settingsOfBrokersAreReadOrPassedOnOrHaveNoEffect() {
+    assertEquals(
+        UNREAD,
+        Set.copyOf(
+            idle(
+                BrokerConfigs.KEYS.keys(),
+                key ->
+                    isPassedOn(key)
+                        || isLimitForGroups(key)
+                        || TlsSettings.NAMES.contains(key.name())
+                        || DONE_BY_THE_READER.contains(key.name()))));
   }
 
   @Test
-  void settingsWithoutEffectAreReadByNobody() {
-    List<String> read =
+  void settingsWithoutEffectHaveNoConstantAndAreNoDefaultOfOneThatIsRead() {
+    assertEquals(
+        List.of(),
         Stream.concat(BrokerConfigs.KEYS.keys().stream(), TopicConfigs.KEYS.keys().stream())
-            .filter(key -> key.noEffect().isPresent() && isRead(key))
+            .filter(key -> key.noEffect().isPresent() && (READ.contains(key) || isPassedOn(key)))
             .map(ConfigKey::name)
-            .toList();
-    assertEquals(List.of(), read);
+            .toList());
   }
 
-  /** Read for each listener, by ListenerTls. */
-  private static boolean isOfTls(String name) {
-    return TlsSettings.NAMES.contains(name)
-        || Set.of("ssl.client.auth", "ssl.principal.mapping.rules").contains(name);
+  private static List<String> idle(
+      Collection<ConfigKey<?>> keys, Predicate<ConfigKey<?>> isUsedOtherwise) {
+    return keys.stream()
+        .filter(
+            key -> key.noEffect().isEmpty() && !READ.contains(key) && !isUsedOtherwise.test(key))
+        .map(ConfigKey::name)
+        .toList();
   }
 
-  private static boolean isPassedOn(ConfigKey brokerKey) {
-    return TopicConfigs.KEYS.keys().stream()
-        .filter(SettingsInUseTest::isRead)
+  private static boolean isPassedOn(ConfigKey<?> brokerKey) {
+    return READ.stream()
         .flatMap(heir -> heir.inherited().stream())
-        .anyMatch(inherited -> inherited.brokerKey().equals(brokerKey.name()));
+        .anyMatch(inherited -> inherited.name().equals(brokerKey.name()));
   }
 
-  private static boolean isRead(ConfigKey key) {
-    return CALLED.contains(OTHER_ACCESSORS.getOrDefault(key.name(), accessor(key.name())));
-  }
-
-  private static String accessor(String name) {
-    StringBuilder camel = new StringBuilder();
-    for (String word : name.split("\\.", -1)) {
-      boolean first = camel.length() == 0;
-      camel.append(
-          first ? word : word.substring(0, 1).toUpperCase(Locale.ROOT) + word.substring(1));
-    }
-    return camel.toString();
+  private static boolean isLimitForGroups(ConfigKey<?> brokerKey) {
+    return GroupConfigs.KEYS.keys().stream()
+        .flatMap(
+            key ->
+                Stream.of("min.", "max.")
+                    .flatMap(which -> GroupConfigs.bound(which, key.name()).stream()))
+        .anyMatch(limit -> limit.name().equals(brokerKey.name()));
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.platform.config;
 
+import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import io.gofka.platform.config.TopicConfig.CompressionType;
 import io.gofka.platform.config.TopicConfig.Durability;
 import io.gofka.platform.config.TopicConfig.TimestampType;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.storage.internals.log.LogConfig;
 import org.junit.jupiter.api.Test;
@@ -49,40 +51,43 @@ class TopicConfigTest {
     overrides.put("unclean.leader.election.enable", "true");
     TopicConfig ours = TopicConfig.of(BrokerConfig.DEFAULTS, overrides);
     assertSame(new LogConfig(overrides), ours);
-    assertEquals(CompressionType.ZSTD, ours.compressionType());
-    assertEquals(1, ours.gzipLevel());
-    assertEquals(2, ours.lz4Level());
-    assertEquals(-3, ours.zstdLevel());
+    assertEquals(CompressionType.ZSTD, ours.get(TopicConfigs.COMPRESSION_TYPE));
+    assertEquals(1, ours.get(TopicConfigs.COMPRESSION_GZIP_LEVEL));
+    assertEquals(2, ours.get(TopicConfigs.COMPRESSION_LZ4_LEVEL));
+    assertEquals(-3, ours.get(TopicConfigs.COMPRESSION_ZSTD_LEVEL));
   }
 
   private static void assertSame(LogConfig kafka, TopicConfig ours) {
     assertEquals(kafka.segmentSize(), ours.segmentBytes());
-    assertEquals(kafka.segmentMs, ours.segmentMs());
-    assertEquals(kafka.segmentJitterMs, ours.segmentJitterMs());
-    assertEquals(kafka.maxIndexSize, ours.segmentIndexBytes());
-    assertEquals(kafka.indexInterval, ours.indexIntervalBytes());
-    assertEquals(kafka.preallocate, ours.preallocate());
-    assertEquals(kafka.flushInterval, ours.flushMessages());
-    assertEquals(kafka.flushMs, ours.flushMs());
-    assertEquals(kafka.fileDeleteDelayMs, ours.fileDeleteDelayMs());
+    assertEquals(kafka.segmentMs, ours.get(TopicConfigs.SEGMENT_MS));
+    assertEquals(kafka.segmentJitterMs, ours.get(TopicConfigs.SEGMENT_JITTER_MS));
+    assertEquals(kafka.maxIndexSize, ours.get(TopicConfigs.KEYS.get("segment.index.bytes")));
+    assertEquals(kafka.indexInterval, ours.get(TopicConfigs.INDEX_INTERVAL_BYTES));
+    assertEquals(kafka.preallocate, ours.get(TopicConfigs.KEYS.get("preallocate")));
+    assertEquals(kafka.flushInterval, ours.get(TopicConfigs.FLUSH_MESSAGES));
+    assertEquals(kafka.flushMs, ours.get(TopicConfigs.FLUSH_MS));
+    assertEquals(kafka.fileDeleteDelayMs, ours.get(TopicConfigs.FILE_DELETE_DELAY_MS));
     assertEquals(kafka.compact, ours.compacts());
     assertEquals(kafka.delete, ours.deletes());
-    assertEquals(kafka.retentionMs, ours.retentionMs());
-    assertEquals(kafka.retentionSize, ours.retentionBytes());
-    assertEquals(kafka.deleteRetentionMs, ours.deleteRetentionMs());
-    assertEquals(kafka.compactionLagMs, ours.minCompactionLagMs());
-    assertEquals(kafka.maxCompactionLagMs, ours.maxCompactionLagMs());
-    assertEquals(kafka.minCleanableRatio, ours.minCleanableDirtyRatio());
-    assertEquals(kafka.maxMessageSize(), ours.maxMessageBytes());
-    assertEquals(kafka.messageTimestampBeforeMaxMs, ours.timestampBeforeMaxMs());
-    assertEquals(kafka.messageTimestampAfterMaxMs, ours.timestampAfterMaxMs());
-    assertEquals(kafka.minInSyncReplicas, ours.minInsyncReplicas());
-    assertEquals(kafka.uncleanLeaderElectionEnable, ours.uncleanLeaderElectionEnable());
+    assertEquals(kafka.retentionMs, ours.get(TopicConfigs.RETENTION_MS));
+    assertEquals(kafka.retentionSize, ours.get(TopicConfigs.RETENTION_BYTES));
+    assertEquals(kafka.deleteRetentionMs, ours.get(TopicConfigs.DELETE_RETENTION_MS));
+    assertEquals(kafka.compactionLagMs, ours.get(TopicConfigs.MIN_COMPACTION_LAG_MS));
+    assertEquals(kafka.maxCompactionLagMs, ours.get(TopicConfigs.MAX_COMPACTION_LAG_MS));
+    assertEquals(kafka.minCleanableRatio, ours.get(TopicConfigs.MIN_CLEANABLE_DIRTY_RATIO));
+    assertEquals(kafka.maxMessageSize(), ours.get(TopicConfigs.MAX_MESSAGE_BYTES));
+    assertEquals(
+        kafka.messageTimestampBeforeMaxMs, ours.get(TopicConfigs.MESSAGE_TIMESTAMP_BEFORE_MAX_MS));
+    assertEquals(
+        kafka.messageTimestampAfterMaxMs, ours.get(TopicConfigs.MESSAGE_TIMESTAMP_AFTER_MAX_MS));
+    assertEquals(kafka.minInSyncReplicas, ours.get(TopicConfigs.MIN_INSYNC_REPLICAS));
+    assertEquals(
+        kafka.uncleanLeaderElectionEnable, ours.get(TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE));
     assertEquals(
         kafka.messageTimestampType.name.equals("CreateTime")
             ? TimestampType.CREATE_TIME
             : TimestampType.LOG_APPEND_TIME,
-        ours.timestampType());
+        ours.get(TopicConfigs.MESSAGE_TIMESTAMP_TYPE));
   }
 
   @Test
@@ -107,20 +112,28 @@ class TopicConfigTest {
   @Test
   void overridesThatAreNotAllowedCountAsNotSet() {
     TopicConfig config = topic("retention.ms", "soon");
-    assertEquals(TopicConfig.DEFAULTS, config);
-    assertEquals(TopicConfig.DEFAULTS, topic("unknown", "x"));
+    assertEquals(values(TopicConfig.DEFAULTS), values(config));
+    assertEquals(values(TopicConfig.DEFAULTS), values(topic("unknown", "x")));
+  }
+
+  private static List<?> values(TopicConfig config) {
+    return TopicConfigs.KEYS.keys().stream().map(config::find).toList();
   }
 
   @Test
   void durabilityIsThatOfTheBrokerUnlessTheTopicHasItsOwn() {
-    BrokerConfig careful = BrokerConfig.of(Map.of(GofkaKeys.DURABILITY, "fsync"));
-    assertEquals(Durability.OS, TopicConfig.DEFAULTS.durability());
-    assertEquals(Durability.FSYNC, TopicConfig.of(careful, Map.of()).durability());
+    BrokerConfig careful = BrokerConfig.of(Map.of(GOFKA_DURABILITY.name(), "fsync"));
+    assertEquals(Durability.OS, TopicConfig.DEFAULTS.get(TopicConfigs.GOFKA_DURABILITY));
     assertEquals(
-        Durability.OS, TopicConfig.of(careful, Map.of(GofkaKeys.DURABILITY, "os")).durability());
+        Durability.FSYNC, TopicConfig.of(careful, Map.of()).get(TopicConfigs.GOFKA_DURABILITY));
+    assertEquals(
+        Durability.OS,
+        TopicConfig.of(careful, Map.of(GOFKA_DURABILITY.name(), "os"))
+            .get(TopicConfigs.GOFKA_DURABILITY));
     assertEquals(
         1,
-        TopicConfigs.validate(Map.of(GofkaKeys.DURABILITY, "later"), BrokerConfig.DEFAULTS).size());
+        TopicConfigs.validate(Map.of(GOFKA_DURABILITY.name(), "later"), BrokerConfig.DEFAULTS)
+            .size());
   }
 
   private static TopicConfig topic(String name, String value) {

@@ -1,5 +1,7 @@
 package io.gofka.system.docker;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
+import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -50,8 +52,9 @@ class ContainerFilesTest {
       if (!config.server().isBroker()) {
         continue;
       }
-      Map<String, Listener> open = byName(config.kafka().listeners());
-      Map<String, Listener> advertised = byName(config.kafka().advertisedListeners().orElseThrow());
+      Map<String, Listener> open = byName(config.kafka().get(LISTENERS));
+      Map<String, Listener> advertised =
+          byName(config.kafka().find(ADVERTISED_LISTENERS).orElseThrow());
       assertEquals(open.keySet(), advertised.keySet());
       advertised.forEach(
           (name, told) -> {

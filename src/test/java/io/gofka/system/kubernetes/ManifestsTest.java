@@ -1,5 +1,6 @@
 package io.gofka.system.kubernetes;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.ADVERTISED_LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -165,7 +166,7 @@ class ManifestsTest {
   }
 
   private static Listener advertised(Pod pod, String name) {
-    return config(pod).kafka().advertisedListeners().orElseThrow().stream()
+    return config(pod).kafka().find(ADVERTISED_LISTENERS).orElseThrow().stream()
         .filter(listener -> listener.name().equals(name))
         .findFirst()
         .orElseThrow();

@@ -25,6 +25,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.quota.QuotaKind;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
@@ -217,7 +218,7 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
    */
   private boolean storesZstd(TopicImage topic, ClusterImage image) {
     Map<String, String> overrides = image.overrides(ConfigResource.topic(topic.name()));
-    return TopicConfig.of(broker.config().get(), overrides).compressionType()
+    return TopicConfig.of(broker.config().get(), overrides).get(TopicConfigs.COMPRESSION_TYPE)
         == TopicConfig.CompressionType.ZSTD;
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.broker.api.data;
 
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_PARTITION_VERIFICATION_ENABLE;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.LeaderHints;
@@ -154,7 +156,8 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
         context.apiVersion() >= FIRST_VERSION_THAT_ADDS_PARTITIONS
             ? Optional.of(Mode.ADD)
             : Optional.of(Mode.VERIFY)
-                .filter(mode -> broker.config().get().transactionPartitionVerificationEnable());
+                .filter(
+                    mode -> broker.config().get().get(TRANSACTION_PARTITION_VERIFICATION_ENABLE));
     return Optional.of(new Transaction(request.transactionalId(), verification));
   }
 

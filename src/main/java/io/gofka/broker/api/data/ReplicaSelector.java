@@ -1,5 +1,7 @@
 package io.gofka.broker.api.data;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.REPLICA_SELECTOR_CLASS;
+
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -40,7 +42,7 @@ public enum ReplicaSelector {
 
   public static ReplicaSelector of(BrokerConfig config) {
     return config
-        .replicaSelectorClass()
+        .find(REPLICA_SELECTOR_CLASS)
         .filter(BrokerConfig.RACK_AWARE_REPLICA_SELECTOR::equals)
         .map(rackAware -> RACK_AWARE)
         .orElse(LEADER);

@@ -1,5 +1,7 @@
 package io.gofka.broker.api.group;
 
+import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_PARTITION_VERIFICATION_ENABLE;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.PartitionLookup;
@@ -132,7 +134,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
     if (version >= FIRST_THAT_ADDS) {
       return Optional.of(Mode.ADD);
     }
-    return broker.config().get().transactionPartitionVerificationEnable()
+    return broker.config().get().get(TRANSACTION_PARTITION_VERIFICATION_ENABLE)
         ? Optional.of(Mode.VERIFY)
         : Optional.empty();
   }

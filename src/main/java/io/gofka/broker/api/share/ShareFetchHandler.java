@@ -1,5 +1,7 @@
 package io.gofka.broker.api.share;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.CurrentLeaders;
@@ -136,7 +138,8 @@ public final class ShareFetchHandler implements ApiHandler<ShareFetchRequest> {
           "with IsRenewAck, MaxRecords, MaxBytes, MinBytes and MaxWaitMs must be 0");
     }
     int quotaBytes = broker.quotas().maxFetchBytes(client.principal(), client.clientId());
-    int allowedBytes = Math.max(1, Math.min(broker.config().get().fetchMaxBytes(), quotaBytes));
+    int allowedBytes =
+        Math.max(1, Math.min(broker.config().get().get(FETCH_MAX_BYTES), quotaBytes));
     int maxBytes = Math.min(request.maxBytes(), allowedBytes);
     return new Limits(
         request.maxRecords(),

@@ -1,5 +1,7 @@
 package io.gofka.broker.api.telemetry;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.ClientSoftware;
@@ -52,7 +54,7 @@ public final class GetTelemetrySubscriptionsHandler
         .subscriptionId(requested.subscriptionId())
         .acceptedCompressionTypes(requested.prefixes().isEmpty() ? List.of() : codecs())
         .pushIntervalMs(requested.intervalMs())
-        .telemetryMaxBytes(broker.config().get().telemetryMaxBytes())
+        .telemetryMaxBytes(broker.config().get().get(TELEMETRY_MAX_BYTES))
         .deltaTemporality(false)
         .requestedMetrics(requested.prefixes());
   }

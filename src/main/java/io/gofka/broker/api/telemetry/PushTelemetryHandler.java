@@ -1,5 +1,7 @@
 package io.gofka.broker.api.telemetry;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.ClientSoftware;
@@ -46,7 +48,7 @@ public final class PushTelemetryHandler implements ApiHandler<PushTelemetryReque
    * One byte above the limit is enough to refuse them.
    */
   private ByteBuffer copy(ByteBuf metrics) {
-    long mostBytes = broker.config().get().telemetryMaxBytes() + 1L;
+    long mostBytes = broker.config().get().get(TELEMETRY_MAX_BYTES) + 1L;
     int bytes = (int) Math.min(metrics.readableBytes(), mostBytes);
     return ByteBuffer.wrap(ByteBufUtil.getBytes(metrics, metrics.readerIndex(), bytes));
   }

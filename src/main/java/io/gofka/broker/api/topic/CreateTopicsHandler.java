@@ -1,5 +1,7 @@
 package io.gofka.broker.api.topic;
 
+import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
@@ -92,7 +94,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
       return topic.assignments().size();
     }
     return topic.numPartitions() == -1
-        ? broker.config().get().numPartitions()
+        ? broker.config().get().get(NUM_PARTITIONS)
         : topic.numPartitions();
   }
 

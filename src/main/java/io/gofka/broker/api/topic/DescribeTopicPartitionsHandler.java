@@ -1,5 +1,7 @@
 package io.gofka.broker.api.topic;
 
+import static io.gofka.platform.config.BrokerNetworkKeys.MAX_REQUEST_PARTITION_SIZE_LIMIT;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
@@ -58,7 +60,8 @@ public final class DescribeTopicPartitionsHandler
     ClusterImage image = broker.image().get();
     int limit =
         Math.min(
-            request.responsePartitionLimit(), broker.config().get().maxRequestPartitionSizeLimit());
+            request.responsePartitionLimit(),
+            broker.config().get().get(MAX_REQUEST_PARTITION_SIZE_LIMIT));
     DescribeTopicPartitionsResponse response = new DescribeTopicPartitionsResponse();
     int left = Math.max(1, limit);
     List<DescribeTopicPartitionsResponseTopic> refused = new ArrayList<>();

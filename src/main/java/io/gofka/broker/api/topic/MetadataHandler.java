@@ -1,5 +1,7 @@
 package io.gofka.broker.api.topic;
 
+import static io.gofka.platform.config.BrokerClusterKeys.AUTO_CREATE_TOPICS_ENABLE;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
@@ -94,7 +96,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
     Map<String, ErrorCode> errors = new HashMap<>();
     List<CreatableTopic> missing = new ArrayList<>();
     boolean create =
-        request.allowAutoTopicCreation() && broker.config().get().autoCreateTopicsEnable();
+        request.allowAutoTopicCreation() && broker.config().get().get(AUTO_CREATE_TOPICS_ENABLE);
     for (String name : names) {
       if (!broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, name)) {
         errors.put(name, ErrorCode.TOPIC_AUTHORIZATION_FAILED);

@@ -1,5 +1,8 @@
 package io.gofka.broker.api.user;
 
+import static io.gofka.platform.config.BrokerSaslKeys.DELEGATION_TOKEN_EXPIRY_TIME_MS;
+import static io.gofka.platform.config.BrokerSaslKeys.DELEGATION_TOKEN_MAX_LIFETIME_MS;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
@@ -63,7 +66,8 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
     long nowMs = tokens.clock().timestampMs();
     long lifetimeMs =
         Math.min(
-            TokenAccess.within(request.maxLifetimeMs(), config.delegationTokenMaxLifetimeMs()),
+            TokenAccess.within(
+                request.maxLifetimeMs(), config.get(DELEGATION_TOKEN_MAX_LIFETIME_MS)),
             Long.MAX_VALUE - nowMs);
     DelegationTokenImage token =
         new DelegationTokenImage(
@@ -73,7 +77,7 @@ final class CreateDelegationTokenHandler implements ApiHandler<CreateDelegationT
             requester.toString(),
             renewers,
             nowMs,
-            nowMs + Math.min(lifetimeMs, config.delegationTokenExpiryTimeMs()),
+            nowMs + Math.min(lifetimeMs, config.get(DELEGATION_TOKEN_EXPIRY_TIME_MS)),
             nowMs + lifetimeMs);
     CreateDelegationTokenResponse response =
         new CreateDelegationTokenResponse()

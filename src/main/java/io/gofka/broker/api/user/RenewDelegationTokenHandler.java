@@ -1,5 +1,7 @@
 package io.gofka.broker.api.user;
 
+import static io.gofka.platform.config.BrokerSaslKeys.DELEGATION_TOKEN_EXPIRY_TIME_MS;
+
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
@@ -25,7 +27,7 @@ final class RenewDelegationTokenHandler implements ApiHandler<RenewDelegationTok
 
   @Override
   public Future<Reply> handle(RenewDelegationTokenRequest request, RequestContext context) {
-    long limitMs = broker.config().get().delegationTokenExpiryTimeMs();
+    long limitMs = broker.config().get().get(DELEGATION_TOKEN_EXPIRY_TIME_MS);
     return tokens
         .expireIn(request.hmac(), TokenAccess.within(request.renewPeriodMs(), limitMs), context)
         .map(expiry -> Reply.of(new RenewDelegationTokenResponse().expiryTimestampMs(expiry)));

@@ -1,5 +1,8 @@
 package io.gofka.coordinator.group.consumer;
 
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_CONSUMER_ASSIGNORS;
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
@@ -93,7 +96,12 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
     SortedSet<String> known = matchesOf(regex);
     Optional<TopicPatterns.Found> found =
         patterns.search(
-            regex, known, mayDescribe, image, step.nowMs(), config().regexRefreshIntervalMs());
+            regex,
+            known,
+            mayDescribe,
+            image,
+            step.nowMs(),
+            config().broker().get(GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS));
     if (found.isEmpty() || found.get().topics().equals(known)) {
       return;
     }
@@ -234,7 +242,8 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
             member ->
                 member.profile().assignor().ifPresent(name -> votes.merge(name, 1, Integer::sum)));
     return Collections.max(
-        config().consumerAssignors(), Comparator.comparing(name -> votes.getOrDefault(name, 0)));
+        config().broker().get(GROUP_CONSUMER_ASSIGNORS),
+        Comparator.comparing(name -> votes.getOrDefault(name, 0)));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package io.gofka.coordinator.group.consumer;
 
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_CONSUMER_ASSIGNORS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
@@ -70,7 +72,7 @@ public final class ConsumerGroups {
   }
 
   private void checkAssignor(String groupId, String name) {
-    List<String> offered = table.config(groupId).consumerAssignors();
+    List<String> offered = table.config(groupId).broker().get(GROUP_CONSUMER_ASSIGNORS);
     if (!offered.contains(name)) {
       throw new ApiException(
           ErrorCode.UNSUPPORTED_ASSIGNOR,

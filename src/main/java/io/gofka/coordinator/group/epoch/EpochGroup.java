@@ -1,5 +1,11 @@
 package io.gofka.coordinator.group.epoch;
 
+import static io.gofka.platform.config.BrokerGroupKeys.GOFKA_GROUP_REBALANCE_HEARTBEAT_INTERVAL_MS;
+import static io.gofka.platform.config.GroupConfigs.ASSIGNMENT_INTERVAL_MS;
+import static io.gofka.platform.config.GroupConfigs.HEARTBEAT_INTERVAL_MS;
+import static io.gofka.platform.config.GroupConfigs.SESSION_TIMEOUT_MS;
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_MAX_SIZE;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
@@ -91,7 +97,8 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
   /** Whether a target assignment that is needed may be computed now. */
   protected boolean mayAssign(Step<GroupRecord> step) {
     return assignedMs.isEmpty()
-        || step.nowMs() - assignedMs.getAsLong() >= config().assignmentIntervalMs(records().type());
+        || step.nowMs() - assignedMs.getAsLong()
+            >= config().get(ASSIGNMENT_INTERVAL_MS.get(records().type()));
   }
 
   /**
@@ -111,7 +118,7 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
   }
 
   protected int sessionTimeoutMs(Member<P, U> member) {
-    return config().sessionTimeoutMs(records().type());
+    return config().get(SESSION_TIMEOUT_MS.get(records().type()));
   }
 
   /** A member has been removed. The last thing in its step, so the group may be replaced here. */
@@ -223,7 +230,7 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
   }
 
   private void add(Step<GroupRecord> step, String memberId, P profile) {
-    int maxSize = config().maxSize(records().type());
+    int maxSize = config().broker().get(GROUP_MAX_SIZE.get(records().type()));
     if (size() >= maxSize) {
       throw new ApiException(
           ErrorCode.GROUP_MAX_SIZE_REACHED,
@@ -287,8 +294,8 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
   private int intervalMs(Step<GroupRecord> step, Member<P, U> member) {
     GroupConfig config = config();
     return pace.intervalMs(
-        config.heartbeatIntervalMs(records().type()),
-        config.rebalanceHeartbeatIntervalMs(),
+        config.get(HEARTBEAT_INTERVAL_MS.get(records().type())),
+        config.broker().get(GOFKA_GROUP_REBALANCE_HEARTBEAT_INTERVAL_MS),
         size(),
         isWaiting(member),
         step.nowMs());
@@ -468,7 +475,7 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
 
   @Override
   public long patienceMs(GroupTimer timer) {
-    long intervalMs = config().heartbeatIntervalMs(records().type());
+    long intervalMs = config().get(HEARTBEAT_INTERVAL_MS.get(records().type()));
     return timer instanceof MemberTimer
         ? intervalMs + Math.max(LEAST_MARGIN_MS, intervalMs / 2)
         : 0;

@@ -1,5 +1,7 @@
 package io.gofka.coordinator.group.migration;
 
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_CONSUMER_MIGRATION_POLICY;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.PartitionId;
@@ -53,7 +55,7 @@ final class ClassicMembers {
 
   /** Answered with {@link JoinGroupResult}. */
   void join(Step<GroupRecord> step, ConsumerGroup group, long requestId, JoinGroup join) {
-    if (group.config().migrationPolicy() == MigrationPolicy.DISABLED) {
+    if (group.config().broker().get(GROUP_CONSUMER_MIGRATION_POLICY) == MigrationPolicy.DISABLED) {
       throw new ApiException(
           ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
           "group "

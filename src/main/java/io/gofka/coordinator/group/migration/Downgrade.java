@@ -1,5 +1,7 @@
 package io.gofka.coordinator.group.migration;
 
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_CONSUMER_MIGRATION_POLICY;
+
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.consumer.ConsumerGroup;
 import io.gofka.coordinator.group.consumer.ConsumerProfile;
@@ -59,7 +61,7 @@ final class Downgrade {
     int epoch = first(group).epoch();
     return group.members().all().stream()
             .allMatch(member -> member.profile().classic().isPresent() && member.epoch() == epoch)
-        && group.config().migrationPolicy().allowsDowngrade();
+        && group.config().broker().get(GROUP_CONSUMER_MIGRATION_POLICY).allowsDowngrade();
   }
 
   private static Optional<String> commonProtocol(ConsumerGroup group) {

@@ -1,5 +1,8 @@
 package io.gofka.coordinator.group.migration;
 
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_CONSUMER_MIGRATION_POLICY;
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_MAX_SIZE;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
@@ -75,13 +78,13 @@ final class Upgrade {
 
   private void checkAllowed(ClassicGroup classic) {
     GroupConfig config = table.config(classic.groupId());
-    if (!config.migrationPolicy().allowsUpgrade()) {
+    if (!config.broker().get(GROUP_CONSUMER_MIGRATION_POLICY).allowsUpgrade()) {
       throw obstacle("group.consumer.migration.policy doesn't allow it");
     }
     if (!classic.protocolType().equals(Optional.of(ClassicFormat.PROTOCOL_TYPE))) {
       throw obstacle("its members are not consumers");
     }
-    if (classic.size() > config.maxSize(GroupType.CONSUMER)) {
+    if (classic.size() > config.broker().get(GROUP_MAX_SIZE.get(GroupType.CONSUMER))) {
       throw obstacle("it has more members than group.consumer.max.size allows");
     }
   }

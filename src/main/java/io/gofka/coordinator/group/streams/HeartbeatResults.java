@@ -1,5 +1,7 @@
 package io.gofka.coordinator.group.streams;
 
+import static io.gofka.platform.config.GroupConfigs.HEARTBEAT_INTERVAL_MS;
+
 import io.gofka.common.GroupType;
 import io.gofka.coordinator.group.epoch.EpochRecord;
 import io.gofka.coordinator.group.epoch.Member;
@@ -92,7 +94,7 @@ final class HeartbeatResults {
   private int intervalMs(MemberHeartbeat.Answer<Task> answer) {
     Optional<Status.Code> problem = group.resolved().problem().map(Status::code);
     return problem.equals(Optional.of(Status.Code.MISSING_SOURCE_TOPICS))
-        ? group.config().heartbeatIntervalMs(GroupType.STREAMS)
+        ? group.config().get(HEARTBEAT_INTERVAL_MS.get(GroupType.STREAMS))
         : answer.heartbeatIntervalMs();
   }
 

@@ -1,5 +1,8 @@
 package io.gofka.coordinator.group.streams;
 
+import static io.gofka.platform.config.GroupConfigs.STREAMS_INITIAL_REBALANCE_DELAY_MS;
+import static io.gofka.platform.config.GroupConfigs.STREAMS_NUM_STANDBY_REPLICAS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.GroupType;
@@ -85,7 +88,8 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     boolean first = isEmpty();
     Member<StreamsProfile, Task> member = admit(step, beat, request::profile);
     if (first) {
-      firstAssignmentMs = OptionalLong.of(step.nowMs() + config().initialRebalanceDelayMs());
+      firstAssignmentMs =
+          OptionalLong.of(step.nowMs() + config().get(STREAMS_INITIAL_REBALANCE_DELAY_MS));
     }
     if (topology.isEmpty()) {
       write(step, List.of(new TopologyRecord(groupId(), request.topology())));
@@ -139,7 +143,7 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
 
   @Override
   protected Map<String, Set<Task>> assign(ClusterImage image) {
-    numStandbys = OptionalInt.of(config().numStandbyReplicas());
+    numStandbys = OptionalInt.of(config().get(STREAMS_NUM_STANDBY_REPLICAS));
     List<TaskAssignor.Member> all =
         members().all().stream().map(StreamsGroup::forAssignor).toList();
     Map<String, Set<Task>> targets = new HashMap<>();
@@ -165,12 +169,13 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
 
   @Override
   protected long inputHash(ClusterImage image) {
-    return TopicInputs.mix(topology().topicsHash(image), config().numStandbyReplicas());
+    return TopicInputs.mix(
+        topology().topicsHash(image), config().get(STREAMS_NUM_STANDBY_REPLICAS));
   }
 
   @Override
   protected Cause inputCause() {
-    int now = config().numStandbyReplicas();
+    int now = config().get(STREAMS_NUM_STANDBY_REPLICAS);
     return numStandbys.orElse(now) == now
         ? super.inputCause()
         : Cause.of(Cause.Kind.SETTINGS_CHANGED, "streams.num.standby.replicas is " + now);

@@ -1,6 +1,18 @@
 package io.gofka.coordinator.group.table;
 
+import static io.gofka.platform.config.BrokerGroupKeys.GROUP_INITIAL_REBALANCE_DELAY_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.GROUP_MAX_SESSION_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.GROUP_MAX_SIZE;
+import static io.gofka.platform.config.BrokerGroupKeys.GROUP_MIN_SESSION_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_COMMIT_TIMEOUT_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_LOAD_BUFFER_SIZE;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_RETENTION_CHECK_INTERVAL_MS;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_RETENTION_MINUTES;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_COMPRESSION_CODEC;
+import static io.gofka.platform.config.BrokerGroupKeys.OFFSET_METADATA_MAX_BYTES;
+
 import io.gofka.platform.config.BrokerConfig;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Settings of the group coordinator; times in ms.
@@ -37,16 +49,16 @@ public record GroupSettings(
 
   public static GroupSettings of(BrokerConfig config) {
     return new GroupSettings(
-        config.offsetsRetentionMs(),
-        config.offsetsRetentionCheckIntervalMs(),
-        config.offsetsCommitTimeoutMs(),
-        config.offsetsLoadBufferSize(),
-        config.offsetsTopicCompressionCodec(),
-        config.offsetMetadataMaxBytes(),
-        config.groupInitialRebalanceDelayMs(),
-        config.groupMinSessionTimeoutMs(),
-        config.groupMaxSessionTimeoutMs(),
-        config.groupMaxSize(),
+        TimeUnit.MINUTES.toMillis(config.get(OFFSETS_RETENTION_MINUTES)),
+        config.get(OFFSETS_RETENTION_CHECK_INTERVAL_MS),
+        config.get(OFFSETS_COMMIT_TIMEOUT_MS),
+        config.get(OFFSETS_LOAD_BUFFER_SIZE),
+        config.get(OFFSETS_TOPIC_COMPRESSION_CODEC),
+        config.get(OFFSET_METADATA_MAX_BYTES),
+        config.get(GROUP_INITIAL_REBALANCE_DELAY_MS),
+        config.get(GROUP_MIN_SESSION_TIMEOUT_MS),
+        config.get(GROUP_MAX_SESSION_TIMEOUT_MS),
+        config.get(GROUP_MAX_SIZE),
         config);
   }
 }

@@ -1,13 +1,16 @@
 package io.gofka.coordinator.share.deadletter;
 
+import static io.gofka.platform.config.ModernGroupKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX;
+import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.DeadLetterKeys;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 
 /**
  * Which topics may get dead letters. The broker writes them without a client's permissions, so both
@@ -20,12 +23,12 @@ final class DeadLetterTopics {
    * @throws ApiException INVALID_TOPIC_EXCEPTION when the name isn't allowed
    */
   static void checkName(String topic, BrokerConfig broker) {
-    String prefix = broker.errorsDeadletterqueueTopicNamePrefix();
+    String prefix = broker.get(ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX);
     if (!topic.startsWith(prefix)) {
       throw new ApiException(
           ErrorCode.INVALID_TOPIC_EXCEPTION,
           "the name %s doesn't begin with '%s', the broker's %s; choose another topic"
-              .formatted(topic, prefix, DeadLetterKeys.TOPIC_PREFIX));
+              .formatted(topic, prefix, ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX.name()));
     }
   }
 
@@ -42,12 +45,12 @@ final class DeadLetterTopics {
                     new ApiException(
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "topic %s doesn't exist; create it with %s=true"
-                            .formatted(topic, DeadLetterKeys.TOPIC_ENABLE)));
-    if (!config(topic, image, broker).errorsDeadletterqueueGroupEnable()) {
+                            .formatted(topic, ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name())));
+    if (!config(topic, image, broker).get(TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE)) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION,
           "topic %s doesn't allow dead letters; set its %s to true"
-              .formatted(topic, DeadLetterKeys.TOPIC_ENABLE));
+              .formatted(topic, ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name()));
     }
     return found;
   }

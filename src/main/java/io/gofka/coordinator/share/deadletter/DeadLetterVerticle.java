@@ -1,5 +1,7 @@
 package io.gofka.coordinator.share.deadletter;
 
+import static io.gofka.platform.config.ModernGroupKeys.ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
@@ -121,7 +123,8 @@ public final class DeadLetterVerticle extends VerticleBase {
   /** The image after the topic was created, if it is missing and the broker may do that. */
   private Future<ClusterImage> withTopic(String topic, ClusterImage image) {
     BrokerConfig config = configs.broker(image);
-    if (image.topic(topic).isPresent() || !config.errorsDeadletterqueueAutoCreateTopicsEnable()) {
+    if (image.topic(topic).isPresent()
+        || !config.get(ERRORS_DEADLETTERQUEUE_AUTO_CREATE_TOPICS_ENABLE)) {
       return Future.succeededFuture(image);
     }
     DeadLetterTopics.checkName(topic, config);

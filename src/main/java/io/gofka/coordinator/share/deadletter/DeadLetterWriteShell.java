@@ -19,6 +19,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.BrokerBus;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -64,7 +65,8 @@ final class DeadLetterWriteShell {
       throw new ApiException(
           ErrorCode.LEADER_NOT_AVAILABLE, topic.partition(index) + " has no leader");
     }
-    int maxBytes = DeadLetterTopics.config(topic.name(), image, config).maxMessageBytes();
+    int maxBytes =
+        DeadLetterTopics.config(topic.name(), image, config).get(TopicConfigs.MAX_MESSAGE_BYTES);
     Function<ByteBuf, Future<Void>> send =
         bytes -> send(new AppendDeadLetters(target.leader(), topic.partition(index), bytes));
     return build(request, Math.min(maxBytes, MAX_BATCH_BYTES))

@@ -1,5 +1,14 @@
 package io.gofka.coordinator.share.partition;
 
+import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE;
+import static io.gofka.platform.config.GroupConfigs.ERRORS_DEADLETTERQUEUE_TOPIC_NAME;
+import static io.gofka.platform.config.GroupConfigs.SHARE_AUTO_OFFSET_RESET;
+import static io.gofka.platform.config.GroupConfigs.SHARE_DELIVERY_COUNT_LIMIT;
+import static io.gofka.platform.config.GroupConfigs.SHARE_ISOLATION_LEVEL;
+import static io.gofka.platform.config.GroupConfigs.SHARE_PARTITION_MAX_RECORD_LOCKS;
+import static io.gofka.platform.config.GroupConfigs.SHARE_RECORD_LOCK_DURATION_MS;
+import static io.gofka.platform.config.GroupConfigs.SHARE_RENEW_ACKNOWLEDGE_ENABLE;
+
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.platform.config.GroupConfig;
@@ -9,7 +18,8 @@ import java.util.Optional;
 /**
  * The settings of a group that its share partitions follow, read once for each change.
  *
- * @param autoOffsetReset as {@link GroupConfig#autoOffsetReset}
+ * @param autoOffsetReset {@code earliest}, {@code latest}, or {@code by_duration:} and an ISO 8601
+ *     duration
  * @param deadLetterTopic empty when records that are given up are just archived
  * @param copiesDeadLetters whether a dead letter has the key, value and headers of its record
  */
@@ -25,14 +35,16 @@ record ShareRules(
 
   static ShareRules of(GroupConfig config) {
     return new ShareRules(
-        config.deliveryCountLimit(),
-        config.recordLockDurationMs(),
-        config.partitionMaxRecordLocks(),
-        config.renewAcknowledgeEnable(),
-        config.readsCommitted() ? IsolationLevel.READ_COMMITTED : IsolationLevel.READ_UNCOMMITTED,
-        config.autoOffsetReset(),
-        config.deadLetterTopic(),
-        config.copiesDeadLetters());
+        config.get(SHARE_DELIVERY_COUNT_LIMIT),
+        config.get(SHARE_RECORD_LOCK_DURATION_MS),
+        config.get(SHARE_PARTITION_MAX_RECORD_LOCKS),
+        config.get(SHARE_RENEW_ACKNOWLEDGE_ENABLE),
+        config.get(SHARE_ISOLATION_LEVEL).equals("read_committed")
+            ? IsolationLevel.READ_COMMITTED
+            : IsolationLevel.READ_UNCOMMITTED,
+        config.get(SHARE_AUTO_OFFSET_RESET),
+        config.find(ERRORS_DEADLETTERQUEUE_TOPIC_NAME).filter(name -> !name.isEmpty()),
+        config.get(ERRORS_DEADLETTERQUEUE_COPY_RECORD_ENABLE));
   }
 
   /**

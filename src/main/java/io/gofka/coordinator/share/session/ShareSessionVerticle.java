@@ -1,5 +1,7 @@
 package io.gofka.coordinator.share.session;
 
+import static io.gofka.platform.config.ModernGroupKeys.GROUP_SHARE_MAX_SHARE_SESSIONS;
+
 import io.gofka.common.HeapShare;
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.share.ShareAddresses;
@@ -23,7 +25,7 @@ public final class ShareSessionVerticle extends VerticleBase {
     this.shards = shards;
     this.sessions =
         new ShareSessions(
-            config.maxShareSessions(),
+            config.get(GROUP_SHARE_MAX_SHARE_SESSIONS),
             HeapShare.SHARE_SESSIONS.count(HeapShare.HEAP_BYTES, ShareSessions.PARTITION_BYTES));
   }
 

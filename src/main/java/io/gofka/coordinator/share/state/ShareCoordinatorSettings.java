@@ -1,5 +1,9 @@
 package io.gofka.coordinator.share.state;
 
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS;
+
 import io.gofka.platform.config.BrokerConfig;
 
 /**
@@ -13,8 +17,8 @@ record ShareCoordinatorSettings(
     int updatesPerSnapshot, int coldSnapshotIntervalMs, int pruneIntervalMs) {
   static ShareCoordinatorSettings of(BrokerConfig config) {
     return new ShareCoordinatorSettings(
-        config.shareCoordinatorSnapshotUpdateRecordsPerSnapshot(),
-        config.shareCoordinatorColdPartitionSnapshotIntervalMs(),
-        config.shareCoordinatorStateTopicPruneIntervalMs());
+        config.get(SHARE_COORDINATOR_SNAPSHOT_UPDATE_RECORDS_PER_SNAPSHOT),
+        config.get(SHARE_COORDINATOR_COLD_PARTITION_SNAPSHOT_INTERVAL_MS),
+        config.get(SHARE_COORDINATOR_STATE_TOPIC_PRUNE_INTERVAL_MS));
   }
 }

@@ -1,5 +1,9 @@
 package io.gofka.coordinator.share.state;
 
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_LOAD_BUFFER_SIZE;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC;
+import static io.gofka.platform.config.ModernGroupKeys.SHARE_COORDINATOR_WRITE_TIMEOUT_MS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -33,9 +37,9 @@ public final class ShareCoordinatorVerticle
         shards,
         new CoordinatorSettings(
             TopicImage.SHARE_GROUP_STATE,
-            config.shareCoordinatorWriteTimeoutMs(),
-            config.shareCoordinatorLoadBufferSize(),
-            Codec.ofId(config.shareCoordinatorStateTopicCompressionCodec()).orElseThrow()),
+            config.get(SHARE_COORDINATOR_WRITE_TIMEOUT_MS),
+            config.get(SHARE_COORDINATOR_LOAD_BUFFER_SIZE),
+            Codec.ofId(config.get(SHARE_COORDINATOR_STATE_TOPIC_COMPRESSION_CODEC)).orElseThrow()),
         new ShareRecordCodec(),
         clock);
     this.shards = shards;

@@ -17,6 +17,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.Future;
@@ -150,7 +151,7 @@ final class RecordCommands {
     int required =
         standards
             .topic(cluster.image().overrides(ConfigResource.topic(topic.name())))
-            .minInsyncReplicas();
+            .get(TopicConfigs.MIN_INSYNC_REPLICAS);
     int inSync = partition.isr().size();
     if (inSync < required) {
       throw new Refused(

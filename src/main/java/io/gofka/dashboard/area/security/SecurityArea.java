@@ -1,5 +1,7 @@
 package io.gofka.dashboard.area.security;
 
+import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
+
 import io.gofka.client.admin.Acl;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.Failures;
@@ -150,7 +152,7 @@ public final class SecurityArea implements Area {
             Rules.constant(ResourceType.values(), asked, "kind"),
             wanted.name());
     JsonObject answer = new JsonObject().put("allowed", allowed);
-    if (context.logins().rule().config().superUsers().contains(principal)) {
+    if (context.logins().rule().config().get(SUPER_USERS).contains(principal)) {
       return answer.put("super", true);
     }
     Rules.of(context.cluster().image())

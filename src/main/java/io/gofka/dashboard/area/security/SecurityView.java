@@ -1,5 +1,8 @@
 package io.gofka.dashboard.area.security;
 
+import static io.gofka.platform.config.BrokerAclKeys.ALLOW_EVERYONE_IF_NO_ACL_FOUND;
+import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
+
 import io.gofka.client.admin.Acl;
 import io.gofka.common.Principal;
 import io.gofka.common.Scram;
@@ -47,7 +50,9 @@ final class SecurityView implements View {
   public JsonObject show() {
     ClusterImage image = cluster.image();
     Set<String> superUsers =
-        rule.config().superUsers().stream().map(Principal::toString).collect(Collectors.toSet());
+        rule.config().get(SUPER_USERS).stream()
+            .map(Principal::toString)
+            .collect(Collectors.toSet());
     SortedMap<String, List<Acl>> byUser = new TreeMap<>();
     Stream.concat(superUsers.stream(), rule.passwordUsers().map(name -> "User:" + name))
         .forEach(user -> byUser.put(user, new ArrayList<>()));
@@ -56,7 +61,7 @@ final class SecurityView implements View {
     JsonObject state =
         new JsonObject()
             .put("authorizer", rule.hasAuthorizer())
-            .put("openWithoutAcls", rule.config().allowEveryoneIfNoAclFound())
+            .put("openWithoutAcls", rule.config().get(ALLOW_EVERYONE_IF_NO_ACL_FOUND))
             .put("openListeners", new JsonArray(rule.openListeners()))
             .put("mayChange", caller.mayOnCluster(Operation.ALTER))
             .put("userCount", byUser.size() - (byUser.containsKey(Rules.EVERYBODY) ? 1 : 0))

@@ -28,7 +28,7 @@ public final class Standards {
   private static final Set<String> INHERITED =
       TopicConfigs.KEYS.keys().stream()
           .flatMap(key -> key.inherited().stream())
-          .map(ConfigKey.Inherited::brokerKey)
+          .map(ConfigKey.Inherited::name)
           .collect(Collectors.toSet());
 
   private final Cluster cluster;

@@ -104,7 +104,7 @@ final class TopicSettings {
   }
 
   /** All values that are allowed, when there are few. */
-  private static List<String> choices(ConfigKey key) {
+  private static List<String> choices(ConfigKey<?> key) {
     if (key.type() == ConfigType.BOOLEAN) {
       return List.of("false", "true");
     }
@@ -146,7 +146,7 @@ final class TopicSettings {
         .map(done -> new JsonObject().put("changed", changed.size() + reset.size()));
   }
 
-  private static void refuse(String undone, ConfigKey key, String value) {
+  private static void refuse(String undone, ConfigKey<?> key, String value) {
     throw new Refused(
         undone + " " + key.name() + " must be " + key.allowed() + ", not “" + value + "”.");
   }

@@ -10,6 +10,7 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.vertx.core.json.JsonArray;
@@ -80,9 +81,9 @@ final class TopicView implements View {
         .put("readers", use.readers(caller));
     if (caller.may(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name)) {
       state
-          .put("keptMs", config.deletes() ? config.retentionMs() : -1)
+          .put("keptMs", config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1)
           .put("byKey", config.compacts())
-          .put("minInSync", config.minInsyncReplicas());
+          .put("minInSync", config.get(TopicConfigs.MIN_INSYNC_REPLICAS));
     }
     if (sums.known() > 0) {
       state

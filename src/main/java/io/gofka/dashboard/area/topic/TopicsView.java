@@ -8,6 +8,7 @@ import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.vertx.core.json.JsonArray;
@@ -124,7 +125,7 @@ final class TopicsView implements View {
             .put("readers", index.readers().shown(topic.name(), caller));
     if (caller.may(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, topic.name())) {
       shown
-          .put("keptMs", config.deletes() ? config.retentionMs() : -1)
+          .put("keptMs", config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1)
           .put("byKey", config.compacts());
     }
     if (row.known() > 0) {

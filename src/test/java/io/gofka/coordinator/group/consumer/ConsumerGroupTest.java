@@ -3,6 +3,7 @@ package io.gofka.coordinator.group.consumer;
 import static io.gofka.coordinator.group.CoordinatorDriver.GROUP;
 import static io.gofka.coordinator.group.consumer.DrivenConsumer.describe;
 import static io.gofka.coordinator.group.consumer.DrivenConsumer.settle;
+import static io.gofka.platform.config.BrokerGroupKeys.GOFKA_GROUP_REBALANCE_HEARTBEAT_INTERVAL_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,7 +17,6 @@ import io.gofka.coordinator.group.CoordinatorDriver;
 import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.group.message.CommitInTransaction;
 import io.gofka.coordinator.group.message.FetchOffsets;
-import io.gofka.platform.config.GofkaKeys;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -220,7 +220,8 @@ class ConsumerGroupTest {
 
   @Test
   void shortIntervalCanBeSwitchedOff() {
-    var plain = new CoordinatorDriver(Map.of(GofkaKeys.REBALANCE_HEARTBEAT_INTERVAL, "0"));
+    var plain =
+        new CoordinatorDriver(Map.of(GOFKA_GROUP_REBALANCE_HEARTBEAT_INTERVAL_MS.name(), "0"));
     assertEquals(5_000, new DrivenConsumer(plain, "a", "t").follow().intervalMs);
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.coordinator.share.deadletter;
 
+import static io.gofka.platform.config.ModernGroupKeys.ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX;
+import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ApiException;
@@ -9,7 +11,6 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.DeadLetterKeys;
 import io.gofka.platform.config.GroupConfigs;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class DeadLetterTopicsTest {
-  private static final Map<String, String> ENABLED = Map.of(DeadLetterKeys.TOPIC_ENABLE, "true");
+  private static final Map<String, String> ENABLED =
+      Map.of(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), "true");
 
   @Test
   void topicNeedsBothThePrefixAndItsOwnSetting() {
@@ -39,7 +41,8 @@ class DeadLetterTopicsTest {
     "'', __consumer_offsets, 1"
   })
   void groupCanOnlyNameATopicThatTheBrokerAllows(String prefix, String topic, int errors) {
-    BrokerConfig broker = BrokerConfig.of(Map.of(DeadLetterKeys.TOPIC_PREFIX, prefix));
+    BrokerConfig broker =
+        BrokerConfig.of(Map.of(ERRORS_DEADLETTERQUEUE_TOPIC_NAME_PREFIX.name(), prefix));
     assertEquals(
         errors,
         GroupConfigs.validate(Map.of("errors.deadletterqueue.topic.name", topic), broker).size());

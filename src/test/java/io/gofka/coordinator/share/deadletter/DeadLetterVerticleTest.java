@@ -1,5 +1,6 @@
 package io.gofka.coordinator.share.deadletter;
 
+import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -20,7 +21,6 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.ToBroker;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.DeadLetterKeys;
 import io.gofka.platform.security.tls.LogLines;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.Unpooled;
@@ -128,7 +128,7 @@ class DeadLetterVerticleTest {
     List<PartitionImage> partitions =
         Stream.of(1, 2).map(id -> new PartitionImage(List.of(id), List.of(id), id, 0, 0)).toList();
     var topic = new TopicImage(new UUID(2, 2), TOPIC, partitions);
-    image = Images.with(image, topic, Map.of(DeadLetterKeys.TOPIC_ENABLE, enabled));
+    image = Images.with(image, topic, Map.of(ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name(), enabled));
   }
 
   private Future<List<AppendResult>> appendHere(AppendRecords request) {

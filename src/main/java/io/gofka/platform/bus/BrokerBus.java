@@ -1,5 +1,6 @@
 package io.gofka.platform.bus;
 
+import java.util.function.Function;
 import io.vertx.core.Future;
 
 /** Sends requests to any broker of the cluster, whether that is this broker or another. */
@@ -14,8 +15,17 @@ public final class BrokerBus {
 
   /** Like {@link Bus#request}. For another broker, see {@link Address#elsewhere}. */
   public <Q, R> Future<R> request(int brokerId, Address<Q, R> address, Q message) {
+    return request(brokerId, address, message, asked -> bus.request(address, asked));
+  }
+
+  /**
+   * The same for the owner of {@code address}, which needs no bus to ask itself.
+   *
+   * @param here answers when {@code brokerId} is this broker
+   */
+  public <Q, R> Future<R> request(int brokerId, Address<Q, R> address, Q message, Function<Q, Future<R>> here) {
     return brokerId == ownBrokerId
-        ? bus.request(address, message)
+        ? here.apply(message)
         : bus.request(address.elsewhere(), new ToBroker<>(brokerId, message));
   }
 }

@@ -31,39 +31,4 @@ public record RpcSettings(
   public RpcSettings {
     controllers = List.copyOf(controllers);
   }
-
-  /** Without protection and without a visualizer. */
-  public RpcSettings(
-      HostPort bind,
-      List<HostPort> controllers,
-      boolean followsMetadata,
-      long initialBackoffMs,
-      int maxReconnectionRetries) {
-    this(
-        bind,
-        controllers,
-        followsMetadata,
-        initialBackoffMs,
-        maxReconnectionRetries,
-        Optional.empty());
-  }
-
-  /** Without protection. */
-  public RpcSettings(
-      HostPort bind,
-      List<HostPort> controllers,
-      boolean followsMetadata,
-      long initialBackoffMs,
-      int maxReconnectionRetries,
-      Optional<HostPort> visualizer) {
-    this(
-        bind,
-        controllers,
-        followsMetadata,
-        initialBackoffMs,
-        maxReconnectionRetries,
-        visualizer,
-        ClusterSecret.NONE,
-        Optional.empty());
-  }
 }

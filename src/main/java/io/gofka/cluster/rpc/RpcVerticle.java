@@ -58,11 +58,6 @@ public final class RpcVerticle extends VerticleBase {
   private Optional<VisualizerLink> visualizer = Optional.empty();
   private Optional<ReplicaServer> replicas = Optional.empty();
 
-  /** For a node that isn't a broker, or is the only one. */
-  public RpcVerticle(Bus bus, RpcSettings settings) {
-    this(bus, settings, Optional.empty());
-  }
-
   /**
    * @param shards the log shards of this broker; empty when the node isn't a broker
    */

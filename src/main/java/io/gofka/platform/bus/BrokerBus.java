@@ -1,7 +1,7 @@
 package io.gofka.platform.bus;
 
-import java.util.function.Function;
 import io.vertx.core.Future;
+import java.util.function.Function;
 
 /** Sends requests to any broker of the cluster, whether that is this broker or another. */
 public final class BrokerBus {
@@ -23,7 +23,8 @@ public final class BrokerBus {
    *
    * @param here answers when {@code brokerId} is this broker
    */
-  public <Q, R> Future<R> request(int brokerId, Address<Q, R> address, Q message, Function<Q, Future<R>> here) {
+  public <Q, R> Future<R> request(
+      int brokerId, Address<Q, R> address, Q message, Function<Q, Future<R>> here) {
     return brokerId == ownBrokerId
         ? here.apply(message)
         : bus.request(address.elsewhere(), new ToBroker<>(brokerId, message));

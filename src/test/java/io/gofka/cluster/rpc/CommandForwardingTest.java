@@ -195,8 +195,7 @@ class CommandForwardingTest {
           heartbeat -> Future.succeededFuture(new BrokerHeartbeat.Reply(true, false, false)));
       Detour way = behindDetour(controller);
       controller.sees(1, controller);
-      RpcSettings settings =
-          new RpcSettings(new HostPort("127.0.0.1", 0), List.of(way.address()), true, 20, 3);
+      RpcSettings settings = TalkingNode.following(List.of(way.address()));
       try (TalkingNode broker =
           new TalkingNode(
               "broker",

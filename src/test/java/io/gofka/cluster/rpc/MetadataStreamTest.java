@@ -36,7 +36,7 @@ class MetadataStreamTest {
     return new TalkingNode(
         "broker",
         "one",
-        new RpcSettings(new HostPort("127.0.0.1", 0), addresses, true, 20, 3),
+        TalkingNode.following(addresses),
         node ->
             node.serve(
                 CommandAddresses.METADATA_FEED,

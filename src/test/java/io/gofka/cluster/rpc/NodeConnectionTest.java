@@ -9,7 +9,6 @@ import io.gofka.cluster.rpc.proto.CommandReply;
 import io.gofka.cluster.rpc.proto.ForwardedCommand;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.HostPort;
 import io.gofka.common.Principal;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandAddresses;
@@ -19,7 +18,6 @@ import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.BlockingQueue;
@@ -32,8 +30,7 @@ import org.junit.jupiter.api.Test;
 
 /** What is known of a request when its connection breaks. */
 class NodeConnectionTest {
-  private static final RpcSettings SETTINGS =
-      new RpcSettings(new HostPort("127.0.0.1", 0), List.of(), false, 50, 3);
+  private static final RpcSettings SETTINGS = TalkingNode.SETTINGS;
 
   private static final ForwardedCommand COMMAND =
       ForwardedCommand.newBuilder()

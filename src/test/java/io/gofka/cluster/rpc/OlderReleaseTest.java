@@ -66,11 +66,7 @@ class OlderReleaseTest {
     server =
         old.call(() -> old.vertx.createHttpServer().requestHandler(grpc).listen(0, "127.0.0.1"));
     looking = new TalkingNode("looking", "one");
-    links =
-        new ReportLinks(
-            looking.vertx,
-            looking.bus,
-            new RpcSettings(new HostPort("127.0.0.1", 0), List.of(), false, 50, 3));
+    links = new ReportLinks(looking.vertx, looking.bus, TalkingNode.SETTINGS);
   }
 
   @AfterEach

@@ -1,6 +1,7 @@
 package io.gofka.cluster.rpc;
 
 import io.gofka.cluster.rpc.replica.ReplicaShards;
+import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.metadata.raft.NodeStatus;
@@ -38,6 +39,9 @@ import java.util.function.Supplier;
 
 /** A node of which nothing is there but its way to talk to others. */
 public final class TalkingNode implements AutoCloseable {
+  /** For a node that follows nobody's metadata. */
+  public static final RpcSettings SETTINGS = settings(List.of(), false, 50);
+
   public static final long DEADLINE_MS = 20_000;
 
   public final Vertx vertx;
@@ -54,7 +58,7 @@ public final class TalkingNode implements AutoCloseable {
   private volatile HostPort address;
 
   public TalkingNode(String nodeId, String clusterId) {
-    this(nodeId, clusterId, new RpcSettings(new HostPort("127.0.0.1", 0), List.of(), false, 50, 3));
+    this(nodeId, clusterId, SETTINGS);
   }
 
   TalkingNode(String nodeId, String clusterId, RpcSettings settings) {
@@ -147,6 +151,24 @@ public final class TalkingNode implements AutoCloseable {
 
   <T> void listen(Announcement<T> what, Consumer<T> listener) {
     call(() -> bus.listen(what, listener));
+  }
+
+  /** For a node that follows the metadata of these controllers. */
+  public static RpcSettings following(List<HostPort> controllers) {
+    return settings(controllers, true, 20);
+  }
+
+  private static RpcSettings settings(
+      List<HostPort> controllers, boolean followsMetadata, long initialBackoffMs) {
+    return new RpcSettings(
+        new HostPort("127.0.0.1", 0),
+        controllers,
+        followsMetadata,
+        initialBackoffMs,
+        3,
+        Optional.empty(),
+        ClusterSecret.NONE,
+        Optional.empty());
   }
 
   /** Does something on this node's loop. */

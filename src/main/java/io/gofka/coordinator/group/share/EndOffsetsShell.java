@@ -70,7 +70,8 @@ public final class EndOffsetsShell {
     if (leader == PartitionImage.NO_LEADER) {
       return Future.failedFuture(new ApiException(ErrorCode.LEADER_NOT_AVAILABLE, "no leader"));
     }
-    return brokers.request(leader, GroupAddresses.END_OFFSETS_HERE, new FindEndOffsets(partitions), this::findHere);
+    return brokers.request(
+        leader, GroupAddresses.END_OFFSETS_HERE, new FindEndOffsets(partitions), this::findHere);
   }
 
   private Future<List<EndOffset>> askShard(int shard, List<PartitionId> partitions) {

@@ -143,7 +143,8 @@ final class DeadLetterWriteShell {
   }
 
   private Future<Void> send(AppendDeadLetters append) {
-    return brokers.request(append.brokerId(), ShareAddresses.DEAD_LETTERS_APPEND, append, this::append);
+    return brokers.request(
+        append.brokerId(), ShareAddresses.DEAD_LETTERS_APPEND, append, this::append);
   }
 
   /** As a client's records, so that the topic's limits, compression and timestamps apply. */

@@ -6,10 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cluster.rpc.Forms;
-import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.TalkingNode;
 import io.gofka.cluster.rpc.proto.HelloRequest;
-import io.gofka.common.HostPort;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.raft.CommittedEntries;
 import io.gofka.metadata.raft.Hello;
@@ -177,7 +175,7 @@ class HostileInputTest {
     return new TalkingNode(
         name,
         "one",
-        new RpcSettings(new HostPort("127.0.0.1", 0), List.of(node.address()), true, 20, 3),
+        TalkingNode.following(List.of(node.address())),
         self ->
             self.serve(
                 CommandAddresses.METADATA_FEED,

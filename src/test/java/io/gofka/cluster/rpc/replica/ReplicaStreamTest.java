@@ -21,7 +21,6 @@ import io.gofka.cluster.rpc.metadata.Leaders;
 import io.gofka.cluster.rpc.proto.ReplicaHello;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.HostPort;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FollowerMessage.Follow;
 import io.gofka.log.replica.FromFollower;
@@ -355,7 +354,7 @@ class ReplicaStreamTest {
   }
 
   private Future<NodeConnection> dial() {
-    RpcSettings settings = new RpcSettings(new HostPort("127.0.0.1", 0), List.of(), false, 50, 3);
+    RpcSettings settings = TalkingNode.SETTINGS;
     Greetings greetings = new Greetings(follower.node.bus, new Leaders(true));
     return new NodeDialer(follower.node.vertx, settings, greetings, new SplittableRandom(1))
         .dial(leader.node.address(), "");

@@ -3,7 +3,6 @@ package io.gofka.cluster.rpc.report;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.TalkingNode;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -11,7 +10,6 @@ import io.gofka.common.HostPort;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
-import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -48,11 +46,7 @@ class ReportLinksTest {
                 : Future.failedFuture(
                     new ApiException(ErrorCode.INVALID_REQUEST, "Nothing was done.")));
     looking = new TalkingNode("looking", "one");
-    links =
-        new ReportLinks(
-            looking.vertx,
-            looking.bus,
-            new RpcSettings(new HostPort("127.0.0.1", 0), List.of(), false, 50, 3));
+    links = new ReportLinks(looking.vertx, looking.bus, TalkingNode.SETTINGS);
     connect();
   }
 

@@ -181,7 +181,7 @@ public final class ClusterShell implements Cluster {
 
   /** What only another node knows; and what happened before this one's start. */
   private void hearEvents(String nodeId, Report report) {
-    ReportedEvents events = report.section(EventSource.SECTION);
+    ReportedEvents events = report.find(EventSource.SECTION).orElseGet(EventSource.SECTION::empty);
     memory.hear(nodeId, events);
     long since = events.since().orElse(Long.MAX_VALUE);
     if (since < memory.sinceMs() - SECOND_MS && !askingForEvents) {

@@ -34,14 +34,14 @@ public record NodeState(
     return lost.filter(ReportLinks.OLD_RELEASE::equals).isPresent();
   }
 
-  /** Empty when the node has not sent the section. */
+  /** A section of the report; empty when the node has not sent it, or when it can't be read. */
   public <T> Optional<T> find(Section<T> section) {
-    return report.has(section) ? Optional.of(report.section(section)) : Optional.empty();
+    return report.find(section);
   }
 
-  /** See {@link Report#section}. */
+  /** As {@link #find}, but with the defaults of all fields instead of nothing. */
   public <T> T section(Section<T> section) {
-    return report.section(section);
+    return find(section).orElseGet(section::empty);
   }
 
   /** A section of the report, empty when the node hasn't sent it. */

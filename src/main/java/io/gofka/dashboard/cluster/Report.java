@@ -4,6 +4,7 @@ import io.gofka.dashboard.cluster.Section.Mapped;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * One report of a node. A section is read when somebody asks for it, and again only when it has
@@ -48,18 +49,15 @@ public final class Report {
     return json;
   }
 
-  /** Whether the node has sent this section. */
-  public boolean has(Section<?> section) {
-    return json.containsKey(section.name());
-  }
-
-  /** With the defaults of all fields if the node has not sent it, or it can't be read. */
+  /** Empty when the node has not sent the section, or when it can't be read. */
   @SuppressWarnings("unchecked") // A section reads its own type.
-  public <T> T section(Section<T> section) {
+  <T> Optional<T> find(Section<T> section) {
     JsonObject sent = json.getJsonObject(section.name());
-    Map<String, Object> fields = sent == null ? Map.of() : sent.getMap();
-    Object content = section.read(fields, latest.getOrDefault(section, Mapped.NONE));
-    latest.put(section, new Mapped(content, fields));
-    return (T) content;
+    if (sent == null) {
+      return Optional.empty();
+    }
+    Mapped content = section.read(sent.getMap(), latest.getOrDefault(section, Mapped.NONE));
+    latest.put(section, content);
+    return Optional.ofNullable((T) content.value());
   }
 }

@@ -72,14 +72,20 @@ public abstract class Section<T> {
     return same ? before.json() : json;
   }
 
-  /** The content of what a node has sent; that of an empty section if it can't be read. */
-  final Object read(Map<String, Object> json, Mapped before) {
+  /** The content of what a node has sent; without a value if it can't be read. */
+  final Mapped read(Map<String, Object> json, Mapped before) {
     try {
-      return read(json, type, before);
+      return json == before.json() ? before : new Mapped(read(json, type, before), json);
     } catch (IllegalArgumentException unreadable) {
       LOG.debug("The section {} can't be read", name, unreadable);
-      return read(Map.of(), type, Mapped.NONE);
+      return new Mapped(null, json);
     }
+  }
+
+  /** The content in which everything is missing. */
+  @SuppressWarnings("unchecked") // The type is that of T.
+  final T empty() {
+    return (T) read(Map.of(), type, Mapped.NONE);
   }
 
   private Object read(Object json, JavaType type, Mapped before) {

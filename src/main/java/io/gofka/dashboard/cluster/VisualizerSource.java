@@ -6,6 +6,7 @@ import io.gofka.platform.bus.Bus;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -14,7 +15,7 @@ import java.util.stream.Stream;
  * their address. So all nodes hear of a visualizer that only one of them is connected to.
  */
 final class VisualizerSource implements ReportSource<Map<String, String>> {
-  private static final Section<Map<String, String>> SECTION = new Section<>("visualizers") {};
+  static final Section<Map<String, String>> SECTION = new Section<>("visualizers") {};
 
   private final Bus bus;
 
@@ -46,11 +47,21 @@ final class VisualizerSource implements ReportSource<Map<String, String>> {
   /** All visualizers in the reports of several nodes. */
   static Map<String, HostPort> in(Stream<Report> reports) {
     Map<String, HostPort> known = new TreeMap<>();
-    reports.forEach(
-        report ->
-            report
-                .section(SECTION)
-                .forEach((nodeId, address) -> known.put(nodeId, HostPort.parse(address))));
+    reports
+        .flatMap(report -> report.find(SECTION).stream())
+        .flatMap(section -> section.entrySet().stream())
+        .forEach(
+            entry ->
+                parse(entry.getValue()).ifPresent(address -> known.put(entry.getKey(), address)));
     return known;
+  }
+
+  /** An address that can't be read must not hide the other nodes. */
+  private static Optional<HostPort> parse(String address) {
+    try {
+      return Optional.of(HostPort.parse(address));
+    } catch (IllegalArgumentException unreadable) {
+      return Optional.empty();
+    }
   }
 }

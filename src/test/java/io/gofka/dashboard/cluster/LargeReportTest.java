@@ -104,14 +104,14 @@ class LargeReportTest {
           writer.next(followed.known(), own.current(nowMs).json(), nowMs).orElseThrow();
       Buffer sent = next.sections().toBuffer();
       followed.onReport(next.number(), next.whole(), new JsonObject(sent), nowMs, nowMs);
-      assertEquals(tick, followed.report().section(LOGS).get("topic-1").get(9).end());
-      assertEquals(tick, followed.report().section(LAGS).get("group-1").lag());
+      assertEquals(tick, followed.report().find(LOGS).orElseThrow().get("topic-1").get(9).end());
+      assertEquals(tick, followed.report().find(LAGS).orElseThrow().get("group-1").lag());
       if (tick >= TICKS) { // The first ones compile the code.
         spentNs += threads.getCurrentThreadCpuTime() - begunNs;
         bytes += sent.length();
       }
     }
-    assertEquals(TOPICS, followed.report().section(LOGS).size());
+    assertEquals(TOPICS, followed.report().find(LOGS).orElseThrow().size());
     long meanMs = TimeUnit.NANOSECONDS.toMillis(spentNs / TICKS);
     assertTrue(meanMs < MOST_MS, meanMs + " ms of processor time for each report");
     assertTrue(bytes / TICKS < MOST_CHANGE_BYTES, bytes / TICKS + " bytes for each report");

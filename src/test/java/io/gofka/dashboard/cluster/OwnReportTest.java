@@ -73,12 +73,12 @@ class OwnReportTest {
     report.read(NOTHING, 0);
     fast.next = Future.failedFuture("no answer");
     report.read(NOTHING, 250);
-    assertTrue(report.current(250).has(fast.section));
+    assertTrue(report.current(250).find(fast.section).isPresent());
     report.read(NOTHING, 2_500);
-    assertFalse(report.current(2_500).has(fast.section));
+    assertFalse(report.current(2_500).find(fast.section).isPresent());
     fast.next = null;
     report.read(NOTHING, 2_750);
-    assertTrue(report.current(2_750).has(slow.section));
+    assertTrue(report.current(2_750).find(slow.section).isPresent());
   }
 
   @Test

@@ -17,6 +17,6 @@ record FirstReports(long openedMs) {
     return cluster.nowMs() > openedMs + PATIENCE_MS
         || cluster.nodes().values().stream()
             .filter(node -> node.roles().contains(Role.BROKER))
-            .allMatch(node -> node.heardAtMs() > 0 && node.report().has(ReportedGroup.SECTION));
+            .allMatch(node -> node.heardAtMs() > 0 && node.find(ReportedGroup.SECTION).isPresent());
   }
 }

@@ -54,7 +54,7 @@ public final class ClientConnection extends ConnectionOptions {
    */
   public int administer(AdminTask task) {
     return run(
-        client(),
+        checked(client()::checkProperties),
         Map.of(
             "socket.connection.setup.timeout.ms",
             CONNECT_TIMEOUT_MS,
@@ -83,11 +83,13 @@ public final class ClientConnection extends ConnectionOptions {
   private ClientBuilder client() {
     String bootstrap =
         addresses().stream().map(HostPort::toString).collect(Collectors.joining(","));
-    return new ClientBuilder(bootstrap).security(security());
+    ClientBuilder client = new ClientBuilder(bootstrap).security(security());
+    client.properties(clientProperties());
+    return client;
   }
 
   private int run(ClientBuilder client, Map<String, ?> properties, Task task) {
-    try (Gofka kafka = client.properties(clientProperties()).properties(properties).connect()) {
+    try (Gofka kafka = client.properties(properties).connect()) {
       return task.run(kafka);
     } catch (ParameterException mistake) {
       throw mistake;

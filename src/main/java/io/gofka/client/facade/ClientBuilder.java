@@ -83,6 +83,18 @@ public final class ClientBuilder implements Gofka.Builder {
         .anyMatch(property -> property.name().equals(name));
   }
 
+  /**
+   * Checks the properties given so far, for a caller that is about to replace some.
+   *
+   * @throws IllegalArgumentException when one is wrong
+   */
+  public ClientBuilder checkProperties() {
+    GivenProperties given = new GivenProperties(properties, security);
+    var unused = ClientProperties.read(given);
+    given.refuseMistakes();
+    return this;
+  }
+
   @Override
   public Gofka connect() {
     GivenProperties given = new GivenProperties(properties, security);

@@ -29,6 +29,8 @@ import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -387,6 +390,13 @@ class ClusterCommandTest {
   void controllerGetsAsMuchTimeToJoinAsTheUserWaits() {
     assertEquals(0, run("cluster", "add-controller", "4", "--timeout", "3600"), err::toString);
     assertEquals(3_600_000, ((AddRaftVoterRequest) last().request()).timeoutMs());
+  }
+
+  @Test
+  void wrongPropertyIsAMistakeAlsoIfTheTimeoutReplacesIt(@TempDir Path folder) throws Exception {
+    Path file = Files.writeString(folder.resolve("client.properties"), "request.timeout.ms=x");
+    assertEquals(2, run("cluster", "--command-config", file.toString()));
+    assertTrue(err.toString().contains("request.timeout.ms must be a whole"), err::toString);
   }
 
   @Test

@@ -18,6 +18,7 @@ import io.gofka.metadata.raft.shell.RaftShell;
 import io.gofka.metadata.raft.storage.RaftStorage;
 import io.gofka.metadata.raft.storage.ReplicaIdentity;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.ServerSettings;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -100,11 +101,11 @@ final class NodeController {
   private ControllerSettings settings() {
     return new ControllerSettings(
         Optional.of(node.incarnationId()),
-        config.kraft().timeoutMs(),
-        config.kraft().gracePeriodMs(),
+        config.get(NodeKeys.KRAFT_TIMEOUT),
+        config.get(NodeKeys.GRACE_PERIOD),
         config.kafka().get(METADATA_LOG_MAX_RECORD_BYTES_BETWEEN_SNAPSHOTS),
         config.kafka().get(METADATA_LOG_MAX_SNAPSHOT_INTERVAL_MS),
-        config.server().newClusterId());
+        config.find(NodeKeys.CLUSTER_ID));
   }
 
   private ReplicatedLog replicatedLog(ReplicaIdentity identity) {

@@ -6,6 +6,7 @@ import io.gofka.log.message.LogDirs;
 import io.gofka.metadata.raft.LogDamagedException;
 import io.gofka.metadata.raft.shell.FileMetadataDirectory;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.directory.FileCleanStop;
 import io.gofka.node.directory.FileDataDirectory;
@@ -78,7 +79,7 @@ final class NodeDirectories implements AutoCloseable {
           metadata,
           logs,
           whyNotToForm,
-          config.chaos().enabled() ? Optional.of(new DiskFaults()) : Optional.empty());
+          config.get(NodeKeys.CHAOS_ENABLED) ? Optional.of(new DiskFaults()) : Optional.empty());
     } catch (StartException refused) {
       data.close();
       throw refused;

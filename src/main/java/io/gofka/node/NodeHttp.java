@@ -15,6 +15,7 @@ import io.gofka.dashboard.login.LoginRule;
 import io.gofka.log.message.LogShards;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.node.listener.BindFailure;
 import io.gofka.node.metrics.HttpSettings;
 import io.gofka.node.metrics.InitialSync;
@@ -85,7 +86,7 @@ final class NodeHttp {
    * use stops the start; if not, the next free port is used.
    */
   Future<Void> open() {
-    return http.protection().tls() && !http.ports().isEmpty()
+    return config.get(NodeKeys.HTTP_TLS) && !http.ports().isEmpty()
         ? vertx
             .executeBlocking(this::loadTls)
             .compose(
@@ -148,7 +149,7 @@ final class NodeHttp {
                           .getSslOptions());
                   return options;
                 }));
-    if (http.protection().metricsLogin()) {
+    if (config.get(NodeKeys.HTTP_METRICS_LOGIN)) {
       server.requireLogin((request, answer) -> dashboard.requireLogin(request, answer));
     }
     return stages
@@ -176,7 +177,7 @@ final class NodeHttp {
             shards,
             settings(),
             security(),
-            () -> new ChaosExtension(config.chaos().enabled(), processes));
+            () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
         .compose(
@@ -188,11 +189,12 @@ final class NodeHttp {
 
   private Future<Optional<URI>> serve(Server server, Optional<InitialSync> sync) {
     stages.begin().add(server.deployed); // So it stops first.
-    if (config.visualizer().enabled() || http.protection().metricsLogin()) {
+    if (config.get(NodeKeys.VISUALIZER_ENABLED) || config.get(NodeKeys.HTTP_METRICS_LOGIN)) {
       warnOfRefusedLogins();
     }
     int count = config.server().isBroker() ? shards.count() : 0;
-    Optional<Dashboard> page = Optional.of(dashboard).filter(all -> config.visualizer().enabled());
+    Optional<Dashboard> page =
+        Optional.of(dashboard).filter(all -> config.get(NodeKeys.VISUALIZER_ENABLED));
     return server
         .verticle
         .serve(new MetricsVerticle.Parts(count, sync, page.map(handler -> handler)))
@@ -200,7 +202,9 @@ final class NodeHttp {
   }
 
   private Optional<Boolean> loginSetting() {
-    return http.protection().metricsLogin() ? Optional.of(true) : http.protection().login();
+    return config.get(NodeKeys.HTTP_METRICS_LOGIN)
+        ? Optional.of(true)
+        : config.find(NodeKeys.HTTP_LOGIN);
   }
 
   /** As far as the configuration tells. */
@@ -209,12 +213,14 @@ final class NodeHttp {
   }
 
   private void warnOfRefusedLogins() {
-    HttpEndpoint.Protection protection = http.protection();
-    if (needsLogin() && !http.isLoopback() && !protection.tls() && !protection.behindProxy()) {
+    if (needsLogin()
+        && !http.isLoopback()
+        && !config.get(NodeKeys.HTTP_TLS)
+        && !config.get(NodeKeys.HTTP_BEHIND_PROXY)) {
       LOG.warn(
           "{} a login, which is refused over plain HTTP from other machines. Set http.tls, or"
               + " http.behind_proxy if a proxy does TLS (docs/security.md)",
-          protection.metricsLogin()
+          config.get(NodeKeys.HTTP_METRICS_LOGIN)
               ? "Dashboard, metrics and health checks need"
               : "The dashboard needs");
     }
@@ -227,23 +233,26 @@ final class NodeHttp {
 
   private PageSecurity security() {
     Set<Principal> chaosUsers = new HashSet<>(config.kafka().get(SUPER_USERS));
-    config.chaos().users().forEach(name -> chaosUsers.add(new Principal("User", name)));
+    config
+        .find(NodeKeys.CHAOS_USERS)
+        .orElse(List.of())
+        .forEach(name -> chaosUsers.add(new Principal("User", name)));
     return new PageSecurity(
         config.kafka(),
         config.server().isBroker(),
         loginSetting(),
-        http.protection().behindProxy(),
+        config.get(NodeKeys.HTTP_BEHIND_PROXY),
         chaosUsers,
         authorizer,
         audit);
   }
 
   private DashboardSettings settings() {
-    Set<String> hosts = new HashSet<>(http.hosts());
+    Set<String> hosts = new HashSet<>(config.find(NodeKeys.HTTP_HOSTS).orElse(List.of()));
     hosts.add(http.address());
     hosts.add(config.server().address());
     return new DashboardSettings(
-        config.server().nodeId(), allowsCommands(), config.chaos().enabled(), hosts);
+        config.server().nodeId(), allowsCommands(), config.get(NodeKeys.CHAOS_ENABLED), hosts);
   }
 
   /** As people on this machine can open it. */

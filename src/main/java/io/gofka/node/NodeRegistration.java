@@ -18,6 +18,7 @@ import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -122,8 +123,8 @@ final class NodeRegistration {
         bus,
         command,
         new BrokerLifecycle.Settings(
-            config.broker().heartbeatIntervalMs(),
-            config.kraft().timeoutMs(),
+            config.get(NodeKeys.HEARTBEAT_INTERVAL),
+            config.get(NodeKeys.KRAFT_TIMEOUT),
             REGISTRATION_TIMEOUT_MS,
             SHUTDOWN_TIMEOUT_MS));
   }

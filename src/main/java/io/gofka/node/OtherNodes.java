@@ -13,6 +13,7 @@ import io.gofka.common.HostPort;
 import io.gofka.log.message.LogShards;
 import io.gofka.node.config.DiscoverySettings;
 import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.node.config.ServerSettings;
 import io.gofka.node.listener.BindFailure;
 import io.gofka.platform.bus.Bus;
@@ -147,16 +148,14 @@ final class OtherNodes {
   private RpcSettings settings() {
     ServerSettings server = config.server();
     List<HostPort> controllers =
-        config.broker().controllerAddresses().isEmpty()
-            ? List.copyOf(server.peers().values())
-            : config.broker().controllerAddresses();
+        config.find(NodeKeys.CONTROLLER_ADDRESS).orElse(List.copyOf(server.peers().values()));
     return new RpcSettings(
         server.bindAddress(),
         controllers,
         !server.isController(),
-        server.initialBackoffMs(),
-        server.maxReconnectionRetries(),
-        config.visualizer().address(),
+        config.get(NodeKeys.INITIAL_BACKOFF),
+        config.get(NodeKeys.MAX_RECONNECTION_RETRIES),
+        config.find(NodeKeys.VISUALIZER_ADDRESS),
         server.secret(),
         tls);
   }

@@ -44,7 +44,7 @@ final class ClusterRules {
     if (!values.isWritten(NodeKeys.PEERS)) {
       return;
     }
-    Optional<Map<String, HostPort>> peers = values.value(NodeKeys.PEERS);
+    Optional<Map<String, HostPort>> peers = values.find(NodeKeys.PEERS);
     HostPort self = peers.orElse(Map.of()).get(values.nodeId());
     if (self != null && !values.isController()) {
       add(NodeKeys.PEERS, "a list of controllers; " + values.nodeId() + " (this node) isn't one");
@@ -57,11 +57,11 @@ final class ClusterRules {
   }
 
   private void checkControllerAddress() {
-    Optional<List<HostPort>> controllers = values.value(NodeKeys.CONTROLLER_ADDRESS);
+    Optional<List<HostPort>> controllers = values.find(NodeKeys.CONTROLLER_ADDRESS);
     if (values.isController()) {
       boolean others =
           controllers.filter(all -> !all.equals(List.of(values.address()))).isPresent();
-      if (others && values.value(NodeKeys.PEERS).isEmpty()) {
+      if (others && values.find(NodeKeys.PEERS).isEmpty()) {
         add(
             NodeKeys.CONTROLLER_ADDRESS,
             values.address() + " or not set, because this node is a controller itself");
@@ -69,7 +69,7 @@ final class ClusterRules {
     } else if (!values.isVisualizer()
         && controllers.isEmpty()
         && !values.isSet(NodeKeys.DISCOVERY.name())
-        && values.value(NodeKeys.PEERS).isEmpty()) {
+        && values.find(NodeKeys.PEERS).isEmpty()) {
       add(
           values.isSet(NodeKeys.ROLES.name())
               ? NodeKeys.ROLES.name()
@@ -105,13 +105,10 @@ final class ClusterRules {
   private void checkSameDuration(ConfigKey<Long> key, String kafkaName) {
     Optional<String> kafkaMs = values.kafka(kafkaName);
     boolean both = values.isSet(key.name()) && kafkaMs.isPresent();
-    if (both && Long.parseLong(kafkaMs.get()) != values.value(key).orElseThrow()) {
+    if (both && Long.parseLong(kafkaMs.get()) != values.get(key)) {
       add(
           NodeConfigReader.KAFKA + kafkaName,
-          "the same as "
-              + key.name()
-              + ", which is "
-              + Durations.format(values.value(key).orElseThrow()));
+          "the same as " + key.name() + ", which is " + Durations.format(values.get(key)));
     }
   }
 
@@ -128,8 +125,8 @@ final class ClusterRules {
   }
 
   private void checkHeartbeat() {
-    long heartbeatMs = values.value(NodeKeys.HEARTBEAT_INTERVAL).orElseThrow();
-    long timeoutMs = values.value(NodeKeys.KRAFT_TIMEOUT).orElseThrow();
+    long heartbeatMs = values.get(NodeKeys.HEARTBEAT_INTERVAL);
+    long timeoutMs = values.get(NodeKeys.KRAFT_TIMEOUT);
     if (heartbeatMs >= timeoutMs) {
       boolean heartbeatSet = values.isSet(values.nameUsed(NodeKeys.HEARTBEAT_INTERVAL));
       add(

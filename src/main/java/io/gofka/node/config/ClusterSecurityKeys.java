@@ -92,12 +92,12 @@ final class ClusterSecurityKeys {
             "ssl.key.password", PASSWORD,
             "ssl.truststore.password", PASSWORD);
     Map<String, String> ssl = new HashMap<>();
-    keys.forEach((name, key) -> values.value(key).ifPresent(value -> ssl.put(name, value)));
-    if (!values.value(VERIFY_HOSTS).orElseThrow()) {
+    keys.forEach((name, key) -> values.find(key).ifPresent(value -> ssl.put(name, value)));
+    if (!values.get(VERIFY_HOSTS)) {
       ssl.put("ssl.endpoint.identification.algorithm", "");
     }
     return values
-        .value(KEYSTORE)
+        .find(KEYSTORE)
         .map(
             set ->
                 new TlsSettings(
@@ -121,8 +121,7 @@ final class ClusterSecurityKeys {
           .map(NodePortProtection::secret)
           .orElse(ClusterSecret.NONE);
     }
-    return new ClusterSecret(
-        values.value(SECRET).orElseThrow(), values.value(SECRET_REQUIRED).orElse(true));
+    return new ClusterSecret(values.get(SECRET), values.find(SECRET_REQUIRED).orElse(true));
   }
 
   /** For the log, when the user has protected something else, and the port for nodes is open. */
@@ -153,7 +152,7 @@ final class ClusterSecurityKeys {
   static List<Mistake> check(NodeValues values) {
     List<Mistake> mistakes = new ArrayList<>();
     NodePortProtection.of(values).ifPresent(derived -> mistakes.addAll(derived.check()));
-    if (values.value(SECRET_REQUIRED).orElse(false) && !values.isSet(SECRET.name())) {
+    if (values.find(SECRET_REQUIRED).orElse(false) && !values.isSet(SECRET.name())) {
       mistakes.add(
           Mistake.badValue(
               values.setting(SECRET_REQUIRED.name()), "left out without server.cluster.secret"));

@@ -32,7 +32,7 @@ final class DataPlace {
   /** The setting of the data directory; none when other settings or the default decide. */
   static List<Setting> settings(
       NodeValues values, Supplier<Set<Path>> mounts, List<Mistake> mistakes, List<String> notes) {
-    Optional<List<Path>> volumes = values.value(NodeKeys.VOLUMES);
+    Optional<List<Path>> volumes = values.find(NodeKeys.VOLUMES);
     if (volumes.isEmpty() || values.isSet(values.nameUsed(NodeKeys.DATA_DIR))) {
       return List.of();
     }

@@ -31,7 +31,7 @@ final class DiscoveryRules {
   }
 
   private void checkControllers() {
-    Optional<Map<String, HostPort>> peers = values.value(NodeKeys.PEERS);
+    Optional<Map<String, HostPort>> peers = values.find(NodeKeys.PEERS);
     if (values.isController() && values.controllers() == 0) {
       mistakes.add(
           Mistake.unsupported(
@@ -55,7 +55,7 @@ final class DiscoveryRules {
   }
 
   private void checkPort() {
-    int port = values.value(HazelcastKeys.PORT).orElseThrow();
+    int port = values.get(HazelcastKeys.PORT);
     String listeners = values.kafka("listeners").orElse("PLAINTEXT://:9092");
     if (port == values.address().port() || Listener.portsOf(listeners).contains(port)) {
       add(HazelcastKeys.PORT, "another port than those of server.port and kafka.listeners");
@@ -66,7 +66,7 @@ final class DiscoveryRules {
   private void checkForgotten() {
     List<ConfigKey<?>> needy =
         new ArrayList<>(List.of(HazelcastKeys.MEMBERS, HazelcastKeys.SERVICE));
-    if (values.value(NodeKeys.PEERS).isEmpty()) {
+    if (values.find(NodeKeys.PEERS).isEmpty()) {
       needy.add(NodeKeys.CONTROLLERS);
     }
     needy.stream()

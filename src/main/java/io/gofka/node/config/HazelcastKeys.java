@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import static io.gofka.node.config.NodeKeyForms.ofPort;
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
 import io.gofka.common.HostPort;
@@ -19,11 +20,7 @@ final class HazelcastKeys {
 
   static final ConfigKey<Integer> PORT =
       KEYS.add(
-          ofForm(
-              "hazelcast.port",
-              "5701",
-              "a port, from 1 to 65535",
-              text -> NodeKeyForms.number(text, 1, 65535)),
+          ofPort("hazelcast.port", "5701", 1),
           "Port at which this node answers others that look for it, at the address in"
               + " server.address.");
 

@@ -14,29 +14,11 @@ import java.util.stream.IntStream;
  * @param port as configured, -1 for no HTTP server; empty when it isn't set
  * @param commands as configured; empty when it isn't set
  */
-public record HttpEndpoint(
-    String address,
-    OptionalInt port,
-    Optional<Boolean> commands,
-    List<String> hosts,
-    Protection protection) {
-  /**
-   * The settings {@code http.login}, {@code http.metrics_login}, {@code http.tls} and {@code
-   * http.behind_proxy}.
-   *
-   * @param login empty when it isn't set
-   */
-  public record Protection(
-      Optional<Boolean> login, boolean metricsLogin, boolean tls, boolean behindProxy) {}
-
+public record HttpEndpoint(String address, OptionalInt port, Optional<Boolean> commands) {
   private static final int DEFAULT_PORT = 8080;
 
   /** Number of ports from {@link #DEFAULT_PORT} on that are tried before any free one is taken. */
   private static final int TRIED_PORTS = 20;
-
-  public HttpEndpoint {
-    hosts = List.copyOf(hosts);
-  }
 
   /** The ports to listen at: the first one that is free. Empty for no HTTP server. */
   public List<Integer> ports() {

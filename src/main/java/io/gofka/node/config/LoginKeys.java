@@ -99,7 +99,7 @@ final class LoginKeys {
     BY_KAFKA_NAME.forEach(
         (name, key) -> {
           Optional<String> other = values.kafka(name);
-          if (other.isPresent() && values.isSet(key.name()) && !other.equals(values.value(key))) {
+          if (other.isPresent() && values.isSet(key.name()) && !other.equals(values.find(key))) {
             conflicts.add(
                 Mistake.badValue(
                     values.setting(key.name()), "the same as kafka." + name + "; set only one"));

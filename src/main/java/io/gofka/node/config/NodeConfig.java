@@ -1,11 +1,15 @@
 package io.gofka.node.config;
 
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.ConfigValues;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The configuration of a node. Read and checked once, by {@link NodeConfigReader}.
  *
+ * @param values of the keys in {@link NodeKeys}
  * @param opensNodePort whether the node accepts connections of other nodes: a controller without
  *     peers does only if {@code server.port} or {@code server.address} is set
  * @param kafka settings with Kafka's names, without dynamic ones
@@ -15,20 +19,26 @@ import java.util.List;
  *     environment variables that other programs read, too, and durations without a unit
  */
 public record NodeConfig(
+    ConfigValues values,
     ServerSettings server,
-    KraftSettings kraft,
-    BrokerSettings broker,
     HttpEndpoint http,
-    VisualizerSettings visualizer,
-    ChaosSettings chaos,
     LoginSettings login,
     boolean opensNodePort,
     BrokerConfig kafka,
     List<String> notes,
-    List<String> interpretations) {
+    List<String> interpretations)
+    implements ConfigValues {
 
   public NodeConfig {
     notes = List.copyOf(notes);
     interpretations = List.copyOf(interpretations);
+  }
+
+  @Override
+  public <T> Optional<T> find(ConfigKey<T> key) {
+    if (NodeKeys.find(key.name()).isEmpty()) {
+      throw new IllegalArgumentException(key.name() + " is none of the node's own settings");
+    }
+    return values.find(key);
   }
 }

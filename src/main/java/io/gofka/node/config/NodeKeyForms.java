@@ -32,6 +32,16 @@ final class NodeKeyForms {
     return ofForm(name, defaultText, "true or false", NodeKeyForms::bool);
   }
 
+  static KeyBuilder<Integer> ofNumber(String name, String defaultText, int least, int most) {
+    String allowed = "a whole number from " + least + " to " + most;
+    return ofForm(name, defaultText, allowed, text -> number(text, least, most));
+  }
+
+  static KeyBuilder<Integer> ofPort(String name, String defaultText, int least) {
+    String allowed = "a port, from " + least + " to 65535";
+    return ofForm(name, defaultText, allowed, text -> number(text, least, 65535));
+  }
+
   static KeyBuilder<String> ofHost(String name, String defaultText) {
     return ofForm(name, defaultText, "a host name or an address", NodeKeyForms::host);
   }

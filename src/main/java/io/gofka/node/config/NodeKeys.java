@@ -2,6 +2,8 @@ package io.gofka.node.config;
 
 import static io.gofka.node.config.NodeKeyForms.ofDuration;
 import static io.gofka.node.config.NodeKeyForms.ofHost;
+import static io.gofka.node.config.NodeKeyForms.ofNumber;
+import static io.gofka.node.config.NodeKeyForms.ofPort;
 import static io.gofka.node.config.NodeKeyForms.ofSwitch;
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
@@ -19,7 +21,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** The definitions of the node's own settings: names, defaults, units and meanings. */
+/**
+ * The definitions of the node's own settings: names, defaults, units and meanings. The node reads
+ * the public ones from its {@link NodeConfig}. The others count only together with further
+ * settings, as in {@link ServerSettings}.
+ */
 public final class NodeKeys {
   private static final KeySection SERVER_KEYS = new KeySection("Identity, directories and peers");
   private static final KeySection CLUSTER_KEYS = new KeySection("Controllers and brokers");
@@ -37,11 +43,7 @@ public final class NodeKeys {
 
   static final ConfigKey<Integer> ID =
       SERVER_KEYS.add(
-          ofForm(
-              "server.id",
-              null,
-              "a whole number from 0 to 2147483647",
-              text -> NodeKeyForms.number(text, 0, Integer.MAX_VALUE)),
+          ofNumber("server.id", null, 0, Integer.MAX_VALUE),
           "Number by which Kafka clients know this node (Kafka's node.id). Default: the controllers"
               + " assign a number, which the node keeps; a node without server.node_id is 1.");
 
@@ -92,26 +94,18 @@ public final class NodeKeys {
 
   static final ConfigKey<Integer> PORT =
       SERVER_KEYS.add(
-          ofForm(
-              "server.port",
-              "42069",
-              "a port, from 0 to 65535",
-              text -> NodeKeyForms.number(text, 0, 65535)),
+          ofPort("server.port", "42069", 0),
           "Port for the connections between nodes. A controller without peers opens it only when"
               + " this setting or server.address is set. Kafka clients connect to kafka.listeners"
               + " instead.");
 
-  static final ConfigKey<Integer> MAX_RECONNECTION_RETRIES =
+  public static final ConfigKey<Integer> MAX_RECONNECTION_RETRIES =
       SERVER_KEYS.add(
-          ofForm(
-              "server.max_reconnection_retries",
-              "10",
-              "a whole number from 0 to 2147483647",
-              text -> NodeKeyForms.number(text, 0, Integer.MAX_VALUE)),
+          ofNumber("server.max_reconnection_retries", "10", 0, Integer.MAX_VALUE),
           "Number of failed attempts to connect to another node after which it is reported as"
               + " unreachable. The attempts go on after that.");
 
-  static final ConfigKey<Long> INITIAL_BACKOFF =
+  public static final ConfigKey<Long> INITIAL_BACKOFF =
       SERVER_KEYS.add(
           ofDuration("server.initial_backoff", 250),
           "Pause before the first new attempt to connect to another node. It doubles with each"
@@ -135,7 +129,7 @@ public final class NodeKeys {
               + " quorum once a majority of them is running. Default: this controller is a quorum"
               + " of one. As an environment variable: gofka-1=host:port,gofka-2=host:port.");
 
-  static final ConfigKey<String> CLUSTER_ID =
+  public static final ConfigKey<String> CLUSTER_ID =
       SERVER_KEYS.add(
           ofForm(
               "server.cluster.id",
@@ -155,35 +149,31 @@ public final class NodeKeys {
 
   static final ConfigKey<Integer> CONTROLLERS =
       SERVER_KEYS.add(
-          ofForm(
-              "server.cluster.controllers",
-              null,
-              "a whole number from 1 to 100",
-              text -> NodeKeyForms.number(text, 1, 100)),
+          ofNumber("server.cluster.controllers", null, 1, 100),
           "Number of controllers that a new cluster begins with; the same on each of them. More than"
               + " half of them must have found each other before they form a quorum. Required on"
               + " controllers with server.cluster.discovery, unless server.cluster.peers names"
               + " them.");
 
-  static final ConfigKey<Long> KRAFT_TIMEOUT =
+  public static final ConfigKey<Long> KRAFT_TIMEOUT =
       CLUSTER_KEYS.add(
           ofDuration("kraft.timeout", 5_000),
           "Time without a heartbeat after which a broker is fenced. If nothing answers at the"
               + " broker's address either, three fifths of this time are enough.");
 
-  static final ConfigKey<Long> GRACE_PERIOD =
+  public static final ConfigKey<Long> GRACE_PERIOD =
       CLUSTER_KEYS.add(
           ofDuration("kraft.grace_period", 10_000),
           "Time that a new active controller waits for heartbeats before it fences brokers that it"
               + " hasn't heard from.");
 
-  static final ConfigKey<List<HostPort>> CONTROLLER_ADDRESS =
+  public static final ConfigKey<List<HostPort>> CONTROLLER_ADDRESS =
       CLUSTER_KEYS.add(
           ofForm("broker.controller_address", null, "a list of host:port", NodeKeyForms::addresses),
           "Addresses of one or more controllers, for a broker that is not a controller itself."
               + " Default: server.cluster.peers.");
 
-  static final ConfigKey<Long> HEARTBEAT_INTERVAL =
+  public static final ConfigKey<Long> HEARTBEAT_INTERVAL =
       CLUSTER_KEYS.add(
           ofDuration("broker.heartbeat_interval", 250),
           "Time between two heartbeats that a broker sends to the active controller.");
@@ -232,7 +222,7 @@ public final class NodeKeys {
               + " needs a login, otherwise"
               + " false.");
 
-  static final ConfigKey<List<String>> HTTP_HOSTS =
+  public static final ConfigKey<List<String>> HTTP_HOSTS =
       HTTP_KEYS.add(
           ofForm("http.hosts", null, "a list of host names, without ports", NodeKeyForms::hosts),
           "Names by which browsers may open the dashboard, such as that of a proxy in front of it."
@@ -240,7 +230,7 @@ public final class NodeKeys {
               + " other names are refused, because a foreign page could use them to send"
               + " commands.");
 
-  static final ConfigKey<Boolean> HTTP_LOGIN =
+  public static final ConfigKey<Boolean> HTTP_LOGIN =
       HTTP_KEYS.add(
           ofSwitch("http.login", null),
           "Whether the dashboard and its HTTP API need a login in any case. They always need one when"
@@ -248,43 +238,43 @@ public final class NodeKeys {
               + " Without this setting, the page of a controller or visualizer is closed as long as the"
               + " metadata doesn't say what the brokers demand.");
 
-  static final ConfigKey<Boolean> HTTP_METRICS_LOGIN =
+  public static final ConfigKey<Boolean> HTTP_METRICS_LOGIN =
       HTTP_KEYS.add(
           ofSwitch("http.metrics_login", "false"),
           "Whether /metrics and /health need a login too, by Basic authentication. It implies"
               + " http.login.");
 
-  static final ConfigKey<Boolean> HTTP_TLS =
+  public static final ConfigKey<Boolean> HTTP_TLS =
       HTTP_KEYS.add(
           ofSwitch("http.tls", "false"),
           "Whether the HTTP server speaks HTTPS, with the key and the certificate of"
               + " kafka.ssl.keystore.location. They are read again when the file changes.");
 
-  static final ConfigKey<Boolean> HTTP_BEHIND_PROXY =
+  public static final ConfigKey<Boolean> HTTP_BEHIND_PROXY =
       HTTP_KEYS.add(
           ofSwitch("http.behind_proxy", "false"),
           "Whether logins are taken over plain HTTP from other machines, because a proxy in front of"
               + " the node does TLS. Otherwise they need http.tls, or a loopback address.");
 
-  static final ConfigKey<Boolean> VISUALIZER_ENABLED =
+  public static final ConfigKey<Boolean> VISUALIZER_ENABLED =
       HTTP_KEYS.add(
           ofSwitch("visualizer.enabled", "true"),
           "Whether this node serves the dashboard; if not, its HTTP server has only metrics and"
               + " health checks.");
 
-  static final ConfigKey<HostPort> VISUALIZER_ADDRESS =
+  public static final ConfigKey<HostPort> VISUALIZER_ADDRESS =
       HTTP_KEYS.add(
           ofForm("visualizer.address", null, "host:port", HostPort::parse),
           "Address of a node with the role visualizer (its server.address and server.port), which"
               + " then finds the cluster by this node.");
 
-  static final ConfigKey<Boolean> CHAOS_ENABLED =
+  public static final ConfigKey<Boolean> CHAOS_ENABLED =
       HTTP_KEYS.add(
           ofSwitch("chaos.enabled", "false"),
           "Whether faults can be caused in this node on purpose, from the dashboard or the command"
               + " line, to see how the cluster recovers. Not for production.");
 
-  static final ConfigKey<List<String>> CHAOS_USERS =
+  public static final ConfigKey<List<String>> CHAOS_USERS =
       HTTP_KEYS.add(
           ofForm("chaos.users", null, "a list of user names", NodeKeyForms::users),
           "Who may cause and end faults when the dashboard needs a login, beside kafka.super.users."

@@ -3,8 +3,8 @@ package io.gofka.node.config;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.platform.config.BrokerConfig;
-import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.ConfigValues;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * The valid settings of a node, and the values derived from them and the defaults. Some settings
  * have a name of Gofka and one of Kafka; either may be used.
  */
-final class NodeValues {
+final class NodeValues implements ConfigValues {
   static final String METADATA_LOG_DIR = "metadata.log.dir";
 
   /** Gofka's keys for settings that also have a name in Kafka. */
@@ -107,7 +107,8 @@ final class NodeValues {
   }
 
   /** The configured value, or the default. */
-  <T> Optional<T> value(ConfigKey<T> key) {
+  @Override
+  public <T> Optional<T> find(ConfigKey<T> key) {
     Setting setting = settings.get(nameUsed(key));
     return setting == null
         ? key.defaultText().map(key.parser())
@@ -122,7 +123,7 @@ final class NodeValues {
 
   /** The configured id; 1 for a node that has neither an id nor a name. */
   Optional<Integer> id() {
-    return value(NodeKeys.ID)
+    return find(NodeKeys.ID)
         .or(() -> kafka("node.id").map(Integer::parseInt))
         .or(() -> kafka("broker.id").map(Integer::parseInt))
         .or(
@@ -133,17 +134,17 @@ final class NodeValues {
   }
 
   String nodeId() {
-    return value(NodeKeys.NODE_ID)
+    return find(NodeKeys.NODE_ID)
         .orElseGet(() -> id().map(id -> "gofka-" + id).orElse("visualizer"));
   }
 
   /** The node's roles, configured with Gofka's name or Kafka's. */
   Set<Role> roles() {
     return isSet(NodeKeys.ROLES.name())
-        ? value(NodeKeys.ROLES).orElseThrow()
+        ? get(NodeKeys.ROLES)
         : kafka(KafkaQuorum.ROLES)
             .map(NodeKeys.ROLES.parser())
-            .or(() -> value(NodeKeys.ROLES))
+            .or(() -> find(NodeKeys.ROLES))
             .orElseThrow();
   }
 
@@ -158,30 +159,30 @@ final class NodeValues {
   /** The configured controllers; a controller without this setting is the only one. */
   SortedMap<String, HostPort> peers() {
     return new TreeMap<>(
-        value(NodeKeys.PEERS)
+        find(NodeKeys.PEERS)
             .orElseGet(() -> isController() ? Map.of(nodeId(), address()) : Map.of()));
   }
 
   /** The number of controllers that a new cluster begins with; 0 when nothing says it. */
   int controllers() {
-    return value(NodeKeys.CONTROLLERS).or(() -> value(NodeKeys.PEERS).map(Map::size)).orElse(0);
+    return find(NodeKeys.CONTROLLERS).or(() -> find(NodeKeys.PEERS).map(Map::size)).orElse(0);
   }
 
   private Optional<DiscoverySettings> discovery() {
     if (!isSet(NodeKeys.DISCOVERY.name())) {
       return Optional.empty();
     }
-    int port = value(HazelcastKeys.PORT).orElseThrow();
+    int port = get(HazelcastKeys.PORT);
     return Optional.of(
         new DiscoverySettings(
             controllers(),
             port,
-            value(HazelcastKeys.MEMBERS).orElse(List.of()).stream()
+            find(HazelcastKeys.MEMBERS).orElse(List.of()).stream()
                 .map(each -> each.port() == HazelcastKeys.SAME_PORT ? each.withPort(port) : each)
                 .toList(),
-            value(HazelcastKeys.SERVICE),
-            value(HazelcastKeys.MULTICAST).orElseThrow(),
-            value(HazelcastKeys.GROUP).orElseThrow()));
+            find(HazelcastKeys.SERVICE),
+            get(HazelcastKeys.MULTICAST),
+            get(HazelcastKeys.GROUP)));
   }
 
   boolean isOnlyController() {
@@ -202,7 +203,7 @@ final class NodeValues {
     return setLogDirs()
         .filter(directories -> !isSet(nameUsed(NodeKeys.DATA_DIR)))
         .map(directories -> directories.get(0))
-        .orElseGet(() -> value(NodeKeys.DATA_DIR).orElseThrow());
+        .orElseGet(() -> get(NodeKeys.DATA_DIR));
   }
 
   /** Directories for partitions. */
@@ -224,21 +225,11 @@ final class NodeValues {
   }
 
   HostPort address() {
-    return new HostPort(value(NodeKeys.ADDRESS).orElseThrow(), value(NodeKeys.PORT).orElseThrow());
+    return new HostPort(get(NodeKeys.ADDRESS), get(NodeKeys.PORT));
   }
 
   private OptionalInt httpPort() {
-    return value(NodeKeys.HTTP_PORT).map(OptionalInt::of).orElse(OptionalInt.empty());
-  }
-
-  private long durationMs(ConfigKey<Long> key, String kafkaName) {
-    return value(key)
-        .or(() -> kafka(kafkaName).map(Long::parseLong))
-        .orElseGet(() -> Long.parseLong(defaultText(kafkaName)));
-  }
-
-  private static String defaultText(String kafkaName) {
-    return BrokerConfigs.KEYS.find(kafkaName).flatMap(key -> key.defaultText()).orElseThrow();
+    return find(NodeKeys.HTTP_PORT).map(OptionalInt::of).orElse(OptionalInt.empty());
   }
 
   /** All settings with Kafka's names, including those derived from Gofka's. */
@@ -254,64 +245,35 @@ final class NodeValues {
     id().ifPresent(id -> kafka.put("node.id", Integer.toString(id)));
     id().ifPresent(id -> kafka.put("broker.id", Integer.toString(id)));
     kafka.put("log.dirs", logDirs().stream().map(Path::toString).collect(Collectors.joining(",")));
-    value(NodeKeys.MAX_LAG_TIMEOUT)
-        .ifPresent(ms -> kafka.put("replica.lag.time.max.ms", ms.toString()));
-    value(NodeKeys.JOINING_DURATION)
-        .ifPresent(ms -> kafka.put("group.initial.rebalance.delay.ms", ms.toString()));
-    putIfSet(kafka, "broker.heartbeat.interval.ms", NodeKeys.HEARTBEAT_INTERVAL);
-    putIfSet(kafka, "broker.session.timeout.ms", NodeKeys.KRAFT_TIMEOUT);
+    // Ids and directories are there already; the other aliases are durations.
+    ALIASES.forEach(
+        (name, key) -> {
+          if (name.endsWith(".ms") && isSet(key.name())) {
+            kafka.put(name, get(key).toString());
+          }
+        });
     LoginKeys.BY_KAFKA_NAME.forEach(
-        (name, key) -> value(key).ifPresent(text -> kafka.put(name, text)));
+        (name, key) -> find(key).ifPresent(text -> kafka.put(name, text)));
     return kafka;
-  }
-
-  private void putIfSet(Map<String, String> kafka, String name, ConfigKey<Long> key) {
-    if (isSet(key.name())) {
-      kafka.put(name, value(key).orElseThrow().toString());
-    }
   }
 
   NodeConfig config(BrokerConfig kafka, List<String> notes, List<String> interpretations) {
     return new NodeConfig(
+        this,
         new ServerSettings(
             nodeId(),
             id().map(OptionalInt::of).orElse(OptionalInt.empty()),
             address().host(),
             address().port(),
-            value(NodeKeys.BIND_ADDRESS),
+            find(NodeKeys.BIND_ADDRESS),
             roles(),
             dataDir(),
             logDirs(),
-            value(NodeKeys.MAX_RECONNECTION_RETRIES).orElseThrow(),
-            value(NodeKeys.INITIAL_BACKOFF).orElseThrow(),
             peers(),
-            value(NodeKeys.CLUSTER_ID),
             discovery(),
             ClusterSecurityKeys.secret(this),
             ClusterSecurityKeys.tls(this)),
-        new KraftSettings(
-            value(NodeKeys.KRAFT_TIMEOUT).orElseThrow(),
-            value(NodeKeys.GRACE_PERIOD).orElseThrow()),
-        new BrokerSettings(
-            value(NodeKeys.CONTROLLER_ADDRESS).orElse(List.of()),
-            value(NodeKeys.HEARTBEAT_INTERVAL).orElseThrow(),
-            durationMs(NodeKeys.MAX_LAG_TIMEOUT, "replica.lag.time.max.ms"),
-            durationMs(NodeKeys.JOINING_DURATION, "group.initial.rebalance.delay.ms")),
-        new HttpEndpoint(
-            value(NodeKeys.HTTP_ADDRESS).orElseThrow(),
-            httpPort(),
-            value(NodeKeys.HTTP_COMMANDS),
-            value(NodeKeys.HTTP_HOSTS).orElse(List.of()),
-            new HttpEndpoint.Protection(
-                value(NodeKeys.HTTP_LOGIN),
-                value(NodeKeys.HTTP_METRICS_LOGIN).orElseThrow(),
-                value(NodeKeys.HTTP_TLS).orElseThrow(),
-                value(NodeKeys.HTTP_BEHIND_PROXY).orElseThrow())),
-        new VisualizerSettings(
-            value(NodeKeys.VISUALIZER_ENABLED).orElseThrow(), value(NodeKeys.VISUALIZER_ADDRESS)),
-        new ChaosSettings(
-            value(NodeKeys.CHAOS_ENABLED).orElseThrow(),
-            value(NodeKeys.CHAOS_USERS).orElse(List.of())),
+        new HttpEndpoint(get(NodeKeys.HTTP_ADDRESS), httpPort(), find(NodeKeys.HTTP_COMMANDS)),
         LoginKeys.settings(settings.values()),
         opensNodePort(),
         kafka,

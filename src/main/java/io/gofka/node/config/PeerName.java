@@ -17,7 +17,7 @@ final class PeerName {
 
   /** The setting that replaces {@code server.node_id}, if any. */
   static List<Setting> settings(NodeValues values, List<String> notes) {
-    Map<String, HostPort> peers = values.value(NodeKeys.PEERS).orElse(Map.of());
+    Map<String, HostPort> peers = values.find(NodeKeys.PEERS).orElse(Map.of());
     String own = values.nodeId();
     if (!values.isController()
         || peers.containsKey(own)

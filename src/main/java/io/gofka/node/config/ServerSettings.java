@@ -25,10 +25,9 @@ import java.util.TreeMap;
  * @param dataDir directory for metadata, the node's id and its lock
  * @param logDirs directories for partitions, at least one
  * @param peers the configured controllers, by node id; a controller without peers is the only entry
- * @param newClusterId id for a cluster that this node creates; empty for a random one
  * @param discovery how it finds other nodes; empty when it knows them from {@code peers} and {@link
- *     BrokerSettings#controllerAddresses} only. If {@code peers} names other controllers, these
- *     form the quorum, and discovery only tells their new addresses
+ *     NodeKeys#CONTROLLER_ADDRESS} only. If {@code peers} names other controllers, these form the
+ *     quorum, and discovery only tells their new addresses
  */
 public record ServerSettings(
     String nodeId,
@@ -39,10 +38,7 @@ public record ServerSettings(
     Set<Role> roles,
     Path dataDir,
     List<Path> logDirs,
-    int maxReconnectionRetries,
-    long initialBackoffMs,
     SortedMap<String, HostPort> peers,
-    Optional<String> newClusterId,
     Optional<DiscoverySettings> discovery,
     ClusterSecret secret,
     Optional<TlsSettings> tls) {

@@ -39,6 +39,8 @@ public final class BrokerConfig implements ConfigValues {
   public static final String RACK_AWARE_REPLICA_SELECTOR =
       "org.apache.kafka.common.replica.RackAwareReplicaSelector";
 
+  private static final IdentityHashMap<ConfigKey<?>, Optional<?>> PARSED_DEFAULTS = parseDefaults();
+
   /** All settings have their defaults. */
   public static final BrokerConfig DEFAULTS = of(Map.of());
 
@@ -46,7 +48,7 @@ public final class BrokerConfig implements ConfigValues {
   private final Layer staticLayer;
   private final List<ConfigError> refused;
   private final IdentityHashMap<ConfigKey<?>, Optional<?>> parsed =
-      new IdentityHashMap<>(BrokerConfigs.KEYS.keys().size());
+      new IdentityHashMap<>(PARSED_DEFAULTS);
 
   /**
    * @param refused settings of the layers that were ignored because they are not allowed
@@ -56,8 +58,19 @@ public final class BrokerConfig implements ConfigValues {
     this.staticLayer = layers.get(layers.size() - 1);
     this.refused = List.copyOf(refused);
     for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
-      parsed.put(key, text(key.name()).map(key.parser()));
+      Optional<String> text = setText(key.name());
+      if (text.isPresent()) {
+        parsed.put(key, text.map(key.parser()));
+      }
     }
+  }
+
+  private static IdentityHashMap<ConfigKey<?>, Optional<?>> parseDefaults() {
+    IdentityHashMap<ConfigKey<?>, Optional<?>> defaults = new IdentityHashMap<>();
+    for (ConfigKey<?> key : BrokerConfigs.KEYS.keys()) {
+      defaults.put(key, key.defaultText().map(key.parser()));
+    }
+    return defaults;
   }
 
   /**

@@ -194,10 +194,10 @@ class BitnamiImageTest {
   void clusterIdAndEarlierNamesAreUnderstood() {
     String id = "=bWFkZS11cC1mb3ItdGVzdA\n";
     NodeConfig config = image.read(PLAIN + "KAFKA_KRAFT_CLUSTER_ID" + id + "KAFKA_LOGS_DIRS=/x/y");
-    assertTrue(config.server().newClusterId().isPresent());
+    assertTrue(config.find(NodeKeys.CLUSTER_ID).isPresent());
     assertEquals(
-        image.read(PLAIN + "CLUSTER_ID" + id).server().newClusterId(),
-        config.server().newClusterId());
+        image.read(PLAIN + "CLUSTER_ID" + id).find(NodeKeys.CLUSTER_ID),
+        config.find(NodeKeys.CLUSTER_ID));
     assertEquals(List.of(Path.of("/x/y")), config.server().logDirs());
   }
 

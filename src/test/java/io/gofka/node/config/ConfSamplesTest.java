@@ -60,7 +60,7 @@ class ConfSamplesTest {
   void sampleOfABrokerFindsThatOfAController() {
     NodeConfig controller = read("controller");
     NodeConfig broker = read("broker");
-    assertEquals(List.of(controller.server().hostPort()), broker.broker().controllerAddresses());
+    assertEquals(List.of(controller.server().hostPort()), broker.get(NodeKeys.CONTROLLER_ADDRESS));
     assertEquals(List.of(false, true), roles(controller));
     assertEquals(List.of(true, false), roles(broker));
     assertEquals(

@@ -2,6 +2,7 @@ package io.gofka.node.config;
 
 import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
 import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
+import static io.gofka.platform.config.BrokerGroupKeys.GROUP_INITIAL_REBALANCE_DELAY_MS;
 import static io.gofka.platform.config.BrokerGroupKeys.OFFSETS_TOPIC_REPLICATION_FACTOR;
 import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static java.util.stream.Collectors.joining;
@@ -342,17 +343,16 @@ class KafkaPropertiesTest {
             Map.entry("CLUSTER_ID", "ciWo7IWazngRchmPES6q5A=="));
     NodeConfig config = NodeConfigReader.read(Optional.empty(), environment);
     assertEquals(true, config.server().isAlone());
-    assertEquals(0, config.broker().joiningDurationMs());
+    assertEquals(0, config.kafka().get(GROUP_INITIAL_REBALANCE_DELAY_MS));
     NodeListeners listeners = NodeListeners.of(config.kafka(), config.server().roles());
     assertEquals(
         List.of("PLAINTEXT", "PLAINTEXT_HOST"),
         listeners.brokers().stream().map(Listener::name).toList());
-    assertEquals(Optional.of("ciWo7IWazngRchmPES6q5A=="), config.server().newClusterId());
+    assertEquals(Optional.of("ciWo7IWazngRchmPES6q5A=="), config.find(NodeKeys.CLUSTER_ID));
     assertEquals(
         Optional.empty(),
         NodeConfigReader.read(Optional.empty(), Map.of("CLUSTER_ID", "anybody's"))
-            .server()
-            .newClusterId());
+            .find(NodeKeys.CLUSTER_ID));
   }
 
   @Test

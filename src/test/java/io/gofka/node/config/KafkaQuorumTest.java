@@ -93,7 +93,8 @@ class KafkaQuorumTest {
   void brokerFindsTheControllersAndHasAPortOfItsOwn(String quorum, String own, String controllers) {
     NodeConfig config = read("broker", quorum, "");
     assertEquals(own, config.server().hostPort().toString());
-    assertEquals(controllers, config.broker().controllerAddresses().toString());
+    assertEquals(
+        controllers, config.find(NodeKeys.CONTROLLER_ADDRESS).orElse(List.of()).toString());
   }
 
   @ParameterizedTest
@@ -206,7 +207,7 @@ class KafkaQuorumTest {
   void clusterIdIsKeptToTheLetter(String id) {
     assertEquals(
         Optional.of(id),
-        read("controller", THREE, "server.cluster.id=" + id).server().newClusterId());
+        read("controller", THREE, "server.cluster.id=" + id).find(NodeKeys.CLUSTER_ID));
   }
 
   @ParameterizedTest

@@ -50,11 +50,16 @@ class NodeConfigReaderTest {
     assertEquals(Set.of(Role.BROKER, Role.CONTROLLER), config.server().roles());
     assertEquals(Path.of("./data"), config.server().dataDir());
     assertEquals(42069, config.server().port());
-    assertEquals(250, config.server().initialBackoffMs());
+    assertEquals(250, config.get(NodeKeys.INITIAL_BACKOFF));
     assertEquals(Map.of("gofka-1", new HostPort("localhost", 42069)), config.server().peers());
-    assertEquals(new KraftSettings(5000, 10_000), config.kraft());
-    assertEquals(new BrokerSettings(List.of(), 250, 30_000, 3000), config.broker());
-    assertEquals(new VisualizerSettings(true, Optional.empty()), config.visualizer());
+    assertEquals(5000, config.get(NodeKeys.KRAFT_TIMEOUT));
+    assertEquals(10_000, config.get(NodeKeys.GRACE_PERIOD));
+    assertEquals(Optional.empty(), config.find(NodeKeys.CONTROLLER_ADDRESS));
+    assertEquals(250, config.get(NodeKeys.HEARTBEAT_INTERVAL));
+    assertEquals(30_000, config.kafka().get(REPLICA_LAG_TIME_MAX_MS));
+    assertEquals(3000, config.kafka().get(GROUP_INITIAL_REBALANCE_DELAY_MS));
+    assertTrue(config.get(NodeKeys.VISUALIZER_ENABLED));
+    assertEquals(Optional.empty(), config.find(NodeKeys.VISUALIZER_ADDRESS));
     assertEquals(
         List.of(new Listener("PLAINTEXT", "127.0.0.1", 9092)), config.kafka().get(LISTENERS));
     assertEquals(Optional.empty(), config.kafka().find(ADVERTISED_LISTENERS));
@@ -95,10 +100,14 @@ class NodeConfigReaderTest {
               address: localhost:42169
             """);
     assertEquals("broker-7", config.server().nodeId());
-    assertEquals(3, config.server().maxReconnectionRetries());
-    assertEquals(new KraftSettings(6000, 60_000), config.kraft());
+    assertEquals(3, config.get(NodeKeys.MAX_RECONNECTION_RETRIES));
+    assertEquals(6000, config.get(NodeKeys.KRAFT_TIMEOUT));
+    assertEquals(60_000, config.get(NodeKeys.GRACE_PERIOD));
     HostPort self = new HostPort("node7.example", 42067);
-    assertEquals(new BrokerSettings(List.of(self), 300, 15_000, 750), config.broker());
+    assertEquals(Optional.of(List.of(self)), config.find(NodeKeys.CONTROLLER_ADDRESS));
+    assertEquals(300, config.get(NodeKeys.HEARTBEAT_INTERVAL));
+    assertEquals(15_000, config.kafka().get(REPLICA_LAG_TIME_MAX_MS));
+    assertEquals(750, config.kafka().get(GROUP_INITIAL_REBALANCE_DELAY_MS));
     assertEquals(15_000, config.kafka().get(REPLICA_LAG_TIME_MAX_MS));
     assertEquals(750, config.kafka().get(GROUP_INITIAL_REBALANCE_DELAY_MS));
     assertEquals(
@@ -318,7 +327,7 @@ class NodeConfigReaderTest {
         read("server: {roles: broker}\nbroker.controller_address: [\"a:1\", \"b:2\"]");
     assertEquals(
         List.of(new HostPort("a", 1), new HostPort("b", 2)),
-        byAddress.broker().controllerAddresses());
+        byAddress.get(NodeKeys.CONTROLLER_ADDRESS));
     assertEquals(Map.of(), byAddress.server().peers());
     assertEquals(true, byAddress.opensNodePort());
     NodeConfig byPeers = read("server: {roles: broker, cluster.peers: {a: \"ha:1\"}}");
@@ -509,8 +518,8 @@ class NodeConfigReaderTest {
               broker.heartbeat.interval.ms: 2000
               broker.session.timeout.ms: 9000
             """);
-    assertEquals(2_000, config.broker().heartbeatIntervalMs());
-    assertEquals(9_000, config.kraft().timeoutMs());
+    assertEquals(2_000, config.get(NodeKeys.HEARTBEAT_INTERVAL));
+    assertEquals(9_000, config.get(NodeKeys.KRAFT_TIMEOUT));
     assertEquals(List.of(), config.notes());
     NodeConfig ours = read("broker.heartbeat_interval: 300ms");
     assertEquals(Optional.of("300"), ours.kafka().text("broker.heartbeat.interval.ms"));

@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import io.gofka.platform.config.ConfigKey;
+import io.gofka.platform.config.KeysInUse;
 import io.gofka.support.ClassesThatUse;
 import java.util.HashSet;
 import java.util.List;
@@ -21,15 +22,7 @@ import org.junit.jupiter.api.Test;
  */
 class NodeSettingsInUseTest {
   private static final Set<String> HOLDERS =
-      Stream.of(
-              ServerSettings.class,
-              KraftSettings.class,
-              BrokerSettings.class,
-              HttpEndpoint.class,
-              HttpEndpoint.Protection.class,
-              VisualizerSettings.class,
-              ChaosSettings.class,
-              DiscoverySettings.class)
+      Stream.of(ServerSettings.class, HttpEndpoint.class, DiscoverySettings.class)
           .map(Class::getName)
           .collect(Collectors.toUnmodifiableSet());
 
@@ -48,14 +41,10 @@ class NodeSettingsInUseTest {
           "secret",
           "server.cluster.tls.keystore",
           "tls",
-          "server.cluster.id",
-          "newClusterId",
           "server.cluster.discovery",
           "discovery",
           "server.cluster.controllers",
-          "controllersToFind",
-          "broker.controller_address",
-          "controllerAddresses");
+          "controllersToFind");
 
   /** Passed on under a name of Kafka, or checked when the configuration is read. */
   private static final Set<String> DONE_BY_THE_READER =
@@ -71,15 +60,15 @@ class NodeSettingsInUseTest {
 
   @Test
   void settingsAreReadOrHaveNoEffect() {
+    Set<ConfigKey<?>> read = KeysInUse.find();
     Set<String> called = called();
     List<String> idle =
         NodeKeys.ALL.stream()
-            .filter(key -> key.noEffect().isEmpty())
+            .filter(key -> key.noEffect().isEmpty() && !read.contains(key))
             .map(ConfigKey::name)
             .filter(name -> !name.startsWith("login.")) // See LoginSettingsTest.
             .filter(name -> !DONE_BY_THE_READER.contains(name))
             .filter(name -> !called.contains(accessor(name)))
-            .filter(name -> !called.contains(accessor(name) + "Ms"))
             .toList();
     assertEquals(List.of(), idle);
   }
@@ -101,7 +90,7 @@ class NodeSettingsInUseTest {
     return called;
   }
 
-  /** {@code broker.heartbeat_interval} is read by {@code heartbeatIntervalMs()}. */
+  /** {@code server.data_dir} is read by {@code dataDir()}. */
   private static String accessor(String name) {
     StringBuilder camel = new StringBuilder();
     for (String word : name.substring(name.indexOf('.') + 1).split("[._]", -1)) {

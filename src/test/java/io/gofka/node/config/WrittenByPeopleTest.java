@@ -183,7 +183,8 @@ class WrittenByPeopleTest {
                 "a.yaml",
                 "kraft: {timeout: 6000, grace_period: 10 s}\n"
                     + "broker.consumer_group.joining_duration: 0");
-    assertEquals(new KraftSettings(6000, 10_000), config.kraft());
+    assertEquals(6000, config.get(NodeKeys.KRAFT_TIMEOUT));
+    assertEquals(10_000, config.get(NodeKeys.GRACE_PERIOD));
     assertEquals(
         List.of("Durations without a unit, read as ms: kraft.timeout = 6000."),
         config.interpretations());

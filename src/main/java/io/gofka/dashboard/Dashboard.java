@@ -124,15 +124,16 @@ public final class Dashboard implements Handler<HttpServerRequest> {
               .compose(done -> classes("io.gofka.dashboard.cluster.RecordJson"))
               .map(
                   done ->
-                      DashboardShell.start(
-                          vertx,
-                          bus,
-                          shards,
-                          settings,
-                          links.get(),
-                          memory,
-                          extension.get(),
-                          logins()))
+                      new DashboardShell(
+                              vertx,
+                              bus,
+                              shards,
+                              settings,
+                              links.get(),
+                              memory,
+                              extension.get(),
+                              logins())
+                          .start())
               .onFailure(cause -> LOG.error("The dashboard did not start because of a bug", cause));
     }
     return loaded;

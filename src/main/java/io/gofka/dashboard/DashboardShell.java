@@ -29,7 +29,7 @@ final class DashboardShell {
   private final LoginsShell logins;
   private final ClientsShell clients;
 
-  private DashboardShell(
+  DashboardShell(
       Vertx vertx,
       Bus bus,
       LogShards shards,
@@ -59,19 +59,9 @@ final class DashboardShell {
             extension);
   }
 
-  static DashboardShell start(
-      Vertx vertx,
-      Bus bus,
-      LogShards shards,
-      DashboardSettings settings,
-      NodeLinks links,
-      ClusterMemory memory,
-      Extension extension,
-      LoginsShell logins) {
-    DashboardShell dashboard =
-        new DashboardShell(vertx, bus, shards, settings, links, memory, extension, logins);
-    dashboard.cluster.start(dashboard.all(Area::sources), dashboard.all(Area::calls));
-    return dashboard;
+  DashboardShell start() {
+    cluster.start(all(Area::sources), all(Area::calls));
+    return this;
   }
 
   ClusterShell cluster() {

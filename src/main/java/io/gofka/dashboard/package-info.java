@@ -18,9 +18,9 @@
  * <p>To add a call, add one {@code new Call(…)} to {@code calls()} of its area: name, method, path,
  * access, {@link io.gofka.dashboard.call.Permission}, fields and answer. The route, the bus
  * address, the checks and the OpenAPI description follow from it. The audit log has each command,
- * with those of its fields that say what it is about, such as {@code topic}. A view is added to
- * {@code views()} in the same way. {@code RequiredPermissionsTest} lists what each of them needs,
- * and fails until it has the new one.
+ * with the fields that {@code CallsShell} knows as safe to log, such as {@code topic}. A view is
+ * added to {@code views()} in the same way. {@code RequiredPermissionsTest} lists what each of them
+ * needs, and fails until it has the new one.
  *
  * <p>All of it runs on the event loop of the HTTP server. Nothing is loaded before the first
  * browser connects, and nothing runs when the last one is gone.

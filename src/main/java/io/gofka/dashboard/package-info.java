@@ -9,6 +9,7 @@
  *   <li>{@code cluster}: what this node knows of the cluster. While somebody looks, the other nodes
  *       report to this one; a {@link io.gofka.dashboard.cluster.ReportSource} is one part of a
  *       node's report.
+ *   <li>{@code report}: the records of the sections of such a report.
  *   <li>{@code web}: the HTTP server's part: files, bridge, and who may use them.
  *   <li>{@code login}: who sends a request.
  *   <li>{@code area}: one package for each subject, such as topics, with its views, calls and

@@ -93,7 +93,7 @@ public final class ClusterShell implements Cluster {
   public void start(List<ReportSource<?>> reporting, List<Call> answering) {
     List<ReportSource<?>> all = new ArrayList<>(reporting);
     all.add(new VisualizerSource(bus));
-    all.add(new EventSource(memory));
+    all.add(ReportSource.of(ReportedEvents.SECTION, () -> Future.succeededFuture(memory.report())));
     own = new OwnReportShell(vertx, all);
     answering.forEach(call -> calls.put(call.name(), call));
   }
@@ -181,7 +181,8 @@ public final class ClusterShell implements Cluster {
 
   /** What only another node knows; and what happened before this one's start. */
   private void hearEvents(String nodeId, Report report) {
-    ReportedEvents events = report.find(EventSource.SECTION).orElseGet(EventSource.SECTION::empty);
+    ReportedEvents events =
+        report.find(ReportedEvents.SECTION).orElseGet(ReportedEvents.SECTION::empty);
     memory.hear(nodeId, events);
     long since = events.since().orElse(Long.MAX_VALUE);
     if (since < memory.sinceMs() - SECOND_MS && !askingForEvents) {
@@ -189,7 +190,7 @@ public final class ClusterShell implements Cluster {
       ask(nodeId, "events", new JsonObject().put("before", memory.sinceMs()))
           .onComplete(
               answer -> {
-                memory.hearBefore(EventSource.list(answer), since);
+                memory.hearBefore(ReportedEvents.inAnswer(answer), since);
                 askingForEvents = false;
               },
               refused -> askingForEvents = false);

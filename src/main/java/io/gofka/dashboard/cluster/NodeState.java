@@ -3,7 +3,6 @@ package io.gofka.dashboard.cluster;
 import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.Set;
 
@@ -42,10 +41,5 @@ public record NodeState(
   /** As {@link #find}, but with the defaults of all fields instead of nothing. */
   public <T> T section(Section<T> section) {
     return find(section).orElseGet(section::empty);
-  }
-
-  /** A section of the report, empty when the node hasn't sent it. */
-  public JsonObject section(String name) {
-    return report.json().getJsonObject(name, new JsonObject());
   }
 }

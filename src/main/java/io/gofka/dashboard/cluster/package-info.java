@@ -5,12 +5,14 @@
  * sources and readers see only records. To add a section:
  *
  * <ol>
- *   <li>Write its record, and declare the {@link io.gofka.dashboard.cluster.Section} in it: {@code
- *       static final Section<ReportedTraffic> SECTION = new Section<>("traffic") {}}. What has many
- *       entries is a {@code Map} of records, so that only changed entries are sent and read.
+ *   <li>Write its record, in {@link io.gofka.dashboard.report} if the dashboard reads it, and
+ *       declare the {@link io.gofka.dashboard.cluster.Section} in it: {@code static final
+ *       Section<ReportedTraffic> SECTION = new Section<>("traffic") {}}. What has many entries is a
+ *       {@code Map} of records, so that only changed entries are sent and read.
  *   <li>Write a {@link io.gofka.dashboard.cluster.ReportSource} that returns the record, and list
  *       it in {@link io.gofka.dashboard.Area#sources}.
- *   <li>Read it with {@code node.section(ReportedTraffic.SECTION)}.
+ *   <li>Read it with {@code node.section(ReportedTraffic.SECTION)}, or with {@code node.find} where
+ *       it matters whether the node has sent it.
  * </ol>
  *
  * <p>Nodes of other releases read the same JSON, so a field may be added, but never renamed or

@@ -6,8 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Lets a new state refer to the objects of the previous one where they are equal. They are then
- * recognised as unchanged without comparing their content.
+ * Lets a new state refer to the objects of the previous one where they are equal, so that many
+ * states take little memory.
  */
 public final class SharedParts {
   private SharedParts() {}

@@ -13,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -67,25 +66,15 @@ class LargeReportTest {
     return groups;
   }
 
-  private static <T> ReportSource<T> source(Section<T> section, Supplier<T> content) {
-    return new ReportSource<>() {
-      @Override
-      public Section<T> section() {
-        return section;
-      }
-
-      @Override
-      public Future<T> read(JsonObject interest) {
-        return Future.succeededFuture(content.get());
-      }
-    };
-  }
-
   @Test
   @InLongRuns
   void reportStaysCheapWhereLittleChanges() {
 
-    OwnReport own = new OwnReport(List.of(source(LOGS, () -> logs), source(LAGS, () -> lags)));
+    OwnReport own =
+        new OwnReport(
+            List.of(
+                ReportSource.of(LOGS, () -> Future.succeededFuture(logs)),
+                ReportSource.of(LAGS, () -> Future.succeededFuture(lags))));
     ReportWriter writer = new ReportWriter();
     FollowedNode followed = new FollowedNode(0);
     Interests interests = new Interests();

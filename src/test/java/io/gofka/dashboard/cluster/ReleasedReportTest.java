@@ -51,7 +51,7 @@ class ReleasedReportTest {
           ReportedTransactions.SECTION,
           ReportedRaft.SECTION,
           VisualizerSource.SECTION,
-          EventSource.SECTION);
+          ReportedEvents.SECTION);
 
   private static JsonObject released(String node) throws IOException {
     try (InputStream file =

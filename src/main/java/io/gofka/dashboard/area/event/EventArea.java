@@ -10,7 +10,7 @@ import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.Cluster;
-import io.gofka.dashboard.cluster.EventSource;
+import io.gofka.dashboard.cluster.ReportedEvents;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
 import io.vertx.core.Future;
@@ -78,7 +78,7 @@ public final class EventArea implements Area {
             request -> {
               long before = request.optionalWhole("before").orElse(Long.MAX_VALUE);
               return Future.succeededFuture(
-                  EventSource.write(
+                  ReportedEvents.answer(
                       cluster.events().stream().filter(event -> event.atMs() < before).toList()));
             }),
         new Call(

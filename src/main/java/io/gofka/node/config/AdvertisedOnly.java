@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  * on the advertised ports; a Gofka node accepts only clients on its own machine until {@code
  * listeners} is set. Users who bring such a configuration get a hint.
  */
-final class AdvertisedOnly {
+public final class AdvertisedOnly {
   private static final String NAME = NodeConfigReader.KAFKA + "advertised.listeners";
   private static final Pattern HOST = Pattern.compile("://[^,]*:(?=\\d+\\s*(,|$))");
   private static final Pattern THIS_MACHINE =
@@ -31,7 +31,7 @@ final class AdvertisedOnly {
   }
 
   /** Listeners with the same names and ports. */
-  static String onAllAddresses(String advertised) {
+  public static String onAllAddresses(String advertised) {
     return HOST.matcher(advertised).replaceAll("://0.0.0.0:");
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import io.gofka.node.config.file.FileSettings;
 import io.gofka.platform.config.SecurityProtocol;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -16,11 +17,11 @@ import java.util.function.Predicate;
  * The settings of a node while they are collected from files and variables, with the mistakes and
  * notes so far. Nothing is checked yet, so questions about listeners tolerate any text.
  */
-final class GivenSettings {
-  static final String LISTENERS = "listeners";
-  static final String ADVERTISED = "advertised.listeners";
-  static final String PROTOCOLS = "listener.security.protocol.map";
-  static final String CONTROLLER_NAMES = "controller.listener.names";
+public final class GivenSettings {
+  public static final String LISTENERS = "listeners";
+  public static final String ADVERTISED = "advertised.listeners";
+  public static final String PROTOCOLS = "listener.security.protocol.map";
+  public static final String CONTROLLER_NAMES = "controller.listener.names";
 
   private static final String KAFKA = NodeConfigReader.KAFKA;
 
@@ -35,50 +36,50 @@ final class GivenSettings {
     this.notes = notes;
   }
 
-  Collection<Setting> all() {
+  public Collection<Setting> all() {
     return List.copyOf(settings.values());
   }
 
-  Optional<Setting> find(String key) {
+  public Optional<Setting> find(String key) {
     return Optional.ofNullable(settings.get(key));
   }
 
   /** The value of a setting with Kafka's name. */
-  Optional<String> kafka(String name) {
+  public Optional<String> kafka(String name) {
     return find(KAFKA + name).map(Setting::value);
   }
 
-  boolean hasKey(Predicate<String> key) {
+  public boolean hasKey(Predicate<String> key) {
     return settings.keySet().stream().anyMatch(key);
   }
 
-  void put(Setting setting) {
+  public void put(Setting setting) {
     settings.remove(setting.key());
     settings.put(setting.key(), setting);
   }
 
-  void putIfAbsent(Setting setting) {
+  public void putIfAbsent(Setting setting) {
     settings.putIfAbsent(setting.key(), setting);
   }
 
-  void readFile(Path file) {
+  public void readFile(Path file) {
     FileSettings.read(file, mistakes, notes).forEach(this::put);
   }
 
-  void remove(String key) {
+  public void remove(String key) {
     settings.remove(key);
   }
 
-  void refuse(String where, String problem) {
+  public void refuse(String where, String problem) {
     mistakes.add(Mistake.inFile(where, problem));
   }
 
-  void note(String sentence) {
+  public void note(String sentence) {
     notes.add(sentence);
   }
 
   /** The items of a list with Kafka's name, in capitals. */
-  List<String> list(String name) {
+  public List<String> list(String name) {
     return kafka(name).stream()
         .flatMap(text -> Arrays.stream(text.split(",")))
         .map(item -> item.strip().toUpperCase(Locale.ROOT))
@@ -87,11 +88,11 @@ final class GivenSettings {
   }
 
   /** The names in a list of listeners or protocols. */
-  List<String> names(String list) {
+  public List<String> names(String list) {
     return list(list).stream().map(item -> item.split(":", -1)[0].strip()).toList();
   }
 
-  Optional<SecurityProtocol> protocolOf(String listener) {
+  public Optional<SecurityProtocol> protocolOf(String listener) {
     Map<String, String> protocols = new LinkedHashMap<>();
     for (String pair : list(PROTOCOLS)) {
       String[] parts = pair.split(":", 2);
@@ -102,14 +103,14 @@ final class GivenSettings {
   }
 
   /** The names of this node's listeners that have such a protocol. */
-  List<String> listeners(Predicate<SecurityProtocol> protocol) {
+  public List<String> listeners(Predicate<SecurityProtocol> protocol) {
     List<String> names = new ArrayList<>(names(LISTENERS));
     names.removeIf(name -> protocolOf(name).filter(protocol).isEmpty());
     return names;
   }
 
   /** The mechanisms that a SASL listener offers, except a default one for bearer tokens. */
-  List<String> mechanisms(String listener) {
+  public List<String> mechanisms(String listener) {
     String name = "sasl.enabled.mechanisms";
     List<String> own = list(ofListener(listener, name));
     List<String> set = own.isEmpty() ? list(name) : own;
@@ -117,7 +118,7 @@ final class GivenSettings {
   }
 
   /** Kafka's name of a setting for one listener. */
-  static String ofListener(String listener, String setting) {
+  public static String ofListener(String listener, String setting) {
     return "listener.name." + listener.toLowerCase(Locale.ROOT) + "." + setting;
   }
 }

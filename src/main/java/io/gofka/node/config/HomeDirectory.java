@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
  * arguments, not for configuration files and most environment variables.
  */
 public final class HomeDirectory {
-  static final String SIGN = "~";
+  public static final String SIGN = "~";
 
   private static final Set<String> PATHS =
       Set.of(
@@ -26,7 +26,7 @@ public final class HomeDirectory {
   private HomeDirectory() {}
 
   /** Whether the value of a setting is a path or a list of paths. */
-  static boolean isPath(String key) {
+  public static boolean isPath(String key) {
     return PATHS.contains(key)
         || key.endsWith("ssl.keystore.location")
         || key.endsWith("ssl.truststore.location");

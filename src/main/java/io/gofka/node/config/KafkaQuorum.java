@@ -26,10 +26,10 @@ import java.util.stream.Stream;
  * server.cluster.discovery} or {@code broker.controller_address} is set, Kafka's list has no
  * effect.
  */
-final class KafkaQuorum {
-  static final String ROLES = "process.roles";
-  static final String VOTERS = "controller.quorum.voters";
-  static final String BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
+public final class KafkaQuorum {
+  public static final String ROLES = "process.roles";
+  public static final String VOTERS = "controller.quorum.voters";
+  public static final String BOOTSTRAP_SERVERS = "controller.quorum.bootstrap.servers";
 
   private static final int FIRST_PORT = Integer.parseInt(NodeKeys.PORT.defaultText().orElseThrow());
 

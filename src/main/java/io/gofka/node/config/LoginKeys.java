@@ -2,6 +2,7 @@ package io.gofka.node.config;
 
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
+import io.gofka.node.config.file.JaasFile;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.KeyBuilder;
 import io.gofka.platform.config.KeySection;
@@ -15,7 +16,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** The node's own settings for logins: its first users, and the issuer of bearer tokens. */
-final class LoginKeys {
+public final class LoginKeys {
   private static final String USERS = "login.users.";
   private static final String USERS_VARIABLE = "LOGIN_USERS_";
 
@@ -29,7 +30,7 @@ final class LoginKeys {
               + " once: after it was altered or deleted, this setting has no effect. In the name of a"
               + " variable, a NAME in capitals means one in lower case.");
 
-  static final ConfigKey<String> JAAS_FILE =
+  public static final ConfigKey<String> JAAS_FILE =
       KEYS.add(
           ofText("login.jaas_file", "the path of a file"),
           "A JAAS file of Kafka's broker, with the sections `KafkaServer` and `name.KafkaServer`."
@@ -65,16 +66,16 @@ final class LoginKeys {
   private LoginKeys() {}
 
   /** Whether this is the key of a first user. */
-  static boolean isUser(String key) {
+  public static boolean isUser(String key) {
     return key.startsWith(USERS) && key.length() > USERS.length();
   }
 
-  static String keyOf(String user) {
+  public static String keyOf(String user) {
     return USERS + user;
   }
 
   /** The key of the first user that an environment variable names; empty for other variables. */
-  static Optional<String> userOfVariable(String variable) {
+  public static Optional<String> userOfVariable(String variable) {
     if (!variable.startsWith(USERS_VARIABLE)) {
       return Optional.empty();
     }

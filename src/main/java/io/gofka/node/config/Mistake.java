@@ -23,18 +23,18 @@ public record Mistake(String where, String key, String value, String allowed, St
   private static final Pattern SECRET =
       Pattern.compile("(?is).*(secre?t(?!_required)|password|jaas|login\\.user).*");
 
-  static Mistake inFile(String where, String problem) {
+  public static Mistake inFile(String where, String problem) {
     return new Mistake(where, "", "", problem, where + ": " + problem);
   }
 
-  static Mistake badValue(Setting setting, String allowed) {
+  public static Mistake badValue(Setting setting, String allowed) {
     return badValue(setting, setting.value(), allowed);
   }
 
   /**
    * @param shown the part of the value that is wrong
    */
-  static Mistake badValue(Setting setting, String shown, String allowed) {
+  public static Mistake badValue(Setting setting, String shown, String allowed) {
     if (isSecret(setting)) {
       return refused(setting, "", "it must be " + allowed);
     }
@@ -57,7 +57,7 @@ public record Mistake(String where, String key, String value, String allowed, St
   }
 
   /** The setting itself is refused, whatever its value. */
-  static Mistake refused(Setting setting, String value, String reason) {
+  public static Mistake refused(Setting setting, String value, String reason) {
     // Without a space after the colon, the value is part of the name.
     String name = isSecret(setting) ? setting.name().split("[:= ]", 2)[0] : setting.name();
     return new Mistake(
@@ -73,7 +73,7 @@ public record Mistake(String where, String key, String value, String allowed, St
   }
 
   /** Whether the value of a setting with this name must not be shown. */
-  static boolean isSecret(String name) {
+  public static boolean isSecret(String name) {
     return SECRET.matcher(name).matches()
         || SettingCheck.kafkaKey(name).filter(ConfigKey::sensitive).isPresent();
   }

@@ -1,5 +1,9 @@
 package io.gofka.node.config;
 
+import io.gofka.node.config.environment.EnvironmentSettings;
+import io.gofka.node.config.environment.StraySettings;
+import io.gofka.node.config.file.JaasFile;
+import io.gofka.node.config.file.References;
 import io.gofka.node.directory.FileVolumes;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerConfigs;
@@ -28,7 +32,7 @@ import java.util.stream.Collectors;
  * file, and the file over the defaults. All mistakes are reported together.
  */
 public final class NodeConfigReader {
-  static final String KAFKA = "kafka.";
+  public static final String KAFKA = "kafka.";
 
   private static final Pattern LINE = Pattern.compile("(?s).*:(\\d{1,9})");
 
@@ -37,6 +41,8 @@ public final class NodeConfigReader {
 
   /** In the order of the file, then those of the environment. */
   private final Map<String, Setting> settings = new LinkedHashMap<>();
+
+  private final GivenSettings given = new GivenSettings(settings, mistakes, notes);
 
   /** Keys whose values are mistakes. */
   private final Set<String> notUnderstood = new HashSet<>();
@@ -50,12 +56,9 @@ public final class NodeConfigReader {
    */
   public static NodeConfig read(Optional<Path> file, Map<String, String> environment) {
     NodeConfigReader reader = new NodeConfigReader();
-    JaasFile.ofJvm().ifPresent(reader::takeOrOverride);
-    file.ifPresent(
-        path ->
-            FileSettings.read(path, reader.mistakes, reader.notes).forEach(reader::takeOrOverride));
-    EnvironmentSettings.read(
-        environment, new GivenSettings(reader.settings, reader.mistakes, reader.notes));
+    JaasFile.ofJvm().ifPresent(reader.given::put);
+    file.ifPresent(reader.given::readFile);
+    EnvironmentSettings.read(environment, reader.given);
     reader.expand(environment);
     return reader.checked(environment);
   }
@@ -66,8 +69,8 @@ public final class NodeConfigReader {
    */
   public static NodeConfig read(Path file) {
     NodeConfigReader reader = new NodeConfigReader();
-    FileSettings.read(file, reader.mistakes, reader.notes).forEach(reader::takeOrOverride);
-    StraySettings.drop(new GivenSettings(reader.settings, reader.mistakes, reader.notes));
+    reader.given.readFile(file);
+    StraySettings.drop(reader.given);
     reader.expand(System.getenv());
     return reader.checked(Map.of());
   }
@@ -82,14 +85,8 @@ public final class NodeConfigReader {
     new TreeMap<>(settings)
         .forEach(
             (key, value) ->
-                reader.takeOrOverride(
-                    new Setting(key, value, "given settings", Setting.Form.YAML)));
+                reader.given.put(new Setting(key, value, "given settings", Setting.Form.YAML)));
     return reader.checked(Map.of());
-  }
-
-  private void takeOrOverride(Setting setting) {
-    settings.remove(setting.key());
-    settings.put(setting.key(), setting);
   }
 
   private void expand(Map<String, String> environment) {

@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 
 /**
  * The definitions of the node's own settings: names, defaults, units and meanings. The node reads
- * the public ones from its {@link NodeConfig}. The others count only together with further
- * settings, as in {@link ServerSettings}.
+ * them from its {@link NodeConfig}, except for its identity, roles, directories and peers: those
+ * also follow from other settings, and are in {@link ServerSettings}.
  */
 public final class NodeKeys {
   private static final KeySection SERVER_KEYS = new KeySection("Identity, directories and peers");
@@ -59,14 +59,14 @@ public final class NodeKeys {
               + " the cluster by broker.controller_address, server.cluster.peers, or nodes that"
               + " have its address as visualizer.address.");
 
-  static final ConfigKey<Path> DATA_DIR =
+  public static final ConfigKey<Path> DATA_DIR =
       SERVER_KEYS.add(
           ofForm("server.data_dir", "./data", "a path without commas", NodeKeyForms::path),
           "Directory for everything that this node stores; kafka.log.dirs moves the partitions"
               + " elsewhere. It is created if it doesn't exist. Default when kafka.log.dirs is set:"
               + " the first directory listed there.");
 
-  static final ConfigKey<List<Path>> VOLUMES =
+  public static final ConfigKey<List<Path>> VOLUMES =
       SERVER_KEYS.add(
           ofForm(
               "server.volumes",
@@ -111,14 +111,14 @@ public final class NodeKeys {
           "Pause before the first new attempt to connect to another node. It doubles with each"
               + " further attempt.");
 
-  static final ConfigKey<Path> CONTAINER_ROOT =
+  public static final ConfigKey<Path> CONTAINER_ROOT =
       SERVER_KEYS.add(
           ofForm("server.container_root", null, "a path", NodeKeyForms::path),
           "The root of a container's files; Gofka's image sets it to `/`. The node then reads a"
               + " server.properties that is mounted where Kafka's images expect one, and derives"
               + " listeners as they do. Default: it does neither.");
 
-  static final ConfigKey<Map<String, HostPort>> PEERS =
+  public static final ConfigKey<Map<String, HostPort>> PEERS =
       SERVER_KEYS.add(
           ofForm(
               "server.cluster.peers",
@@ -140,7 +140,7 @@ public final class NodeKeys {
               + " its id. Default: a random id. The variable CLUSTER_ID, which Kafka's image reads,"
               + " is understood too.");
 
-  static final ConfigKey<String> DISCOVERY =
+  public static final ConfigKey<String> DISCOVERY =
       SERVER_KEYS.add(
           ofForm("server.cluster.discovery", null, "hazelcast", NodeKeyForms::discovery),
           "How the nodes find each other without lists of addresses: hazelcast. The settings below"
@@ -302,12 +302,12 @@ public final class NodeKeys {
   }
 
   /** Whether there are settings below this name, such as {@code server}. */
-  static boolean isSection(String name) {
+  public static boolean isSection(String name) {
     return ALL.stream().anyMatch(key -> key.name().startsWith(name + "."));
   }
 
   /** Whether a name has the form of one of the node's own settings, even if misspelt. */
-  static boolean isBelowSection(String name) {
+  public static boolean isBelowSection(String name) {
     int dot = name.indexOf('.');
     return dot > 0 && isSection(name.substring(0, dot));
   }

@@ -24,7 +24,7 @@ import java.util.stream.Collectors;
  * The valid settings of a node, and the values derived from them and the defaults. Some settings
  * have a name of Gofka and one of Kafka; either may be used.
  */
-final class NodeValues implements ConfigValues {
+public final class NodeValues implements ConfigValues {
   static final String METADATA_LOG_DIR = "metadata.log.dir";
 
   /** Gofka's keys for settings that also have a name in Kafka. */
@@ -46,7 +46,7 @@ final class NodeValues implements ConfigValues {
           NodeKeys.KRAFT_TIMEOUT.name(), "broker.session.timeout.ms");
 
   /** Kafka's settings about the node itself, which its broker doesn't use. */
-  static final Set<String> KAFKA_NODE_SETTINGS =
+  public static final Set<String> KAFKA_NODE_SETTINGS =
       Set.of(
           KafkaQuorum.ROLES, KafkaQuorum.VOTERS, KafkaQuorum.BOOTSTRAP_SERVERS, METADATA_LOG_DIR);
 
@@ -220,7 +220,7 @@ final class NodeValues implements ConfigValues {
   }
 
   /** A list of paths, separated by commas. */
-  static List<Path> paths(String text) {
+  public static List<Path> paths(String text) {
     return Arrays.stream(text.split(",")).map(String::trim).distinct().map(Path::of).toList();
   }
 

@@ -7,9 +7,9 @@ package io.gofka.node.config;
  * @param where file and line, or environment variable
  * @param form syntax of that place
  */
-record Setting(String key, String value, String where, Form form) {
+public record Setting(String key, String value, String where, Form form) {
   /** The syntax of a place, so that a message can show what to write there. */
-  enum Form {
+  public enum Form {
     YAML {
       @Override
       String assignment(String key, String value) {
@@ -45,11 +45,11 @@ record Setting(String key, String value, String where, Form form) {
   }
 
   /** The name as it is written there. */
-  String name() {
+  public String name() {
     return form.name(key);
   }
 
-  Setting withValue(String other) {
+  public Setting withValue(String other) {
     return new Setting(key, other, where, form);
   }
 }

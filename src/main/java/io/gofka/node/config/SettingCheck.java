@@ -1,6 +1,7 @@
 package io.gofka.node.config;
 
 import io.gofka.common.SimilarName;
+import io.gofka.node.config.file.FileText;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigError;
 import io.gofka.platform.config.ConfigKey;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks the name and the value of one setting. */
-final class SettingCheck {
+public final class SettingCheck {
   /** With a unit; Kafka itself accepts only numbers of ms. */
   private static final Pattern DURATION = Pattern.compile("\\s*\\d.*[A-Za-z]\\s*");
 
@@ -133,14 +134,14 @@ final class SettingCheck {
     }
   }
 
-  static Optional<ConfigKey<?>> kafkaKey(String key) {
+  public static Optional<ConfigKey<?>> kafkaKey(String key) {
     return key.startsWith(KAFKA)
         ? BrokerConfigs.KEYS.find(key.substring(KAFKA.length()))
         : Optional.empty();
   }
 
   /** What the value of a setting must be; empty when the setting doesn't exist. */
-  static Optional<String> allowed(String key) {
+  public static Optional<String> allowed(String key) {
     return NodeKeys.find(key)
         .map(ConfigKey::allowed)
         .or(() -> kafkaKey(key).map(ConfigKey::allowed));

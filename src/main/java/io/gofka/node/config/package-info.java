@@ -3,13 +3,11 @@
  * variables, which take precedence.
  *
  * <p>Start with {@link NodeConfigReader}. {@link NodeKeys} defines the node's own settings; Kafka's
- * are in {@link io.gofka.platform.config}. All mistakes are collected and reported together, each
- * with its file and line.
+ * are in {@link io.gofka.platform.config}, which also says how to add one. All mistakes are
+ * collected and reported together, each with its file and line.
  *
- * <p>What others have written becomes settings first: {@link EnvironmentSettings} reads the
- * variables of Kafka's images, with {@link BitnamiImage}, {@link SecretsFolder} and {@link
- * JaasFile}; {@link References} expands values. Further settings follow from those: {@link
- * DataPlace} chooses the volume, {@link KafkaQuorum} the addresses of nodes, {@link
- * NodePortProtection} their secret.
+ * <p>The packages {@code file} and {@code environment} turn what users have written into {@link
+ * GivenSettings}. Further settings follow from those: {@link DataPlace} chooses the volume, {@link
+ * KafkaQuorum} the addresses of nodes, {@link NodePortProtection} their secret.
  */
 package io.gofka.node.config;

@@ -12,27 +12,27 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Configuration files of a test, and what the reader makes of them. */
-record ConfigFiles(Path folder) {
+public record ConfigFiles(Path folder) {
 
-  NodeConfig read(String name, String text) {
+  public NodeConfig read(String name, String text) {
     return read(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  NodeConfig read(String name, byte[] content) {
+  public NodeConfig read(String name, byte[] content) {
     return NodeConfigReader.read(Optional.of(write(name, content)), Map.of());
   }
 
   /** The messages, with the file's name alone in place of its path. */
-  List<String> mistakes(String name, String text) {
+  public List<String> mistakes(String name, String text) {
     return mistakes(name, text.getBytes(StandardCharsets.UTF_8));
   }
 
-  List<String> mistakes(String name, byte[] content) {
+  public List<String> mistakes(String name, byte[] content) {
     Path file = write(name, content);
     return mistakes(Optional.of(file), Map.of());
   }
 
-  List<String> mistakes(Optional<Path> file, Map<String, String> environment) {
+  public List<String> mistakes(Optional<Path> file, Map<String, String> environment) {
     ConfigMistakesException refused =
         assertThrows(ConfigMistakesException.class, () -> NodeConfigReader.read(file, environment));
     return refused.mistakes().stream()

@@ -1,5 +1,6 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
+import io.gofka.node.config.GivenSettings;
 import io.gofka.platform.config.SecurityProtocol;
 import java.util.Map;
 import java.util.Set;

@@ -1,5 +1,7 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.config.BrokerConfigs;
 import java.util.Comparator;
 import java.util.List;

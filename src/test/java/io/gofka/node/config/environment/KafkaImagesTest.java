@@ -1,10 +1,11 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
 import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
 import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.config.NodeConfig;
 import io.gofka.platform.config.ListenerConfig;
 import io.gofka.platform.config.SaslConfig;
 import java.nio.file.Path;

@@ -1,6 +1,10 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
-import io.gofka.node.config.ConfigProvider.Kind;
+import io.gofka.node.config.LoginKeys;
+import io.gofka.node.config.Mistake;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Setting;
+import io.gofka.node.config.file.ConfigProvider.Kind;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +21,7 @@ import java.util.regex.Pattern;
  * environment variables in YAML. What a reference gives is not searched for further ones. Only the
  * settings of the start are expanded, so that no request can make a node read a file.
  */
-final class References {
+public final class References {
   private static final String PROVIDERS = NodeConfigReader.KAFKA + "config.providers";
 
   /** Compiled only when a setting has a reference. */
@@ -31,7 +35,7 @@ final class References {
   private final List<String> notes;
   private final Map<String, ConfigProvider> providers = new HashMap<>();
 
-  References(Map<String, String> environment, List<Mistake> mistakes, List<String> notes) {
+  public References(Map<String, String> environment, List<Mistake> mistakes, List<String> notes) {
     this.environment = environment;
     this.mistakes = mistakes;
     this.notes = notes;
@@ -42,7 +46,7 @@ final class References {
   }
 
   /** The environment variables that a text refers to. */
-  static List<String> variablesIn(String text) {
+  public static List<String> variablesIn(String text) {
     return text.contains("${")
         ? Forms.REFERENCE
             .matcher(text)
@@ -57,7 +61,7 @@ final class References {
    *
    * @return the keys of those that were taken out because they can't be expanded
    */
-  Set<String> expand(Map<String, Setting> settings) {
+  public Set<String> expand(Map<String, Setting> settings) {
     takeProviders(settings);
     Set<String> failed = new HashSet<>();
     for (Setting setting : List.copyOf(settings.values())) {

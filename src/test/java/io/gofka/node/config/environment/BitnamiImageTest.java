@@ -1,10 +1,12 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
 import static io.gofka.platform.config.BrokerClusterKeys.NUM_PARTITIONS;
 import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.node.directory.FileDataDirectory;
 import io.gofka.node.directory.FileLogDirs;
 import io.gofka.platform.config.JaasText;

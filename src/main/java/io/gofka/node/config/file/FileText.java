@@ -1,4 +1,4 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  * Special blanks, such as a non-breaking space copied from a web page, become plain ones around
  * names and values; within a value they are kept.
  */
-final class FileText {
+public final class FileText {
   /** Stands for a character that can't be decoded, because its encoding is unknown. */
-  static final char UNREADABLE = '\uFFFD';
+  public static final char UNREADABLE = '\uFFFD';
 
   private static final String BLANK = "[\\u00A0\\u1680\\u2000-\\u200A\\u202F\\u205F\\u3000]";
 

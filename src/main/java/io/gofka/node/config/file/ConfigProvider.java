@@ -1,5 +1,6 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
+import io.gofka.node.config.NodeValues;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;

@@ -1,10 +1,13 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
 import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.config.ConfigFiles;
+import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeConfigReader;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;

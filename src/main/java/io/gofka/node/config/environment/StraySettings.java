@@ -1,5 +1,9 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.KafkaQuorum;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Setting;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -9,7 +13,7 @@ import java.util.regex.Pattern;
  * settings about security or addresses, which are refused when they are unknown. They are only
  * noted where the settings that do count leave no doubt.
  */
-final class StraySettings {
+public final class StraySettings {
   private static final class Names {
     static final Pattern OF_CLIENTS =
         Pattern.compile(
@@ -27,7 +31,7 @@ final class StraySettings {
     this.given = given;
   }
 
-  static void drop(GivenSettings given) {
+  public static void drop(GivenSettings given) {
     StraySettings strays = new StraySettings(given);
     for (Setting setting : given.all()) {
       if (setting.form() != Setting.Form.YAML && setting.key().startsWith(NodeConfigReader.KAFKA)) {

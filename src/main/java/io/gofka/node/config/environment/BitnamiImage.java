@@ -1,5 +1,10 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.KafkaQuorum;
+import io.gofka.node.config.LoginKeys;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Setting;
 import io.gofka.platform.config.SecurityProtocol;
 import java.util.List;
 import java.util.Locale;

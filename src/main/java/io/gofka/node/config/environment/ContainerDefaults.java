@@ -1,10 +1,16 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
 import static io.gofka.node.config.GivenSettings.ADVERTISED;
 import static io.gofka.node.config.GivenSettings.CONTROLLER_NAMES;
 import static io.gofka.node.config.GivenSettings.LISTENERS;
 import static io.gofka.node.config.GivenSettings.PROTOCOLS;
 
+import io.gofka.node.config.AdvertisedOnly;
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.KafkaQuorum;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Setting;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

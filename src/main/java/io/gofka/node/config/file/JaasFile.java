@@ -1,5 +1,10 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
+import io.gofka.node.config.HomeDirectory;
+import io.gofka.node.config.LoginKeys;
+import io.gofka.node.config.Mistake;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Setting;
 import io.gofka.platform.config.JaasModule;
 import io.gofka.platform.config.JaasText;
 import io.gofka.platform.config.RefusedValueException;
@@ -22,9 +27,9 @@ import java.util.stream.Stream;
  * becomes {@code sasl.jaas.config}, and {@code NAME.KafkaServer} that of the listener NAME. As in
  * Kafka, only a setting for one mechanism takes precedence over the file.
  */
-final class JaasFile {
+public final class JaasFile {
   /** The JVM's name for the file. */
-  static final String PROPERTY = "java.security.auth.login.config";
+  public static final String PROPERTY = "java.security.auth.login.config";
 
   private static final String SERVER = "KafkaServer";
   private static final String SETTING = "sasl.jaas.config";
@@ -37,7 +42,7 @@ final class JaasFile {
   /**
    * @param properties the JVM's, which values in the file may name as <code>${name}</code>
    */
-  JaasFile(
+  public JaasFile(
       Function<String, Optional<String>> properties, List<Mistake> mistakes, List<String> notes) {
     this.properties = properties;
     this.mistakes = mistakes;
@@ -45,7 +50,7 @@ final class JaasFile {
   }
 
   /** The setting that the JVM's option stands for. */
-  static Optional<Setting> ofJvm() {
+  public static Optional<Setting> ofJvm() {
     return Optional.ofNullable(System.getProperty(PROPERTY))
         .filter(path -> !path.isBlank())
         .map(
@@ -54,7 +59,7 @@ final class JaasFile {
   }
 
   /** Adds the settings of the file that one of these names. */
-  void addTo(Map<String, Setting> settings) {
+  public void addTo(Map<String, Setting> settings) {
     Setting named = settings.get(LoginKeys.JAAS_FILE.name());
     if (!mentionsSasl(settings)) {
       notes.add(named.where() + ": " + named.value() + " is not read: no listener has SASL.");

@@ -1,4 +1,7 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
+
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.Setting;
 
 /**
  * The value of an environment variable.

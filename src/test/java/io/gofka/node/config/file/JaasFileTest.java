@@ -1,10 +1,13 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.node.config.ConfigMistakesException;
+import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.config.SaslConfig;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
 import io.gofka.common.SimilarName;
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.Setting;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;

@@ -1,5 +1,10 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
+import io.gofka.node.config.HomeDirectory;
+import io.gofka.node.config.Mistake;
+import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Setting;
+import io.gofka.node.config.SettingCheck;
 import java.io.StringReader;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,5 +1,14 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.KafkaQuorum;
+import io.gofka.node.config.LoginKeys;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.NodeValues;
+import io.gofka.node.config.Setting;
+import io.gofka.node.config.SettingCheck;
+import io.gofka.node.config.file.References;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigKey;
 import java.util.ArrayList;
@@ -22,10 +31,10 @@ import java.util.stream.Collectors;
  * <p>A variable for a setting that only Kafka has is treated like that setting in a file: it is
  * refused if it would have an effect in Kafka. {@link UnknownVariables} judges all others.
  */
-final class EnvironmentSettings {
+public final class EnvironmentSettings {
   static final String PREFIX = "GOFKA_";
 
-  static final String WHERE = "environment variable ";
+  public static final String WHERE = "environment variable ";
 
   private static final String KAFKA = "KAFKA_";
   private static final String CLUSTER_ID = "CLUSTER_ID";
@@ -49,7 +58,7 @@ final class EnvironmentSettings {
   }
 
   /** Adds the settings of the variables, and of the files that Kafka's images would read. */
-  static void read(Map<String, String> variables, GivenSettings given) {
+  public static void read(Map<String, String> variables, GivenSettings given) {
     new EnvironmentSettings(variables, given).read();
   }
 
@@ -166,7 +175,7 @@ final class EnvironmentSettings {
   }
 
   /** A sentence for the log with all variables that were used; empty if there are none. */
-  static Optional<String> interpretations(Collection<Setting> settings) {
+  public static Optional<String> interpretations(Collection<Setting> settings) {
     List<String> variables =
         settings.stream()
             .filter(setting -> setting.form() == Setting.Form.ENVIRONMENT)

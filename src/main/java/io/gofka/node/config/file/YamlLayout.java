@@ -1,5 +1,8 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
+import io.gofka.node.config.Mistake;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.config.BrokerConfigs;
 import io.gofka.platform.config.ConfigKey;
 import java.util.ArrayDeque;

@@ -1,7 +1,10 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.node.config.ConfigMistakesException;
+import io.gofka.node.config.NodeConfig;
+import io.gofka.node.config.NodeConfigReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,5 +1,7 @@
-package io.gofka.node.config;
+package io.gofka.node.config.file;
 
+import io.gofka.node.config.Mistake;
+import io.gofka.node.config.Setting;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -13,7 +15,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Reads the settings of a file, each with its line: YAML, or Kafka's {@code server.properties}. */
-final class FileSettings {
+public final class FileSettings {
   private static final int MAX_FILE_BYTES = 1 << 20;
 
   /** The first setting of a properties file; one of YAML has the form {@code name:}. */
@@ -33,7 +35,7 @@ final class FileSettings {
    * @param mistakes receives errors in the file
    * @param notes receives warnings about the file
    */
-  static List<Setting> read(Path file, List<Mistake> mistakes, List<String> notes) {
+  public static List<Setting> read(Path file, List<Mistake> mistakes, List<String> notes) {
     return new FileSettings(file, mistakes, notes).read();
   }
 
@@ -42,7 +44,7 @@ final class FileSettings {
    *
    * @throws IllegalArgumentException with the reason why it can't be read
    */
-  static String text(Path file) {
+  public static String text(Path file) {
     return new String(content(file), StandardCharsets.UTF_8).replaceFirst("^\\uFEFF", "");
   }
 

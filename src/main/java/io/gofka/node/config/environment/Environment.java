@@ -1,5 +1,9 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Setting;
+import io.gofka.node.config.file.FileSettings;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;

@@ -1,5 +1,10 @@
-package io.gofka.node.config;
+package io.gofka.node.config.environment;
 
+import io.gofka.node.config.GivenSettings;
+import io.gofka.node.config.KafkaQuorum;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.Setting;
 import io.gofka.node.directory.FileVolumes;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,7 +10,7 @@ import java.util.Map;
 import org.slf4j.Logger;
 
 /**
- * Declares one section of a node's report: {@code Section<Traffic> SECTION = new
+ * Declares one section of a node's report: {@code Section<ReportedTraffic> SECTION = new
  * Section<>("traffic") {}}. The braces keep the type for {@link RecordJson}.
  *
  * <p>A section that is a map, or a map of maps, is written and read entry by entry. An entry that

@@ -66,9 +66,7 @@ final class OpenTransactions {
     List<String> silent = new ArrayList<>();
     for (NodeState node : cluster.nodes().values()) {
       Optional<ReportedTransactions> reported =
-          node.lost().isEmpty()
-              ? Optional.of(node.section(ReportedTransactions.SECTION))
-              : Optional.empty();
+          node.find(ReportedTransactions.SECTION).filter(last -> node.lost().isEmpty());
       reported.map(ReportedTransactions::partitions).ifPresent(parts::putAll);
       Optional<Coordinator> coordinator = reported.flatMap(ReportedTransactions::coordinator);
       if (coordinator.isPresent()) {

@@ -2,9 +2,6 @@ package io.gofka.cli.login;
 
 import io.gofka.client.connection.Login;
 import io.gofka.client.facade.ClientBuilder;
-import io.gofka.platform.config.JaasModule;
-import io.gofka.platform.config.JaasText;
-import io.gofka.platform.config.RefusedValueException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -29,7 +26,6 @@ public final class CommandConfig {
   private static final String BOOTSTRAP = "bootstrap.servers";
   private static final List<String> PROTOCOLS =
       List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
-  private static final Set<String> LOGIN_MODULES = Set.of("ScramLoginModule", "PlainLoginModule");
 
   private final String file;
   private final Map<String, String> values;
@@ -119,36 +115,13 @@ public final class CommandConfig {
     String jaas =
         value(JAAS).orElseThrow(() -> mistake(JAAS + " is missing; add it, or give --user"));
     return Optional.of(
-        loginIn(jaas)
+        JaasLogin.parse(jaas)
             .orElseThrow(
                 () ->
                     mistake(
                         JAAS
                             + " must be Kafka's ScramLoginModule or PlainLoginModule, followed by:"
                             + " required username=\"…\" password=\"…\";")));
-  }
-
-  /** Empty unless the text is one module of SCRAM or PLAIN with a user and a password. */
-  private static Optional<Login> loginIn(String jaas) {
-    List<JaasModule> modules;
-    try {
-      modules = JaasText.modules(jaas);
-    } catch (RefusedValueException malformed) {
-      return Optional.empty(); // Its message shows the form for a broker.
-    }
-    if (modules.size() != 1 || !LOGIN_MODULES.contains(modules.get(0).name())) {
-      return Optional.empty();
-    }
-    Map<String, String> options = modules.get(0).options();
-    if (!options.containsKey("username") || !options.containsKey("password")) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        new Login(
-            options.get("username"),
-            options.get("password"),
-            Optional.empty(),
-            Boolean.parseBoolean(options.get("tokenauth"))));
   }
 
   private void refuseOthers(String prefix, Set<String> known) {

@@ -109,11 +109,6 @@ final class PeerConnector {
     return state == State.CONNECTED;
   }
 
-  /** Whether an attempt to connect is in progress. */
-  boolean isConnecting() {
-    return state == State.CONNECTING;
-  }
-
   /** The other node is running: it has connected to this one. */
   void onSignOfLife() {
     if (state == State.WAITING) {

@@ -41,11 +41,6 @@ public record LogEntry(long term, long index, Kind kind, ByteBuf payload) {
     this(term, index, payload.isReadable() ? Kind.DATA : Kind.TERM_START, payload);
   }
 
-  /** Whether this is the entry with which a leader opened its term. */
-  public boolean opensTerm() {
-    return kind == Kind.TERM_START;
-  }
-
   /** Whether the entry is for the state machine, which ignores all other kinds. */
   public boolean isData() {
     return kind == Kind.DATA;

@@ -56,6 +56,13 @@ class LoginOptionsTest {
   }
 
   @Test
+  void passwordInBase64NeedsNoQuotes() throws IOException {
+    assertEquals(
+        Optional.of(new Login("ann", "c2V/jcmV0==")),
+        properties(SCRAM + "username=ann password=c2V/jcmV0==;").security().login());
+  }
+
+  @Test
   void fileHasQuotedPasswordsTokensAndOtherProperties() throws IOException {
     LoginOptions.Given given =
         properties(

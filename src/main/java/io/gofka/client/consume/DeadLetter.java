@@ -20,7 +20,7 @@ import java.util.Set;
  * <p>The record may be a dead letter itself. Then the copy names the topics that it has come
  * through, so that no chain of consumers passes it round in a circle.
  */
-record DeadLetter(StoredRecord record, Throwable reason) {
+public record DeadLetter(StoredRecord record, Throwable reason) {
   private static final String TOPIC = "dead-letter-topic";
   private static final String PARTITION = "dead-letter-partition";
   private static final String OFFSET = "dead-letter-offset";
@@ -38,7 +38,7 @@ record DeadLetter(StoredRecord record, Throwable reason) {
   private static final byte[] EMPTY = {};
 
   /** Whether the record is in this topic, or is a dead letter that has come through it. */
-  boolean hasBeenIn(String topic) {
+  public boolean hasBeenIn(String topic) {
     return path().contains(topic);
   }
 
@@ -64,7 +64,7 @@ record DeadLetter(StoredRecord record, Throwable reason) {
    * @param timesTooLarge after the first time the value is omitted, after the second also the key
    *     and the record's headers
    */
-  NewRecord to(Topic<byte[], byte[]> topic, int timesTooLarge) {
+  public NewRecord to(Topic<byte[], byte[]> topic, int timesTooLarge) {
     boolean isBare = timesTooLarge > 1;
     NewRecord letter =
         topic

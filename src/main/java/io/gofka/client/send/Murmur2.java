@@ -11,6 +11,11 @@ public final class Murmur2 {
 
   private Murmur2() {}
 
+  /** The partition of a key with this hash. */
+  public static int partition(int hash, int partitions) {
+    return (hash & Integer.MAX_VALUE) % partitions;
+  }
+
   public static int hash(byte[] data) {
     int length = data.length;
     int hash = SEED ^ length;

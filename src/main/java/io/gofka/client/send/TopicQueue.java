@@ -103,7 +103,7 @@ final class TopicQueue {
     }
     return content.partitioner().isPresent()
         ? content.partitioner().get().applyAsInt(count)
-        : (record.keyHash() & Integer.MAX_VALUE) % count;
+        : Murmur2.partition(record.keyHash(), count);
   }
 
   /** What the cluster says about the topic now. */

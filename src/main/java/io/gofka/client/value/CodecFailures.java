@@ -37,7 +37,7 @@ public final class CodecFailures {
    *
    * @param problem such as "the key of orders-3@4711 can't be decoded"
    */
-  static GofkaException toUser(String problem, Throwable thrown) {
+  public static GofkaException toUser(String problem, Throwable thrown) {
     return causes(thrown)
             .takeWhile(cause -> !blamesData(cause))
             .anyMatch(CodecFailures::isTemporary)

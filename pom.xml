@@ -44,6 +44,7 @@
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.8</snappy.version>
     <zstd.version>1.6.0-2</zstd.version>
+    <rocksdb.version>10.1.3</rocksdb.version>
     <errorprone.version>2.42.0</errorprone.version>
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->
@@ -252,6 +253,13 @@
       <artifactId>re2j</artifactId>
       <version>${re2j.version}</version>
       <optional>true</optional>
+    </dependency>
+    <!-- For the state of Streams in a folder. Who wants that adds it; it is in none of our jars. -->
+    <dependency>
+      <groupId>org.rocksdb</groupId>
+      <artifactId>rocksdbjni</artifactId>
+      <version>${rocksdb.version}</version>
+      <scope>provided</scope>
     </dependency>
     <!-- For the extension in io.gofka.testing: a test that uses it has JUnit. -->
     <dependency>
@@ -1068,6 +1076,7 @@
           <sourceFileIncludes>
             <include>io/gofka/EmbeddedNode.java</include>
             <include>io/gofka/client/*.java</include>
+            <include>io/gofka/streams/*.java</include>
             <include>io/gofka/testing/*.java</include>
           </sourceFileIncludes>
           <doclint>all,-missing</doclint>
@@ -1186,13 +1195,12 @@
           <artifactId>kafka-streams</artifactId>
           <version>${kafka.version}</version>
           <scope>test</scope>
-          <exclusions>
-            <!-- 70 MB of native code. The tests keep their state in memory, which a broker can't tell apart. -->
-            <exclusion>
-              <groupId>org.rocksdb</groupId>
-              <artifactId>rocksdbjni</artifactId>
-            </exclusion>
-          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>org.apache.kafka</groupId>
+          <artifactId>kafka-streams-test-utils</artifactId>
+          <version>${kafka.version}</version>
+          <scope>test</scope>
         </dependency>
         <dependency>
           <groupId>org.apache.kafka</groupId>

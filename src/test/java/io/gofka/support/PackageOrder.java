@@ -16,6 +16,7 @@ public final class PackageOrder {
           "broker",
           "cluster",
           "client",
+          "streams",
           "dashboard",
           "chaos",
           "node",

@@ -1,0 +1,285 @@
+package io.gofka.streams.driver;
+
+import io.gofka.client.FailurePolicy;
+import io.gofka.client.NewRecord;
+import io.gofka.client.Topic;
+import io.gofka.client.value.HandlerPolicy;
+import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.client.value.TypedTopic;
+import io.gofka.common.Loggers;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.StreamRecord;
+import io.gofka.streams.Streams;
+import io.gofka.streams.StreamsStatus;
+import io.gofka.streams.TestDriver;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.query.Page;
+import io.gofka.streams.query.Question;
+import io.gofka.streams.query.StateReader;
+import io.gofka.streams.query.TypedQueries;
+import io.gofka.streams.state.Bytes;
+import io.gofka.streams.state.Checkpoint;
+import io.gofka.streams.state.HeapStore;
+import io.gofka.streams.state.StateWrite;
+import io.gofka.streams.task.Fetched;
+import io.gofka.streams.task.GlobalRows;
+import io.gofka.streams.task.InputOffset;
+import io.gofka.streams.task.InstanceStatus;
+import io.gofka.streams.task.Now;
+import io.gofka.streams.task.Task;
+import io.gofka.streams.task.TaskEffect;
+import io.gofka.streams.task.TaskSetup;
+import io.gofka.streams.topology.Description;
+import io.gofka.streams.topology.Graph;
+import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Partitioning;
+import io.gofka.streams.topology.TaskId;
+import io.gofka.streams.topology.Topology;
+import io.gofka.streams.topology.Upgrades;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+
+/** A {@link TestDriver}. It commits after each step, and knows no pauses. */
+public final class Driver implements TestDriver, TypedQueries, StateReader {
+  private static final Logger LOG = Loggers.of(Driver.class);
+
+  private final MemoryTopics topics;
+  private final Set<Graph.Name> earlierNames = new LinkedHashSet<>();
+  private final Map<TopicPartition, Long> fetched = new HashMap<>();
+  private final List<Task> tasks = new ArrayList<>();
+  private final Map<TaskId, Set<TopicPartition>> inputs = new HashMap<>();
+  private TaskSetup setup;
+  private WaitedCalls calls;
+  private Now now;
+  private int keylessTurn;
+
+  /** A method has thrown: the tasks may be anywhere, and begin again at what is committed. */
+  private boolean isBroken;
+
+  public Driver(Streams app, Instant start, int partitions) {
+    if (partitions < 1) {
+      throw new IllegalArgumentException("a topic needs at least one partition, not " + partitions);
+    }
+    this.topics = new MemoryTopics(partitions);
+    this.now = new Now(0, Times.of(Objects.requireNonNull(start, "now")));
+    restart(app);
+  }
+
+  @Override
+  public void restart(Streams app) {
+    Topology topology = Description.of(app).finish();
+    if (setup != null && !setup.layout().topology().name().equals(topology.name())) {
+      throw new IllegalArgumentException(
+          "this driver runs %s, and %s is another application: start a driver for it"
+              .formatted(setup.layout().topology().name(), topology.name()));
+    }
+    Upgrades.check(earlierNames, topology.graph());
+    HandlerPolicy policy =
+        topology.policy().end() == HandlerPolicy.End.NONE
+            ? HandlerPolicy.of(FailurePolicy.stop().retries(0))
+            : topology.policy();
+    setup =
+        new TaskSetup(
+            topics.layOut(topology),
+            new HeapStore(),
+            topic -> Optional.of(topics.shape(topic)),
+            policy,
+            false);
+    earlierNames.addAll(topology.graph().names());
+    for (TaskId id : setup.layout().tasks()) {
+      setup
+          .layout()
+          .changelogs(id)
+          .forEach(
+              (changelog, state) -> {
+                List<StoredRecord> records = topics.from(changelog, 0);
+                setup
+                    .store()
+                    .write(
+                        List.of(
+                            new StateWrite(
+                                changelog,
+                                state.format().restore(records),
+                                new Checkpoint(records.size(), now.timestampMs()))));
+              });
+    }
+    openTasks();
+    settle();
+  }
+
+  private void openTasks() {
+    tasks.clear();
+    calls = new WaitedCalls();
+    for (TaskId id : setup.layout().tasks()) {
+      Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
+      setup
+          .layout()
+          .inputs(id)
+          .keySet()
+          .forEach(input -> offsets.put(input, topics.committed(input)));
+      offsets.forEach((input, offset) -> fetched.put(input, offset.offset()));
+      inputs.put(id, offsets.keySet());
+      tasks.add(new Task(id, setup, offsets, now));
+    }
+    isBroken = false;
+  }
+
+  @Override
+  public void send(NewRecord record) {
+    EncodedRecord encoded = RecordToSend.of(record).encode(now.timestampMs());
+    int partitions = topics.shape(encoded.topic()).partitions();
+    int partition =
+        Partitioning.of(encoded, partitions).orElseGet(() -> keylessTurn++ % partitions);
+    if (partition >= partitions) {
+      throw new IllegalArgumentException(
+          "%s has no partition %s: this driver's topics have %s"
+              .formatted(encoded.topic(), partition, partitions));
+    }
+    topics.append(new TopicPartition(encoded.topic(), partition), encoded);
+    settle();
+  }
+
+  @Override
+  public void advance(Duration duration) {
+    long byMs = Times.of(duration, 0, "the time by which the clock moves");
+    now = new Now(now.nowMs() + byMs, now.timestampMs() + byMs);
+    settle();
+  }
+
+  /** Runs the tasks until a whole round has changed nothing. */
+  private void settle() {
+    if (isBroken) {
+      openTasks();
+    }
+    isBroken = true;
+    for (boolean isBusy = true; isBusy; ) {
+      loadGlobalTables();
+      boolean hasRecords = topics.hasTime(setup.layout().topology().timedInputs());
+      isBusy = false;
+      for (Task task : tasks) {
+        if (hasRecords) {
+          task.onApplicationHasRecords();
+        }
+        fetch(task);
+        isBusy |= work(task);
+      }
+    }
+    isBroken = false;
+  }
+
+  private void loadGlobalTables() {
+    for (TypedTopic<?, ?> topic : setup.layout().topology().globalTables()) {
+      for (int number = 0; number < topics.shape(topic.name()).partitions(); number++) {
+        TopicPartition partition = new TopicPartition(topic.name(), number);
+        long offset =
+            setup
+                .store()
+                .state(GlobalRows.checkpointOf(partition))
+                .checkpoint()
+                .map(Checkpoint::offset)
+                .orElse(0L);
+        List<StoredRecord> records = topics.from(partition, offset);
+        setup
+            .store()
+            .write(
+                GlobalRows.writes(
+                    topic,
+                    number,
+                    records,
+                    new Checkpoint(offset + records.size(), now.timestampMs())));
+      }
+    }
+  }
+
+  private void fetch(Task task) {
+    for (TopicPartition input : inputs.get(task.id())) {
+      List<StoredRecord> records = topics.from(input, fetched.get(input));
+      long end = fetched.merge(input, (long) records.size(), Long::sum);
+      task.onFetched(new Fetched(input, records, end, end, end, now));
+    }
+  }
+
+  /** Returns whether it has committed anything. */
+  private boolean work(Task task) {
+    boolean hasCommitted = false;
+    for (boolean goesOn = true; goesOn; ) {
+      goesOn = task.run(now, 1, Task.Mode.ALL);
+      task.takeEffects().forEach(effect -> carryOut(task, effect));
+      if (task.canSeal() && task.hasSomething(now.nowMs())) {
+        task.onCommitted(topics.commit(task.seal(now), now.timestampMs()), now);
+        hasCommitted = true;
+      }
+      goesOn = goesOn || task.wakeAtMs() <= now.nowMs() || calls.awaitOne(now);
+    }
+    return hasCommitted;
+  }
+
+  private void carryOut(Task task, TaskEffect effect) {
+    if (effect instanceof TaskEffect.Call call) {
+      calls.add(task, call);
+    } else if (effect instanceof TaskEffect.Warning warning) {
+      LOG.warn("{}", warning.text());
+    } else if (effect instanceof TaskEffect.Stopped stopped) {
+      if (stopped.cause() instanceof Error error) {
+        throw error;
+      }
+      throw stopped.cause() instanceof RuntimeException unchecked
+          ? unchecked
+          : new IllegalStateException(stopped.problem(), stopped.cause());
+    }
+  }
+
+  @Override
+  public <K, V> List<StreamRecord<K, V>> take(Topic<K, V> topic) {
+    TypedTopic<K, V> typed = TypedTopic.of(topic);
+    return topics.take(typed.name()).stream()
+        .map(
+            record ->
+                new StreamRecord<>(
+                    Datum.valueOf(Datum.stored(record.key(), typed.key())),
+                    Datum.valueOf(Datum.stored(record.value(), typed.value())),
+                    Instant.ofEpochMilli(record.timestampMs()),
+                    record.headers()))
+        .toList();
+  }
+
+  @Override
+  public StreamsStatus status() {
+    return new InstanceStatus(tasks.stream().map(task -> task.status(now.nowMs())).toList());
+  }
+
+  @Override
+  public StateReader reader() {
+    return this;
+  }
+
+  @Override
+  public Uni<Layout> layout() {
+    return Uni.createFrom().item(() -> setup.layout());
+  }
+
+  @Override
+  public Uni<Page> read(Question question) {
+    return Uni.createFrom()
+        .item(() -> Page.of(setup.store().state(question.changelog()), question.range()));
+  }
+
+  @Override
+  public Uni<byte[]> readGlobal(String topic, Bytes key) {
+    return Uni.createFrom().item(() -> setup.store().state(GlobalRows.rowsOf(topic)).get(key));
+  }
+}

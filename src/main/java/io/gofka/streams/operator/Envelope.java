@@ -1,0 +1,100 @@
+package io.gofka.streams.operator;
+
+import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.state.UnknownFormatException;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The value of a record in a repartition topic. Its first byte is the kind:
+ *
+ * <ul>
+ *   <li>0: a timestamp (8 bytes) and a value;
+ *   <li>1: a timestamp, of a tombstone;
+ *   <li>2: a timestamp, and the values before and after, each with its length;
+ *   <li>3: a mark: the number of senders (4 bytes), and for some of them their number (4), their
+ *       time (8), and whether it has followed the wall clock (1).
+ * </ul>
+ */
+public sealed interface Envelope {
+  /** Either value may be {@code null}; that of a stream is {@code after}. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared.
+  record Data(long timestampMs, byte[] before, byte[] after) implements Envelope {
+    public byte[] encode() {
+      byte[] rest =
+          before != null
+              ? new Frames.Writer().bytes(before).bytes(after).done()
+              : after != null ? after : new byte[0];
+      byte kind = (byte) (before != null ? 2 : after != null ? 0 : 1);
+      return ByteBuffer.allocate(1 + Long.BYTES + rest.length)
+          .put(kind)
+          .putLong(timestampMs)
+          .put(rest)
+          .array();
+    }
+  }
+
+  /** These senders will send no more records with timestamps below their times. */
+  record Mark(int senders, List<SenderTime> times) implements Envelope {
+    private static final int MAX_SENDERS = 1 << 20;
+
+    public byte[] encode() {
+      ByteBuffer out =
+          ByteBuffer.allocate(1 + Integer.BYTES + times.size() * (Integer.BYTES + Long.BYTES + 1));
+      out.put((byte) 3).putInt(senders);
+      times.forEach(
+          each ->
+              out.putInt(each.sender())
+                  .putLong(each.timeMs())
+                  .put((byte) (each.byClock() ? 1 : 0)));
+      return out.array();
+    }
+
+    private static Mark read(ByteBuffer in) {
+      int senders = in.getInt();
+      List<SenderTime> times = new ArrayList<>();
+      while (in.hasRemaining()) {
+        times.add(new SenderTime(in.getInt(), in.getLong(), in.get() != 0));
+      }
+      if (senders < 1
+          || senders > MAX_SENDERS
+          || times.stream().anyMatch(each -> each.sender() < 0 || each.sender() >= senders)) {
+        throw new BufferUnderflowException();
+      }
+      return new Mark(senders, times);
+    }
+  }
+
+  /**
+   * @param sender the partition of the sending task
+   * @param byClock the time comes from the wall clock, and not from a record
+   */
+  record SenderTime(int sender, long timeMs, boolean byClock) {}
+
+  /**
+   * @throws UnknownFormatException when it is none of these
+   */
+  static Envelope of(StoredRecord record) {
+    ByteBuffer in = ByteBuffer.wrap(record.value() == null ? new byte[0] : record.value());
+    try {
+      byte kind = in.get();
+      return switch (kind) {
+        case 0 -> new Data(in.getLong(), null, Frames.rest(in));
+        case 1 -> new Data(in.getLong(), null, null);
+        case 2 -> new Data(in.getLong(), Frames.bytes(in), Frames.bytes(in));
+        case 3 -> Mark.read(in);
+        default -> throw unknown(record, "of kind " + kind);
+      };
+    } catch (BufferUnderflowException damaged) {
+      throw unknown(record, "with fields that don't fit");
+    }
+  }
+
+  private static UnknownFormatException unknown(StoredRecord record, String what) {
+    return new UnknownFormatException(
+        "%s-%s has a record %s at offset %s"
+            .formatted(record.topic(), record.partition(), what, record.offset()));
+  }
+}

@@ -1,0 +1,45 @@
+package io.gofka.streams.operator;
+
+import io.gofka.streams.state.EntryKind;
+import io.gofka.streams.state.TimedEntry;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** One operator in one task. */
+@FunctionalInterface
+public interface Operator<K, V> {
+  void onRecord(Element<K, V> record);
+
+  /** The time of its output, when it has done all that is due at {@code timeMs}. */
+  default long timePassedOn(long timeMs) {
+    return timeMs;
+  }
+
+  /** The entries of its state that become due. At one time, those of the first come first. */
+  default List<Expiry> expiries() {
+    return List.of();
+  }
+
+  /** One with a second input. */
+  interface WithSecond<K, V, T> extends Operator<K, V> {
+    void onSecond(Element<K, T> record);
+  }
+
+  /**
+   * What happens to the entries of one kind when they are due. The task has deleted them by then.
+   *
+   * @param delayMs from the time of an entry to its last millisecond
+   * @param onGivenUp instead of {@code onDue}, when that has failed for good
+   */
+  record Expiry(
+      EntryKind kind, long delayMs, Consumer<TimedEntry> onDue, Consumer<TimedEntry> onGivenUp) {
+    public Expiry(EntryKind kind, long delayMs, Consumer<TimedEntry> onDue) {
+      this(kind, delayMs, onDue, entry -> {});
+    }
+
+    /** They are only deleted. */
+    public Expiry(EntryKind kind, long delayMs) {
+      this(kind, delayMs, entry -> {});
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package io.gofka.streams.operator;
+
+import io.gofka.client.Header;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.state.BatchedState;
+import io.gofka.streams.state.StateFormat;
+import io.gofka.streams.state.StoredState;
+import io.gofka.streams.state.TimedState;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.util.function.Function;
+
+/** What a task offers one of its operators. All that it changes is undone if the step fails. */
+public interface OperatorContext {
+  /** Passes a record to those who use the first output. */
+  default void emit(Element<?, ?> record) {
+    emit(0, record);
+  }
+
+  void emit(int output, Element<?, ?> record);
+
+  /** The same with another value, unless that is {@code null}. */
+  default void emitIfAny(Element<?, ?> cause, Object value) {
+    if (value != null) {
+      emit(cause.with(value));
+    }
+  }
+
+  boolean isUsed(int output);
+
+  /** The time that this operator has reached, or {@link Times#NONE}. */
+  long timeMs();
+
+  /** This task's partition of a state, by the name of its changelog. */
+  BatchedState state(String changelog);
+
+  /** The operator's own state, if it has the format {@link StateFormat#TIMED}. */
+  TimedState timedState();
+
+  /** The rows of a global table, by the name of its topic. */
+  StoredState globalTable(String topic);
+
+  /** Writes to a topic of the user. */
+  void write(EncodedRecord record);
+
+  /** The same, but of the records with one key, a batch keeps only the last. */
+  void writeLast(EncodedRecord record);
+
+  /** Writes to a repartition topic, in the partition of the key. */
+  <K> void repartition(TypedTopic<K, ?> topic, Datum<K> key, byte[] value, List<Header> headers);
+
+  void countLate(Element<?, ?> record);
+
+  void countSkipped();
+
+  /** Whether a record has a key; one that hasn't is counted as skipped. */
+  default boolean hasKey(Element<?, ?> record) {
+    if (record.key() == null) {
+      countSkipped();
+    }
+    return record.key() != null;
+  }
+
+  /** Hands a record to {@code mapAsync}; its result comes to this operator's output. */
+  <K, V> void call(Element<K, V> record, Function<? super V, ? extends Uni<?>> function);
+}

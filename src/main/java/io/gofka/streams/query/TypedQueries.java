@@ -1,0 +1,97 @@
+package io.gofka.streams.query;
+
+import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.GlobalTable;
+import io.gofka.streams.Queries;
+import io.gofka.streams.Table;
+import io.gofka.streams.Window;
+import io.gofka.streams.WindowedTable;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.TableView;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.operator.WindowState;
+import io.gofka.streams.state.Bytes;
+import io.gofka.streams.state.KeyRange;
+import io.gofka.streams.topology.DescribedGlobalTable;
+import io.gofka.streams.topology.DescribedTable;
+import io.gofka.streams.topology.DescribedWindows;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** {@link Queries}, for whoever can read ranges of state. */
+public interface TypedQueries extends Queries {
+  StateReader reader();
+
+  @Override
+  default <K, V> Uni<Optional<V>> get(Table<K, V> table, K key) {
+    TableView<K, ?, V> view = DescribedTable.of(table).view();
+    Datum<K> asked = Datum.of(Objects.requireNonNull(key, "key"), view.keyCodec());
+    return new Ranges(reader(), view.changelog())
+        .ofKey(asked, () -> KeyRange.only(view.storedKey(asked)))
+        .map(entries -> entries.stream().findFirst().map(entry -> view.row(key, entry.value())));
+  }
+
+  @Override
+  default <K, V> Uni<Optional<V>> get(GlobalTable<K, V> table, K key) {
+    TypedTopic<K, V> topic = DescribedGlobalTable.of(table).topic();
+    Objects.requireNonNull(key, "key");
+    return reader()
+        .layout()
+        .invoke(
+            layout -> {
+              if (layout.topology().globalTables().stream()
+                  .noneMatch(each -> each.name().equals(topic.name()))) {
+                throw new IllegalArgumentException(
+                    topic.name() + " is no global table of " + layout.topology().name());
+              }
+            })
+        .chain(() -> reader().readGlobal(topic.name(), new Bytes(Datum.encode(key, topic.key()))))
+        .map(
+            stored -> Optional.ofNullable(stored).map(bytes -> Datum.decode(bytes, topic.value())));
+  }
+
+  @Override
+  default <K, V> Multi<Map.Entry<K, V>> scan(Table<K, V> table) {
+    TableView<K, ?, V> view = DescribedTable.of(table).view();
+    return rows(view, view.format()::allRows);
+  }
+
+  @Override
+  default <K, V> Multi<Map.Entry<K, V>> scan(Table<K, V> table, K from, K to) {
+    TableView<K, ?, V> view = DescribedTable.of(table).view();
+    Datum<K> first = Datum.of(Objects.requireNonNull(from, "from"), view.keyCodec());
+    Datum<K> end = Datum.of(Objects.requireNonNull(to, "to"), view.keyCodec());
+    return rows(view, () -> KeyRange.of(view.storedKey(first), view.storedKey(end)));
+  }
+
+  private <K, V> Multi<Map.Entry<K, V>> rows(TableView<K, ?, V> view, Supplier<KeyRange> range) {
+    return new Ranges(reader(), view.changelog())
+        .inAllPartitions(range)
+        .map(
+            entry -> {
+              K key = Datum.decode(view.format().rowOf(entry.key()), view.keyCodec());
+              return Optional.ofNullable(view.row(key, entry.value()))
+                  .map(row -> Map.entry(key, row));
+            })
+        .filter(Optional::isPresent)
+        .map(Optional::orElseThrow);
+  }
+
+  @Override
+  default <K, A> Multi<Window<K, A>> windows(
+      WindowedTable<K, ?, A> table, K key, Instant from, Instant to) {
+    WindowState<K, ?, A> state = DescribedWindows.stateOf(table);
+    return new WindowQuery<>(
+            new Ranges(reader(), state.changelog()),
+            state,
+            Datum.of(Objects.requireNonNull(key, "key"), state.keyCodec()),
+            Times.of(from),
+            Times.of(to))
+        .windows();
+  }
+}

@@ -1,0 +1,74 @@
+package io.gofka.streams.query;
+
+import io.gofka.streams.Window;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.operator.WindowShape;
+import io.gofka.streams.operator.WindowState;
+import io.gofka.streams.state.EntryKind;
+import io.gofka.streams.state.TimedEntry;
+import io.gofka.streams.state.TimedKey;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import java.util.Collection;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The windows of a key that overlap a range. Open ones are read before closed ones, so that one
+ * which closes in between isn't missed.
+ */
+record WindowQuery<K, A>(
+    Ranges ranges, WindowState<K, ?, A> state, Datum<K> key, long fromMs, long toMs) {
+  Multi<Window<K, A>> windows() {
+    long sizeMs = state.shape().sizeMs();
+    long lastEndMs =
+        state.shape().type() == WindowShape.Type.SESSION ? Times.FOREVER_MS : toMs + sizeMs;
+    Uni<List<TimedEntry>> slices =
+        state.shape().type() == WindowShape.Type.SLIDING
+            ? read(EntryKind.SLICE, fromMs - sizeMs, lastEndMs)
+            : Uni.createFrom().item(List.of());
+    return read(EntryKind.OPEN_WINDOW, fromMs, lastEndMs)
+        .chain(
+            open ->
+                slices.chain(
+                    parts ->
+                        read(EntryKind.CLOSED_WINDOW, fromMs, lastEndMs)
+                            .map(closed -> combine(open, parts, closed))))
+        .onItem()
+        .transformToMulti(windows -> Multi.createFrom().iterable(windows));
+  }
+
+  private Uni<List<TimedEntry>> read(EntryKind kind, long firstMs, long lastMs) {
+    return ranges
+        .ofKey(key, () -> TimedKey.between(kind, key.bytes(), firstMs, lastMs))
+        .map(entries -> entries.stream().map(TimedEntry::of).toList());
+  }
+
+  private Collection<Window<K, A>> combine(
+      List<TimedEntry> open, List<TimedEntry> slices, List<TimedEntry> closed) {
+    NavigableMap<Long, TimedEntry> byTime = new TreeMap<>();
+    slices.forEach(slice -> byTime.put(slice.key().timeMs(), slice));
+    SortedMap<Long, Window<K, A>> byEnd = new TreeMap<>();
+    for (TimedEntry entry :
+        Stream.concat(open.stream(), closed.stream())
+            .filter(each -> each.key().number() < toMs)
+            .toList()) {
+      TimedKey window = entry.key();
+      boolean isSliced =
+          state.shape().type() == WindowShape.Type.SLIDING
+              && window.kind() == EntryKind.OPEN_WINDOW;
+      A value =
+          isSliced
+              ? state.merged(byTime.subMap(window.number(), true, window.timeMs(), true).values())
+              : state.aggregator().decode(entry.value());
+      if (value != null) {
+        byEnd.put(window.timeMs(), state.window(key.value(), window, value));
+      }
+    }
+    return byEnd.values();
+  }
+}

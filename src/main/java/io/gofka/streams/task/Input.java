@@ -1,0 +1,332 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.Codec;
+import io.gofka.client.GofkaException;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.Element;
+import io.gofka.streams.operator.Envelope;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.operator.Update;
+import io.gofka.streams.topology.Source;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+
+/** One partition that a task reads: the records that wait, its offset, and its time. */
+final class Input<K, V> {
+  private static final long MAX_AHEAD_MS = 3_600_000;
+  private static final long NOT_QUIET = Long.MAX_VALUE;
+
+  /** Keys are checked for their partition: the first ones, and then one of so many. */
+  private static final int CHECK_KEY_EVERY = 64;
+
+  private final TopicPartition partition;
+  private final Source<K, V> source;
+  private final Stage stage;
+  private final Workplace task;
+  private final boolean needsTime;
+  private final boolean checksKeys;
+  private final Deque<StoredRecord> waiting = new ArrayDeque<>();
+  private long waitingBytes;
+  private Head head;
+
+  private long offset;
+  private long lastStableOffset = Long.MAX_VALUE;
+  private long fetchedOffset;
+
+  private long timeMs;
+  private boolean byClock;
+  private long quietSinceMs = NOT_QUIET;
+
+  /** Of a repartition topic: the last mark of each sender. */
+  private Envelope.SenderTime[] senders = {};
+
+  /** To show in place of the time, where no marks come. */
+  private long highestTimestampMs = Times.NONE;
+
+  private long processed;
+
+  Input(
+      TopicPartition partition,
+      Source<K, V> source,
+      Stage stage,
+      InputOffset start,
+      Workplace task) {
+    this.partition = partition;
+    this.source = source;
+    this.stage = stage;
+    this.task = task;
+    this.needsTime = task.layout().topology().needsTime(stage.node);
+    this.checksKeys = !source.isInternal() && task.layout().reachesState(source);
+    this.offset = start.offset();
+    this.fetchedOffset = start.offset();
+    this.timeMs = start.timeMs();
+    this.byClock = start.byClock();
+    stage.onSourceTime(timeMs, byClock);
+  }
+
+  /**
+   * @param mayIdle whether it follows the wall clock also if it has had no record itself
+   */
+  void onFetched(Fetched answer, boolean mayIdle) {
+    for (StoredRecord record : answer.records()) {
+      waiting.addLast(record);
+      waitingBytes += sizeOf(record);
+    }
+    fetchedOffset = answer.position();
+    lastStableOffset = answer.lastStableOffset();
+    if (waiting.isEmpty()) {
+      offset = fetchedOffset;
+    }
+    boolean isQuiet = waiting.isEmpty() && fetchedOffset >= answer.highWatermark();
+    if (!isQuiet || source.isInternal() || !needsTime || !(mayIdle || timeMs != Times.NONE)) {
+      quietSinceMs = NOT_QUIET;
+      return;
+    }
+    long idleAfterMs = task.layout().topology().idleAfterMs();
+    quietSinceMs = Math.min(quietSinceMs, answer.asked().nowMs());
+    if (answer.asked().nowMs() - quietSinceMs >= idleAfterMs) {
+      raiseTime(answer.asked().timestampMs() - idleAfterMs, true);
+    }
+  }
+
+  /** Producers may have been cut off, too. */
+  void onFetchFailed() {
+    quietSinceMs = NOT_QUIET;
+  }
+
+  private static int sizeOf(StoredRecord record) {
+    return 64
+        + (record.key() == null ? 0 : record.key().length)
+        + (record.value() == null ? 0 : record.value().length);
+  }
+
+  private boolean raiseTime(long toMs, boolean fromClock) {
+    if (toMs <= timeMs) {
+      return false;
+    }
+    timeMs = toMs;
+    byClock = fromClock;
+    stage.onSourceTime(timeMs, byClock);
+    return true;
+  }
+
+  /** Whether there may be committed records that haven't been fetched yet, and none waits. */
+  boolean isAwaited() {
+    return waiting.isEmpty() && fetchedOffset < lastStableOffset;
+  }
+
+  /** The next record; {@code null} when none waits. */
+  Head head() {
+    if (head == null && !waiting.isEmpty()) {
+      head = new Head(waiting.peekFirst());
+    }
+    return head;
+  }
+
+  InputOffset offset() {
+    return new InputOffset(offset, timeMs, byClock);
+  }
+
+  long lag() {
+    return lastStableOffset == Long.MAX_VALUE ? 0 : Math.max(0, lastStableOffset - offset);
+  }
+
+  long shownTimeMs() {
+    return source.isInternal() && !needsTime ? highestTimestampMs : timeMs;
+  }
+
+  long waitingBytes() {
+    return waitingBytes;
+  }
+
+  long processed() {
+    return processed;
+  }
+
+  private void onMark(Envelope.Mark mark) {
+    if (mark.senders() > senders.length) {
+      int known = senders.length;
+      senders = Arrays.copyOf(senders, mark.senders());
+      Arrays.fill(senders, known, senders.length, new Envelope.SenderTime(0, timeMs, byClock));
+    }
+    for (Envelope.SenderTime time : mark.times()) {
+      if (time.timeMs() > senders[time.sender()].timeMs()) {
+        senders[time.sender()] = time;
+      }
+    }
+    Envelope.SenderTime least =
+        Collections.min(
+            Arrays.asList(senders), Comparator.comparingLong(Envelope.SenderTime::timeMs));
+    raiseTime(least.timeMs(), least.byClock());
+  }
+
+  /**
+   * The first record that waits, decoded. One that can't be is chosen first, and fails as a step.
+   */
+  final class Head implements Step {
+    private final StoredRecord record;
+    private final Envelope envelope;
+    private long timestampMs = Times.NONE;
+    private Element<K, ?> element;
+    private RuntimeException unreadable;
+
+    Head(StoredRecord record) {
+      this.record = record;
+      this.envelope = source.isInternal() ? Envelope.of(record) : null;
+      try {
+        if (!(envelope instanceof Envelope.Mark)) {
+          decode(
+              envelope instanceof Envelope.Data data
+                  ? data
+                  : new Envelope.Data(record.timestampMs(), null, record.value()));
+        }
+      } catch (RuntimeException failure) {
+        unreadable = failure;
+      } catch (AssertionError | LinkageError | StackOverflowError failure) {
+        unreadable =
+            new GofkaException.BadData("a key or value can't be decoded: " + failure, failure);
+      }
+    }
+
+    private void decode(Envelope.Data data) {
+      Codec<K> keyCodec = source.topic().key();
+      Datum<K> key =
+          source.isInternal()
+              ? Datum.stored(record.key(), keyCodec)
+              : Datum.foreignKey(record.key(), keyCodec);
+      Datum<V> after = Datum.stored(data.after(), source.topic().value());
+      V value = Datum.valueOf(after);
+      long atMs =
+          source.timestamp().isEmpty()
+              ? data.timestampMs()
+              : value == null ? Times.NONE : timestampOf(value);
+      if (!source.isInternal() && (value != null || source.timestamp().isEmpty())) {
+        check(atMs);
+      }
+      timestampMs = atMs;
+      if (source.kind() != Source.Kind.STREAM) {
+        element =
+            new Element<>(
+                key,
+                new Update<>(Datum.stored(data.before(), source.topic().value()), after),
+                atMs,
+                record.headers());
+      } else if (value != null) {
+        element = new Element<>(key, value, atMs, record.headers());
+      }
+    }
+
+    private long timestampOf(V value) {
+      Instant timestamp = source.timestamp().orElseThrow().apply(value);
+      return timestamp == null ? Times.NONE : Times.of(timestamp);
+    }
+
+    private void check(long atMs) {
+      if (atMs < 0) {
+        throw new GofkaException.BadData("the record has no timestamp, or one before 1970", null);
+      }
+      if (atMs > task.now().timestampMs() + MAX_AHEAD_MS) {
+        throw new GofkaException.BadData(
+            "the timestamp %s is more than an hour ahead of the wall clock, %s: one of the two is wrong"
+                .formatted(
+                    Instant.ofEpochMilli(atMs), Instant.ofEpochMilli(task.now().timestampMs())),
+            null);
+      }
+    }
+
+    /** Whether it is to be processed before the head of another input. */
+    boolean isBefore(Input<?, ?>.Head other) {
+      int lookup =
+          Boolean.compare(
+              other.kind() == Source.Kind.LOOKUP_TABLE, kind() == Source.Kind.LOOKUP_TABLE);
+      return lookup != 0
+          ? lookup < 0
+          : timestampMs != other.timestampMs
+              ? timestampMs < other.timestampMs
+              : kind().compareTo(other.kind()) < 0;
+    }
+
+    private Source.Kind kind() {
+      return source.kind();
+    }
+
+    /** Time rises before the record is passed on. Returns whether something may be due by that. */
+    boolean raisesTime() {
+      return !source.isInternal() && raiseTime(timestampMs, false) && needsTime;
+    }
+
+    @Override
+    public Stage stage() {
+      return stage;
+    }
+
+    @Override
+    public Object identity() {
+      return record.offset();
+    }
+
+    @Override
+    public void run() {
+      head = null; // The next try decodes again: a codec may work then, and the clock has moved.
+      if (unreadable != null) {
+        throw unreadable;
+      }
+      if (element != null) {
+        checkPartition(element.key());
+        stage.accept(0, element);
+      } else if (!(envelope instanceof Envelope.Mark)) {
+        stage.countSkipped();
+      }
+    }
+
+    private void checkPartition(Datum<K> key) {
+      if (checksKeys
+          && key != null
+          && (processed < CHECK_KEY_EVERY || processed % CHECK_KEY_EVERY == 0)) {
+        int expected = task.layout().partitioning(partition.topic()).of(key);
+        if (expected != partition.partition()) {
+          task.warn(
+              TaskEffect.Subject.WRONG_PARTITION,
+              null,
+              () ->
+                  "%s has a key at offset %s that belongs to partition %s, so joins and queries may miss it. Its producer chooses partitions in another way: tell how by Topic.partitionedBy, or add .repartition(name)"
+                      .formatted(partition, record.offset(), expected));
+        }
+      }
+    }
+
+    @Override
+    public void finish() {
+      head = null;
+      waitingBytes -= sizeOf(waiting.removeFirst());
+      offset = waiting.isEmpty() ? fetchedOffset : record.offset() + 1;
+      highestTimestampMs = Math.max(highestTimestampMs, timestampMs);
+      if (envelope instanceof Envelope.Mark mark) {
+        onMark(mark);
+      } else {
+        processed++;
+      }
+    }
+
+    /** Without the envelope, if it has one value. */
+    @Override
+    public StoredRecord origin() {
+      return envelope instanceof Envelope.Data data && data.before() == null
+          ? new StoredRecord(
+              record.topic(),
+              record.partition(),
+              record.offset(),
+              data.timestampMs(),
+              record.key(),
+              data.after(),
+              record.headers())
+          : record;
+    }
+  }
+}

@@ -1,0 +1,38 @@
+package io.gofka.streams.task;
+
+import io.gofka.streams.StreamsStatus;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+
+/** A {@link StreamsStatus}. */
+public record InstanceStatus(List<TaskStatus> all) implements StreamsStatus {
+  @Override
+  public List<StreamsStatus.Task> tasks() {
+    return List.copyOf(all);
+  }
+
+  @Override
+  public String toString() {
+    int width = all.stream().mapToInt(task -> task.id().toString().length()).max().orElse(0);
+    String row = "%-" + Math.max(width, 4) + "s  %-9s  %10s  %10s  %8s  %8s  %s\n";
+    StringBuilder table =
+        new StringBuilder(
+            row.formatted("TASK", "PHASE", "LAG", "PROCESSED", "LATE", "SKIPPED", "TIME"));
+    for (TaskStatus task : all) {
+      String time =
+          task.time().map(Instant::toString).orElse("none")
+              + task.problem().map(problem -> ": " + problem).orElse("");
+      table.append(
+          row.formatted(
+              task.id(),
+              task.phase().name().toLowerCase(Locale.ROOT),
+              task.lag(),
+              task.processed(),
+              task.late(),
+              task.skipped(),
+              time));
+    }
+    return table.toString();
+  }
+}

@@ -1,0 +1,315 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.Header;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.Element;
+import io.gofka.streams.operator.Operator;
+import io.gofka.streams.operator.OperatorContext;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.state.BatchedState;
+import io.gofka.streams.state.StateFormat;
+import io.gofka.streams.state.StoredState;
+import io.gofka.streams.state.TimedEntry;
+import io.gofka.streams.state.TimedState;
+import io.gofka.streams.topology.Node;
+import io.gofka.streams.topology.Partitioning;
+import io.gofka.streams.topology.StateSpec;
+import io.smallrye.mutiny.Uni;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** One operator in one task: where its records go, how far its time is, and what is due. */
+final class Stage implements OperatorContext {
+  private record Edge(int output, Stage to, int port) {}
+
+  final Node node;
+
+  /** The ids of the nodes that its records reach in this task. */
+  final BitSet reaches = new BitSet();
+
+  /** Only for {@code mapAsync}. */
+  final CallQueue calls;
+
+  /** Only where a repartition topic is written behind which time counts. */
+  final Marks marks;
+
+  private final Workplace task;
+  private final TimedState timedState;
+  private final Operator<Object, Object> operator;
+  private final List<Operator.Expiry> expiries;
+  private final List<Stage> inputs = new ArrayList<>(2);
+  private final Map<String, StoredState> globalTables = new HashMap<>();
+  private Edge[] edges = {};
+
+  private long timeMs = Times.NONE;
+  private long passedOnMs = Times.NONE;
+  private boolean byClock;
+  private long records;
+  private long late;
+
+  @SuppressWarnings("unchecked") // The description has checked the types.
+  Stage(Node node, Workplace task) {
+    this.node = node;
+    this.task = task;
+    this.calls = node.concurrency() > 0 ? new CallQueue(this, task) : null;
+    this.marks =
+        task.layout()
+            .topology()
+            .repartitionReader(node)
+            .filter(task.layout().topology()::needsTime)
+            .map(reader -> newMarks())
+            .orElse(null);
+    this.timedState =
+        node.state()
+            .filter(state -> state.format() == StateFormat.TIMED)
+            .map(state -> new TimedState(state(state.changelog())))
+            .orElse(null);
+    this.operator = (Operator<Object, Object>) node.newOperator(this);
+    this.expiries = operator.expiries();
+    if (!expiries.isEmpty()) {
+      timeMs = timedState.storedTimeMs().orElse(Times.NONE);
+    }
+  }
+
+  private Marks newMarks() {
+    String topic = node.writesTo().orElseThrow();
+    return new Marks(
+        topic,
+        task.layout().partitions(topic),
+        task.id.partition(),
+        task.layout().tasksWith(node),
+        task.setup.isPatient());
+  }
+
+  void connect(int output, Stage to, int port) {
+    edges = Arrays.copyOf(edges, edges.length + 1);
+    edges[edges.length - 1] = new Edge(output, to, port);
+    to.inputs.add(this);
+  }
+
+  /** To be called for the last stage first. */
+  void findReach() {
+    for (Edge edge : edges) {
+      reaches.set(edge.to().node.id());
+      reaches.or(edge.to().reaches);
+    }
+  }
+
+  @SuppressWarnings("unchecked") // The description has checked the types.
+  void accept(int port, Element<?, ?> record) {
+    Stage caller = task.stage;
+    task.stage = this;
+    records++;
+    if (port == 1 && operator instanceof Operator.WithSecond<?, ?, ?> two) {
+      ((Operator.WithSecond<Object, Object, Object>) two)
+          .onSecond((Element<Object, Object>) record);
+    } else {
+      operator.onRecord((Element<Object, Object>) record);
+    }
+    task.stage = caller;
+  }
+
+  void onSourceTime(long ofInputMs, boolean fromClock) {
+    timeMs = ofInputMs;
+    byClock = fromClock;
+  }
+
+  /**
+   * Follows the time of the inputs, which have done the same, but only up to the first entry that
+   * is due: returns its step, or {@code null}.
+   */
+  Step advance() {
+    long targetMs = inputs.isEmpty() ? timeMs : Long.MAX_VALUE;
+    for (Stage input : inputs) {
+      if (input.passedOnMs < targetMs) {
+        targetMs = input.passedOnMs;
+        byClock = input.byClock;
+      }
+    }
+    targetMs = Math.max(targetMs, timeMs);
+    Step due = null;
+    for (int i = 0; i < expiries.size() && targetMs != Times.NONE; i++) {
+      Operator.Expiry expiry = expiries.get(i);
+      TimedEntry entry = timedState.firstBefore(expiry.kind(), targetMs - expiry.delayMs());
+      if (entry != null) {
+        targetMs = entry.key().timeMs() + expiry.delayMs();
+        due = new Due(expiry, entry);
+      }
+    }
+    timeMs = Math.max(timeMs, targetMs);
+    passedOnMs = calls == null ? operator.timePassedOn(timeMs) : calls.timePassedOn(timeMs);
+    return due;
+  }
+
+  /** Adds its time to the open batch, which is about to be sealed. */
+  Optional<SealedBatch.Mark> beforeSeal() {
+    if (!expiries.isEmpty()) {
+      timedState.storeTime(timeMs);
+    }
+    return marks == null ? Optional.empty() : marks.seal(timeMs, byClock, task.now().nowMs());
+  }
+
+  TaskStatus.Counts counts() {
+    return new TaskStatus.Counts(node.id(), records, late);
+  }
+
+  @Override
+  public void emit(int output, Element<?, ?> record) {
+    for (Edge edge : edges) {
+      if (edge.output() == output) {
+        edge.to().accept(edge.port(), record);
+      }
+    }
+  }
+
+  @Override
+  public boolean isUsed(int output) {
+    for (Edge edge : edges) {
+      if (edge.output() == output) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  @Override
+  public long timeMs() {
+    return timeMs;
+  }
+
+  @Override
+  public BatchedState state(String changelog) {
+    return task.states.get(changelog);
+  }
+
+  @Override
+  public TimedState timedState() {
+    return timedState;
+  }
+
+  @Override
+  public StoredState globalTable(String topic) {
+    return globalTables.computeIfAbsent(
+        topic, name -> task.setup.store().state(GlobalRows.rowsOf(name)));
+  }
+
+  @Override
+  public void write(EncodedRecord record) {
+    task.output.write(record);
+  }
+
+  @Override
+  public void writeLast(EncodedRecord record) {
+    task.output.writeLast(record);
+  }
+
+  @Override
+  public <K> void repartition(
+      TypedTopic<K, ?> topic, Datum<K> key, byte[] value, List<Header> headers) {
+    Partitioning<?> partitioning = task.layout().partitioning(topic.name());
+    int partition =
+        key == null ? task.output.anyPartition(partitioning.partitions()) : partitioning.of(key);
+    write(
+        Output.record(
+            topic.name(),
+            partition,
+            key == null ? null : key.bytes(topic.key()),
+            value,
+            headers,
+            task.now().timestampMs()));
+    if (marks != null) {
+      marks.onWritten(partition);
+    }
+  }
+
+  @Override
+  public void countLate(Element<?, ?> record) {
+    late++;
+    task.journal.onUndo(() -> late--);
+    task.warn(
+        byClock ? TaskEffect.Subject.LATE_BY_CLOCK : TaskEffect.Subject.LATE,
+        null,
+        () ->
+            "A record of %s is late for %s in task %s, whose time is %s. %s"
+                .formatted(
+                    Instant.ofEpochMilli(record.timestampMs()),
+                    node,
+                    task.id,
+                    Instant.ofEpochMilli(timeMs),
+                    byClock
+                        ? "Time has followed the wall clock, because no records came for %s. To load history, or for producers that pause, raise app.idleAfter(…); time goes back only after: gofka streams reset %s"
+                            .formatted(
+                                Times.text(task.layout().topology().idleAfterMs()),
+                                task.layout().topology().name())
+                        : "If records are so far out of order, raise the grace before it"));
+  }
+
+  @Override
+  public void countSkipped() {
+    task.skipped++;
+    task.journal.onUndo(() -> task.skipped--);
+  }
+
+  @Override
+  public <K, V> void call(Element<K, V> record, Function<? super V, ? extends Uni<?>> function) {
+    calls.add(record, () -> function.apply(record.value()));
+  }
+
+  private final class Due implements Step {
+    private final Operator.Expiry expiry;
+    private final TimedEntry entry;
+
+    Due(Operator.Expiry expiry, TimedEntry entry) {
+      this.expiry = expiry;
+      this.entry = entry;
+    }
+
+    @Override
+    public Stage stage() {
+      return Stage.this;
+    }
+
+    @Override
+    public Object identity() {
+      return entry.key().bytes();
+    }
+
+    @Override
+    public void run() {
+      timedState.delete(entry.key());
+      expiry.onDue().accept(entry);
+    }
+
+    @Override
+    public void giveUp() {
+      timedState.delete(entry.key());
+      expiry.onGivenUp().accept(entry);
+    }
+
+    @Override
+    public StoredRecord origin() {
+      StateSpec state = node.state().orElseThrow();
+      Header header =
+          new Header("dead-letter-state", state.name().getBytes(StandardCharsets.UTF_8));
+      return new StoredRecord(
+          state.changelog(),
+          task.id.partition(),
+          -1,
+          entry.key().timeMs(),
+          entry.key().key(),
+          entry.value(),
+          List.of(header));
+    }
+  }
+}

@@ -1,0 +1,32 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.value.StoredRecord;
+import java.util.Optional;
+
+/**
+ * One record, one answer of a call, or one due entry, with all that follows from it in the task.
+ */
+interface Step {
+  /** Where it begins. */
+  Stage stage();
+
+  /** Equal for each try of it. */
+  Object identity();
+
+  /** What it changes is in the journal. */
+  void run();
+
+  /** Changes what must change although {@link #run} has failed for good. */
+  default void giveUp() {}
+
+  /** It has succeeded or has been given up, and doesn't come again. */
+  default void finish() {}
+
+  /** The record as it came into the task, for messages and dead letters. */
+  StoredRecord origin();
+
+  /** The failure of a call that has had its tries already. */
+  default Optional<Throwable> failedForGood() {
+    return Optional.empty();
+  }
+}

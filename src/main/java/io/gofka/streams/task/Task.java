@@ -1,0 +1,356 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.StreamsStatus;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.state.BatchedState;
+import io.gofka.streams.state.Checkpoint;
+import io.gofka.streams.state.KeyRange;
+import io.gofka.streams.state.StateEntry;
+import io.gofka.streams.state.StateWrite;
+import io.gofka.streams.state.StoreException;
+import io.gofka.streams.state.StoredState;
+import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Node;
+import io.gofka.streams.topology.TaskId;
+import io.gofka.streams.topology.Topology;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * One partition of a subtopology: chooses the next record, moves time, and collects output, state
+ * and offsets in a batch. It has one open batch, and at most one that is sealed and being
+ * committed.
+ *
+ * <p>For one thread at a time. Its owner passes in events, calls {@link #run}, and carries out
+ * {@link #takeEffects}. When a transaction with its batch fails, the task is thrown away and opened
+ * again. The store is its only I/O: all methods may throw {@link StoreException}, and {@link #run}
+ * also {@link UnknownFormatException}; after either, the task is of no more use.
+ */
+public final class Task {
+  /** What a task does in a turn. */
+  public enum Mode {
+    ALL,
+    /** No input, and only what open calls need to end: so that it can be sealed, or for memory. */
+    DRAIN
+  }
+
+  private final Workplace task;
+  private final Failures failures;
+  private final List<Stage> stages;
+  private final List<Stage> timed;
+  private final List<Stage> calling;
+  private final Map<TopicPartition, Input<?, ?>> inputs = new LinkedHashMap<>();
+  private final List<Input<?, ?>> allInputs;
+  private boolean mayIdle;
+
+  /**
+   * Empty at first, so that the first batch fences the former owner and stores where inputs begin.
+   */
+  private Map<TopicPartition, InputOffset> sealedOffsets = Map.of();
+
+  /** Of the sealed batch, by changelog; {@code null} when there is none. */
+  private Map<TopicPartition, List<StateEntry>> sealedEntries;
+
+  /**
+   * Opens a task whose state in the store has all that is committed.
+   *
+   * @param offsets for each of its {@link Layout#inputs}
+   */
+  public Task(TaskId id, TaskSetup setup, Map<TopicPartition, InputOffset> offsets, Now now) {
+    this.task = new Workplace(id, setup, now);
+    this.failures = new Failures(task);
+    Map<Node, Stage> byNode = new LinkedHashMap<>();
+    for (Node node : setup.layout().nodes(id)) {
+      Stage stage = new Stage(node, task);
+      byNode.put(node, stage);
+      for (int port = 0; port < node.inputs().size(); port++) {
+        Node.Input input = node.inputs().get(port);
+        if (!input.isLookup() && byNode.containsKey(input.node())) {
+          byNode.get(input.node()).connect(input.output(), stage, port);
+        }
+      }
+      node.source()
+          .ifPresent(
+              source -> {
+                TopicPartition partition = new TopicPartition(source.topicName(), id.partition());
+                inputs.put(
+                    partition,
+                    new Input<>(
+                        partition,
+                        source,
+                        stage,
+                        Objects.requireNonNull(offsets.get(partition), "offset"),
+                        task));
+              });
+    }
+    this.stages = List.copyOf(byNode.values());
+    for (int i = stages.size() - 1; i >= 0; i--) {
+      stages.get(i).findReach();
+    }
+    this.timed =
+        stages.stream().filter(stage -> setup.layout().topology().needsTime(stage.node)).toList();
+    this.calling = stages.stream().filter(stage -> stage.calls != null).toList();
+    this.allInputs = List.copyOf(inputs.values());
+  }
+
+  public TaskId id() {
+    return task.id;
+  }
+
+  public void onFetched(Fetched answer) {
+    inputs.get(answer.partition()).onFetched(answer, mayIdle);
+  }
+
+  public void onFetchFailed(TopicPartition partition) {
+    inputs.get(partition).onFetchFailed();
+  }
+
+  /**
+   * Some task has committed a time for one of the {@link Topology#timedInputs}. Until then, inputs
+   * without any record don't follow the wall clock, so that the first records are never late.
+   */
+  public void onApplicationHasRecords() {
+    mayIdle = true;
+  }
+
+  /**
+   * @param result {@code null} drops the record
+   * @param failure {@code null} when the call has succeeded
+   */
+  public void onAnswer(TaskEffect.Call call, Object result, Throwable failure, Now now) {
+    task.setNow(now);
+    call.entry.onAnswer(result, failure);
+  }
+
+  /** Does steps. Returns false when it can do none before the next event, or {@link #wakeAtMs}. */
+  public boolean run(Now now, int maxSteps, Mode mode) {
+    task.setNow(now);
+    for (int steps = 0; steps < maxSteps; steps++) {
+      startCalls();
+      Step step = nextStep(mode);
+      if (step == null || !failures.attempt(step)) {
+        return false;
+      }
+    }
+    startCalls();
+    return true;
+  }
+
+  private void startCalls() {
+    for (int i = 0; i < calling.size(); i++) {
+      calling.get(i).calls.startCalls();
+    }
+  }
+
+  /** What is due comes first, then answers, then input; and of each, what is furthest down. */
+  private Step nextStep(Mode mode) {
+    while (true) {
+      Step due = null;
+      boolean isAnyDue = false;
+      for (int i = 0; i < timed.size(); i++) {
+        Stage stage = timed.get(i);
+        Step own = stage.advance();
+        if (own == null) {
+          continue;
+        }
+        isAnyDue = true;
+        if (due == null || due.stage().reaches.get(stage.node.id())) {
+          due = mayRun(stage, mode) ? own : null;
+        }
+      }
+      if (due != null) {
+        return due;
+      }
+      for (int i = calling.size() - 1; i >= 0; i--) {
+        Step answer = calling.get(i).calls.ready();
+        if (answer != null && !isBlocked(calling.get(i))) {
+          return answer;
+        }
+      }
+      Input<?, ?>.Head head = mode == Mode.ALL && !isAnyDue ? nextRecord() : null;
+      if (head == null || isBlocked(head.stage())) {
+        return null;
+      }
+      if (!head.raisesTime()) {
+        return head;
+      }
+    }
+  }
+
+  private boolean mayRun(Stage due, Mode mode) {
+    return !isBlocked(due)
+        && (mode == Mode.ALL
+            || calling.stream()
+                .anyMatch(before -> !before.calls.isEmpty() && before.reaches.get(due.node.id())));
+  }
+
+  /** Whether its records reach a {@code mapAsync} that is full. */
+  private boolean isBlocked(Stage stage) {
+    for (int i = 0; i < calling.size(); i++) {
+      if (calling.get(i).calls.isFull() && stage.reaches.get(calling.get(i).node.id())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Input<?, ?>.Head nextRecord() {
+    Input<?, ?>.Head first = null;
+    for (int i = 0; i < allInputs.size(); i++) {
+      if (allInputs.get(i).isAwaited()) {
+        return null;
+      }
+      Input<?, ?>.Head head = allInputs.get(i).head();
+      if (head != null && (first == null || head.isBefore(first))) {
+        first = head;
+      }
+    }
+    return first;
+  }
+
+  public List<TaskEffect> takeEffects() {
+    List<TaskEffect> effects = List.copyOf(task.effects);
+    task.effects.clear();
+    return effects;
+  }
+
+  /** When something is to be tried again; {@link Long#MAX_VALUE} for never. May have passed. */
+  public long wakeAtMs() {
+    return Math.min(
+        failures.wakeAtMs(),
+        calling.stream().mapToLong(stage -> stage.calls.wakeAtMs()).min().orElse(Long.MAX_VALUE));
+  }
+
+  /** Of the records of an input that have been fetched, and not processed. */
+  public long waitingBytes(TopicPartition partition) {
+    return inputs.get(partition).waitingBytes();
+  }
+
+  /** About what the open batch takes on the heap. */
+  public long batchBytes() {
+    return task.journal.batchBytes();
+  }
+
+  /** Whether the open batch is worth a commit. That can change by time alone, for marks. */
+  public boolean hasSomething(long nowMs) {
+    return batchBytes() > 0
+        || task.states.values().stream().anyMatch(BatchedState::isChanged)
+        || inputs.entrySet().stream()
+            .anyMatch(
+                input ->
+                    !sealedOffsets.containsKey(input.getKey())
+                        || sealedOffsets.get(input.getKey()).offset()
+                            != input.getValue().offset().offset())
+        || timed.stream()
+            .anyMatch(stage -> stage.marks != null && nowMs >= stage.marks.dueAtMs(stage.timeMs()));
+  }
+
+  /** Whether the batch before has been committed, and no call is open. */
+  public boolean canSeal() {
+    return sealedEntries == null && calling.stream().allMatch(stage -> stage.calls.isEmpty());
+  }
+
+  /** Ends the open batch, and begins the next. Only if it {@link #canSeal}. */
+  public SealedBatch seal(Now now) {
+    if (!canSeal()) {
+      throw new IllegalStateException(task.id + " can't be sealed now");
+    }
+    task.setNow(now);
+    timed.forEach(Stage::advance);
+    List<SealedBatch.Mark> marks =
+        stages.stream().flatMap(stage -> stage.beforeSeal().stream()).toList();
+    List<EncodedRecord> records = task.output.seal();
+    sealedEntries = new LinkedHashMap<>();
+    task.layout()
+        .changelogs(task.id)
+        .forEach(
+            (changelog, state) -> {
+              List<StateEntry> entries = task.states.get(state.changelog()).seal();
+              sealedEntries.put(changelog, entries);
+              for (StateEntry entry : entries) {
+                if (state.format().isLogged(entry.key())) {
+                  records.add(
+                      Output.record(
+                          changelog.topic(),
+                          changelog.partition(),
+                          entry.key().array(),
+                          entry.value(),
+                          List.of(),
+                          now.timestampMs()));
+                }
+              }
+            });
+    task.journal.onSealed();
+    Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
+    inputs.forEach((partition, input) -> offsets.put(partition, input.offset()));
+    sealedOffsets = Collections.unmodifiableMap(offsets);
+    return new SealedBatch(task.id, records, marks, sealedOffsets);
+  }
+
+  /**
+   * The sealed batch is committed: writes it to the store, with the offsets of its changelogs.
+   *
+   * @param lastOffsets of the last record that the transaction has written to each partition
+   */
+  public void onCommitted(Map<TopicPartition, Long> lastOffsets, Now now) {
+    List<StateWrite> writes = new ArrayList<>();
+    sealedEntries.forEach(
+        (changelog, entries) -> {
+          long offset =
+              entries.isEmpty()
+                  ? task.states
+                      .get(changelog.topic())
+                      .stored()
+                      .checkpoint()
+                      .map(Checkpoint::offset)
+                      .orElse(0L)
+                  : lastOffsets.get(changelog) + 1;
+          writes.add(new StateWrite(changelog, entries, new Checkpoint(offset, now.timestampMs())));
+        });
+    task.setup.store().write(writes);
+    task.states.values().forEach(BatchedState::onStored);
+    sealedEntries = null;
+  }
+
+  /**
+   * The committed state, for a query of a range; empty until the sealed batch is committed, if that
+   * may change it. So an answer is never older than output that the asker has seen.
+   */
+  public Optional<StoredState> committed(String changelog, KeyRange range) {
+    BatchedState state = task.states.get(changelog);
+    return state.isBeingCommitted(range) ? Optional.empty() : Optional.of(state.stored());
+  }
+
+  public TaskStatus status(long nowMs) {
+    Optional<String> problem =
+        failures
+            .problem()
+            .or(
+                () ->
+                    calling.stream()
+                        .flatMap(stage -> stage.calls.problem(nowMs).stream())
+                        .findFirst());
+    long timeMs = allInputs.stream().mapToLong(Input::shownTimeMs).min().orElseThrow();
+    List<TaskStatus.Counts> counts = stages.stream().map(Stage::counts).toList();
+    return new TaskStatus(
+        task.id,
+        inputs.keySet().stream().map(TopicPartition::topic).toList(),
+        problem.isPresent() ? StreamsStatus.Phase.STUCK : StreamsStatus.Phase.RUNNING,
+        allInputs.stream().mapToLong(Input::lag).sum(),
+        timeMs == Times.NONE ? Optional.empty() : Optional.of(Instant.ofEpochMilli(timeMs)),
+        allInputs.stream().mapToLong(Input::processed).sum(),
+        counts.stream().mapToLong(TaskStatus.Counts::late).sum(),
+        task.skipped,
+        problem,
+        counts);
+  }
+}

@@ -1,0 +1,47 @@
+package io.gofka.streams.task;
+
+import io.gofka.streams.topology.Node;
+import io.smallrye.mutiny.Uni;
+import java.util.Optional;
+
+/** What the owner of a task has to do for it. */
+public sealed interface TaskEffect {
+  /** A line for the log. Comes at most once a minute for each subject and task. */
+  record Warning(Subject subject, String text, Optional<Throwable> cause) implements TaskEffect {}
+
+  enum Subject {
+    LATE,
+    LATE_BY_CLOCK,
+    WRONG_PARTITION,
+    TRIED_AGAIN,
+    GIVEN_UP
+  }
+
+  /** {@code send} has named a topic whose shape isn't known. The task waits until it is. */
+  record TopicNeeded(String topic) implements TaskEffect {}
+
+  /**
+   * The policy is {@code stop()}. The task does no more steps; what it has done can be committed.
+   */
+  record Stopped(String problem, Throwable cause) implements TaskEffect {}
+
+  /** A call of {@code mapAsync}, to be made within its {@link CallLimits}. */
+  final class Call implements TaskEffect {
+    private final Node node;
+    final CallQueue.Entry entry;
+
+    Call(Node node, CallQueue.Entry entry) {
+      this.node = node;
+      this.entry = entry;
+    }
+
+    Node node() {
+      return node;
+    }
+
+    /** Subscribing calls the user's function. Hand the outcome to {@link Task#onAnswer}. */
+    public Uni<Object> uni() {
+      return Uni.createFrom().deferred(entry::call);
+    }
+  }
+}

@@ -1,0 +1,23 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.value.HandlerPolicy;
+import io.gofka.streams.state.Store;
+import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Topology;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What the tasks of an instance have in common.
+ *
+ * @param topics tells the shape of a topic, or nothing while that isn't known. It knows the
+ *     internal topics and {@link Topology#userTopics} from the beginning.
+ * @param isPatient false for the test driver: no pauses before another try, and marks go to all
+ *     partitions at once
+ */
+public record TaskSetup(
+    Layout layout,
+    Store store,
+    Function<String, Optional<TopicShape>> topics,
+    HandlerPolicy policy,
+    boolean isPatient) {}

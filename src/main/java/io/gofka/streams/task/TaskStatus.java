@@ -1,0 +1,37 @@
+package io.gofka.streams.task;
+
+import io.gofka.streams.StreamsStatus;
+import io.gofka.streams.topology.Node;
+import io.gofka.streams.topology.TaskId;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A {@link StreamsStatus.Task}.
+ *
+ * @param operators what each has got since the task was opened
+ */
+public record TaskStatus(
+    TaskId id,
+    List<String> topics,
+    StreamsStatus.Phase phase,
+    long lag,
+    Optional<Instant> time,
+    long processed,
+    long late,
+    long skipped,
+    Optional<String> problem,
+    List<Counts> operators)
+    implements StreamsStatus.Task {
+  /**
+   * @param node its {@link Node#id}
+   * @param records with those of steps that were undone
+   */
+  public record Counts(int node, long records, long late) {}
+
+  @Override
+  public int partition() {
+    return id.partition();
+  }
+}

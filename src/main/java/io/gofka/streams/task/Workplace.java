@@ -1,0 +1,79 @@
+package io.gofka.streams.task;
+
+import io.gofka.streams.state.BatchedState;
+import io.gofka.streams.state.Journal;
+import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.TaskId;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * What the parts of one task share: its state, its open batch, its counts, and the current step.
+ */
+final class Workplace {
+  private static final long WARN_EVERY_MS = 60_000;
+
+  final TaskId id;
+  final TaskSetup setup;
+  final Journal journal = new Journal();
+  final Output output;
+
+  /** By the name of the changelog. */
+  final Map<String, BatchedState> states = new LinkedHashMap<>();
+
+  final List<TaskEffect> effects = new ArrayList<>();
+  private final Map<TaskEffect.Subject, Long> warnedAtMs = new EnumMap<>(TaskEffect.Subject.class);
+  private Now now;
+  long skipped;
+
+  /** The step that runs, and the stage in which it is, or has failed. */
+  Step step;
+
+  Stage stage;
+
+  Workplace(TaskId id, TaskSetup setup, Now now) {
+    this.id = id;
+    this.setup = setup;
+    this.now = now;
+    this.output = new Output(setup, id, journal);
+    layout()
+        .changelogs(id)
+        .forEach(
+            (changelog, state) ->
+                states.put(
+                    state.changelog(),
+                    new BatchedState(
+                        setup.store().state(changelog),
+                        state.format(),
+                        journal,
+                        output.shapeOf(state.changelog()).maxRecordBytes())));
+  }
+
+  Layout layout() {
+    return setup.layout();
+  }
+
+  Now now() {
+    return now;
+  }
+
+  void setNow(Now moment) {
+    now = moment;
+  }
+
+  /**
+   * @param cause may be {@code null}
+   */
+  void warn(TaskEffect.Subject subject, Throwable cause, Supplier<String> text) {
+    Long lastMs = warnedAtMs.get(subject);
+    if (lastMs == null || now.nowMs() - lastMs >= WARN_EVERY_MS) {
+      warnedAtMs.put(subject, now.nowMs());
+      effects.add(new TaskEffect.Warning(subject, text.get(), Optional.ofNullable(cause)));
+    }
+  }
+}

@@ -1,0 +1,507 @@
+package io.gofka.streams.topology;
+
+import io.gofka.client.Codec;
+import io.gofka.client.NewRecord;
+import io.gofka.client.Topic;
+import io.gofka.client.value.OwnTypes;
+import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.GlobalTable;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.ProcessedStream;
+import io.gofka.streams.Processor;
+import io.gofka.streams.StreamRecord;
+import io.gofka.streams.Table;
+import io.gofka.streams.WindowedTable;
+import io.gofka.streams.Windows;
+import io.gofka.streams.Within;
+import io.gofka.streams.operator.Aggregator;
+import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.Element;
+import io.gofka.streams.operator.Joiner;
+import io.gofka.streams.operator.Operator;
+import io.gofka.streams.operator.OperatorContext;
+import io.gofka.streams.operator.OwnCodecs;
+import io.gofka.streams.operator.Processing;
+import io.gofka.streams.operator.Repartitioning;
+import io.gofka.streams.operator.Sorter;
+import io.gofka.streams.operator.StreamJoin;
+import io.gofka.streams.operator.TableView;
+import io.gofka.streams.operator.Tables;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.operator.WindowShape;
+import io.gofka.streams.operator.WindowState;
+import io.gofka.streams.state.StateFormat;
+import io.smallrye.mutiny.Uni;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** A {@link KeyedStream}: one output of a node, with what is known about its records. */
+class DescribedStream<K, V> implements KeyedStream<K, V> {
+  private final Description app;
+  private final Node.Input output;
+  private final Codec<K> keyCodec;
+  private final Optional<Codec<V>> codec;
+  private final boolean hasGrace;
+
+  DescribedStream(
+      Description app,
+      Node.Input output,
+      Codec<K> keyCodec,
+      Optional<Codec<V>> codec,
+      boolean hasGrace) {
+    this.app = app;
+    this.output = output;
+    this.keyCodec = keyCodec;
+    this.codec = codec;
+    this.hasGrace = hasGrace;
+  }
+
+  private <T> DescribedStream<K, T> own(KeyedStream<K, T> other) {
+    if (Objects.requireNonNull(other, "other") instanceof DescribedStream<K, T> ours) {
+      app.requireOwn(ours.app);
+      return ours;
+    }
+    throw OwnTypes.refuse("KeyedStream", "Streams.stream");
+  }
+
+  private Node add(String label, Function<OperatorContext, Operator<K, V>> operator) {
+    return app.add(label, List.of(output), operator::apply);
+  }
+
+  /** The stream behind a node that passes these values on. */
+  private KeyedStream<K, V> same(Node node) {
+    return new DescribedStream<>(app, node.output(0), keyCodec, codec, hasGrace);
+  }
+
+  /** The stream behind a node that makes new values. */
+  private <R> KeyedStream<K, R> made(Node node) {
+    return new DescribedStream<>(app, node.output(0), keyCodec, Optional.empty(), hasGrace);
+  }
+
+  private Codec<V> codecFor(String call) {
+    return codec.orElseThrow(
+        () ->
+            new IllegalStateException(
+                "%s stores the values that come from %s, and has no codec for them: add .withCodec(…) before it"
+                    .formatted(call, output.node())));
+  }
+
+  private void requireGrace(String call) {
+    if (!hasGrace) {
+      throw new IllegalStateException(
+          call
+              + " must know how far its records may be out of order: add .grace(…) to each stream before it. grace(Duration.ZERO) is one");
+    }
+  }
+
+  @Override
+  public KeyedStream<K, V> filter(Predicate<? super V> keep) {
+    Objects.requireNonNull(keep, "keep");
+    return same(
+        add(
+            "filter",
+            context ->
+                record -> {
+                  if (keep.test(record.value())) {
+                    context.emit(record);
+                  }
+                }));
+  }
+
+  @Override
+  public <R> KeyedStream<K, R> map(Function<? super V, ? extends R> function) {
+    Objects.requireNonNull(function, "function");
+    return made(
+        add("map", context -> record -> context.emitIfAny(record, function.apply(record.value()))));
+  }
+
+  @Override
+  public <R> KeyedStream<K, R> mapWithKey(BiFunction<? super K, ? super V, ? extends R> function) {
+    Objects.requireNonNull(function, "function");
+    return made(
+        add(
+            "mapWithKey",
+            context ->
+                record ->
+                    context.emitIfAny(record, function.apply(record.keyValue(), record.value()))));
+  }
+
+  @Override
+  public <R> KeyedStream<K, R> flatMap(
+      Function<? super V, ? extends Iterable<? extends R>> function) {
+    Objects.requireNonNull(function, "function");
+    return made(
+        add(
+            "flatMap",
+            context ->
+                record -> {
+                  Iterable<? extends R> values = function.apply(record.value());
+                  if (values != null) {
+                    values.forEach(value -> context.emitIfAny(record, value));
+                  }
+                }));
+  }
+
+  @Override
+  public KeyedStream<K, V> peek(BiConsumer<? super K, ? super V> action) {
+    Objects.requireNonNull(action, "action");
+    return same(
+        add(
+            "peek",
+            context ->
+                record -> {
+                  action.accept(record.keyValue(), record.value());
+                  context.emit(record);
+                }));
+  }
+
+  @Override
+  public KeyedStream<K, StreamRecord<K, V>> records() {
+    Node node =
+        add(
+            "records",
+            context ->
+                record ->
+                    context.emit(
+                        record.with(
+                            new StreamRecord<>(
+                                record.keyValue(),
+                                record.value(),
+                                Instant.ofEpochMilli(record.timestampMs()),
+                                record.headers()))));
+    return new DescribedStream<>(
+        app,
+        node.output(0),
+        keyCodec,
+        codec.map(value -> OwnCodecs.record(keyCodec, value)),
+        hasGrace);
+  }
+
+  @Override
+  public <R> KeyedStream<K, R> mapAsync(
+      int concurrency, Function<? super V, ? extends Uni<? extends R>> call) {
+    Objects.requireNonNull(call, "call");
+    if (concurrency < 1) {
+      throw new IllegalArgumentException(
+          "mapAsync needs a concurrency of at least 1, not " + concurrency);
+    }
+    Node node = add("mapAsync " + concurrency, context -> record -> context.call(record, call));
+    node.concurrency = concurrency;
+    return made(node);
+  }
+
+  @Override
+  public KeyedStream<K, V> withCodec(Codec<V> values) {
+    return new DescribedStream<>(
+        app, output, keyCodec, Optional.of(Objects.requireNonNull(values, "codec")), hasGrace);
+  }
+
+  @Override
+  public KeyedStream<K, V> grace(Duration outOfOrder) {
+    long graceMs = Times.of(outOfOrder, 0, "a grace");
+    Node node =
+        add(
+            "grace " + Times.text(graceMs),
+            context ->
+                new Operator<>() {
+                  @Override
+                  public void onRecord(Element<K, V> record) {
+                    context.emit(record);
+                  }
+
+                  @Override
+                  public long timePassedOn(long timeMs) {
+                    return Times.minus(timeMs, graceMs);
+                  }
+                });
+    return new DescribedStream<>(app, node.output(0), keyCodec, codec, true);
+  }
+
+  @Override
+  public KeyedStream<K, V> merge(KeyedStream<K, ? extends V> other) {
+    DescribedStream<K, ? extends V> second = own(other);
+    Node node = app.addPlain("merge", List.of(output, second.output));
+    return new DescribedStream<>(app, node.output(0), keyCodec, codec, hasGrace && second.hasGrace);
+  }
+
+  @Override
+  public <N> KeyedStream<N, V> keyBy(
+      String name, Function<? super V, ? extends N> key, Codec<N> newKeyCodec) {
+    Objects.requireNonNull(key, "key");
+    return moved(
+        "keyBy",
+        name,
+        Objects.requireNonNull(newKeyCodec, "codec"),
+        (context, record) -> {
+          Element<N, V> rekeyed =
+              record.with(Datum.<N>of(key.apply(record.value()), newKeyCodec), record.value());
+          return context.hasKey(rekeyed) ? rekeyed : null;
+        });
+  }
+
+  @Override
+  public KeyedStream<K, V> repartition(String name) {
+    return moved("repartition", name, keyCodec, (context, record) -> record);
+  }
+
+  /**
+   * @param rekey returns {@code null} for a record that is left out
+   */
+  private <N> KeyedStream<N, V> moved(
+      String method,
+      String name,
+      Codec<N> newKeyCodec,
+      BiFunction<OperatorContext, Element<K, V>, Element<N, V>> rekey) {
+    Codec<V> values = codecFor(method + " " + name);
+    app.claim(name, NameKind.REPARTITIONING);
+    Source<N, V> topic = app.repartitioning(name, Source.Kind.STREAM, newKeyCodec, values);
+    Node node =
+        app.through(
+            topic,
+            method + " " + name,
+            List.of(output),
+            context ->
+                (Operator<K, V>)
+                    record -> {
+                      Element<N, V> moved = rekey.apply(context, record);
+                      if (moved != null) {
+                        Repartitioning.value(context, topic.topic(), moved);
+                      }
+                    });
+    return new DescribedStream<>(app, node.output(0), newKeyCodec, codec, hasGrace);
+  }
+
+  @Override
+  public KeyedStream<K, V> sorted(String name) {
+    Codec<V> values = codecFor("sorted " + name);
+    requireGrace("sorted " + name);
+    app.claim(name, NameKind.SORTED);
+    return same(
+        timed(name, add("sorted " + name, context -> new Sorter<>(context, keyCodec, values))));
+  }
+
+  private Node timed(String name, Node node) {
+    node.state = app.state(name, StateFormat.TIMED);
+    node.isTimed = true;
+    return node;
+  }
+
+  @Override
+  public <A> Table<K, A> aggregate(String name, Aggregate<V, A> aggregate) {
+    Aggregator<V, A> aggregator =
+        Aggregator.of(aggregate).storedLike(() -> codecFor("aggregate " + name));
+    app.claim(name, NameKind.AGGREGATE);
+    return DescribedTable.stored(
+        app,
+        name,
+        "aggregate " + name,
+        List.of(output),
+        keyCodec,
+        aggregator.codec().orElseThrow(),
+        hasGrace,
+        (context, table) -> Tables.aggregate(context, table, aggregator));
+  }
+
+  @Override
+  public <A> WindowedTable<K, V, A> aggregate(
+      String name, Windows windows, Aggregate<V, A> aggregate) {
+    String call = "aggregate " + name;
+    WindowShape shape = WindowShape.of(windows);
+    Aggregator<V, A> aggregator = Aggregator.of(aggregate).storedLike(() -> codecFor(call));
+    requireGrace(call);
+    if (shape.followsRecords() && aggregator.merge().isEmpty()) {
+      throw new IllegalArgumentException(
+          "%s, %s, must merge aggregates: make its aggregate by Aggregate.mergeable"
+              .formatted(call, shape));
+    }
+    app.claim(name, NameKind.WINDOWS, shape.toString(), List.of());
+    var state =
+        new WindowState<>(
+            app.state(name, StateFormat.TIMED).changelog(), shape, keyCodec, aggregator);
+    return new DescribedWindows<>(
+        app, timed(name, add(call + ", " + shape, state::operator)), state, codec);
+  }
+
+  @Override
+  public <T, R> KeyedStream<K, R> join(
+      Table<K, T> table, BiFunction<? super V, ? super T, ? extends R> joiner) {
+    return lookUp(table, new Joiner<V, T, R>(Joiner.Type.INNER, joiner));
+  }
+
+  @Override
+  public <T, R> KeyedStream<K, R> leftJoin(
+      Table<K, T> table, BiFunction<? super V, ? super T, ? extends R> joiner) {
+    return lookUp(table, new Joiner<V, T, R>(Joiner.Type.LEFT, joiner));
+  }
+
+  private <T, R> KeyedStream<K, R> lookUp(Table<K, T> table, Joiner<V, T, R> joiner) {
+    DescribedTable<K, T> rows = DescribedTable.of(table, app);
+    return made(
+        app.add(
+            joiner.type().method() + " " + rows.name(),
+            List.of(output, new Node.Input(rows.output().node(), rows.output().output(), true)),
+            context ->
+                (Operator<K, V>)
+                    record ->
+                        context.emitIfAny(
+                            record,
+                            joiner.apply(record.value(), rows.view().row(context, record.key())))));
+  }
+
+  @Override
+  public <G, T, R> KeyedStream<K, R> join(
+      GlobalTable<G, T> table,
+      Function<? super V, ? extends G> key,
+      BiFunction<? super V, ? super T, ? extends R> joiner) {
+    return lookUp(table, key, new Joiner<V, T, R>(Joiner.Type.INNER, joiner));
+  }
+
+  @Override
+  public <G, T, R> KeyedStream<K, R> leftJoin(
+      GlobalTable<G, T> table,
+      Function<? super V, ? extends G> key,
+      BiFunction<? super V, ? super T, ? extends R> joiner) {
+    return lookUp(table, key, new Joiner<V, T, R>(Joiner.Type.LEFT, joiner));
+  }
+
+  private <G, T, R> KeyedStream<K, R> lookUp(
+      GlobalTable<G, T> table, Function<? super V, ? extends G> key, Joiner<V, T, R> joiner) {
+    Objects.requireNonNull(key, "key");
+    DescribedGlobalTable<G, T> rows = DescribedGlobalTable.of(table);
+    app.requireOwn(rows.app());
+    return made(
+        add(
+            joiner.type().method() + " global " + rows.topic().name(),
+            context ->
+                record ->
+                    context.emitIfAny(
+                        record,
+                        joiner.apply(
+                            record.value(), rows.row(context, key.apply(record.value()))))));
+  }
+
+  @Override
+  public <T, R> KeyedStream<K, R> join(
+      String name,
+      KeyedStream<K, T> other,
+      Within within,
+      BiFunction<? super V, ? super T, ? extends R> joiner) {
+    return join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.INNER, joiner));
+  }
+
+  @Override
+  public <T, R> KeyedStream<K, R> leftJoin(
+      String name,
+      KeyedStream<K, T> other,
+      Within within,
+      BiFunction<? super V, ? super T, ? extends R> joiner) {
+    return join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.LEFT, joiner));
+  }
+
+  @Override
+  public <T, R> KeyedStream<K, R> outerJoin(
+      String name,
+      KeyedStream<K, T> other,
+      Within within,
+      BiFunction<? super V, ? super T, ? extends R> joiner) {
+    return join(name, own(other), within, new Joiner<V, T, R>(Joiner.Type.OUTER, joiner));
+  }
+
+  private <T, R> KeyedStream<K, R> join(
+      String name, DescribedStream<K, T> other, Within within, Joiner<V, T, R> joiner) {
+    String call = joiner.type().method() + " " + name;
+    long beforeMs = Times.of(within.before(), 0, "the time before a record");
+    long afterMs = Times.of(within.after(), 0, "the time after a record");
+    Codec<V> left = codecFor(call);
+    Codec<T> right = other.codecFor(call);
+    requireGrace(call);
+    other.requireGrace(call);
+    String distance = Times.text(beforeMs) + " before to " + Times.text(afterMs) + " after";
+    app.claim(name, NameKind.STREAM_JOIN, joiner.type().method() + ", " + distance, List.of());
+    return made(
+        timed(
+            name,
+            app.add(
+                call + ", " + distance,
+                List.of(output, other.output),
+                context ->
+                    new StreamJoin<>(context, keyCodec, left, right, beforeMs, afterMs, joiner))));
+  }
+
+  @Override
+  public <S, R> ProcessedStream<K, S, R> process(
+      String name, Codec<S> state, Processor<K, ? super V, S, R> processor) {
+    Objects.requireNonNull(state, "state");
+    Objects.requireNonNull(processor, "processor");
+    app.claim(name, NameKind.PROCESS);
+    var view =
+        TableView.of(
+            app.state(name, StateFormat.TIMED).changelog(), StateFormat.TIMED, keyCodec, state);
+    Node node =
+        timed(name, add("process " + name, context -> new Processing<>(context, view, processor)));
+    return new Processed<>(
+        this,
+        node,
+        new DescribedTable<>(
+            app, name, node.output(Processing.STATE_OUTPUT), view, state, hasGrace));
+  }
+
+  private static final class Processed<K, S, R> extends DescribedStream<K, R>
+      implements ProcessedStream<K, S, R> {
+    private final Table<K, S> state;
+
+    Processed(DescribedStream<K, ?> input, Node node, Table<K, S> state) {
+      super(input.app, node.output(0), input.keyCodec, Optional.empty(), input.hasGrace);
+      this.state = state;
+    }
+
+    @Override
+    public Table<K, S> state() {
+      return state;
+    }
+  }
+
+  @Override
+  public void to(Topic<K, ? super V> topic) {
+    write(TypedTopic.of(topic), Element::keyValue);
+  }
+
+  @Override
+  public <N> void to(Topic<N, ? super V> topic, Function<? super V, ? extends N> key) {
+    Objects.requireNonNull(key, "key");
+    write(TypedTopic.of(topic), record -> key.apply(record.value()));
+  }
+
+  private <N> void write(TypedTopic<N, ? super V> topic, Function<Element<K, V>, N> key) {
+    add(
+                "to " + topic.name(),
+                context ->
+                    record ->
+                        context.write(record.encodeFor(topic, key.apply(record), record.value())))
+            .writesTo =
+        topic.name();
+  }
+
+  @Override
+  public void send(BiFunction<? super K, ? super V, NewRecord> function) {
+    Objects.requireNonNull(function, "record");
+    add(
+        "send",
+        context ->
+            record -> {
+              NewRecord made = function.apply(record.keyValue(), record.value());
+              if (made != null) {
+                context.write(RecordToSend.of(made).encode(record.timestampMs()));
+              }
+            });
+  }
+}

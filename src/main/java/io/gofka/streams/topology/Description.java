@@ -1,0 +1,297 @@
+package io.gofka.streams.topology;
+
+import io.gofka.client.Codec;
+import io.gofka.client.FailurePolicy;
+import io.gofka.client.Gofka;
+import io.gofka.client.Topic;
+import io.gofka.client.value.HandlerPolicy;
+import io.gofka.client.value.OwnTypes;
+import io.gofka.client.value.TopicNames;
+import io.gofka.client.value.TypedTopic;
+import io.gofka.streams.GlobalTable;
+import io.gofka.streams.InstanceBuilder;
+import io.gofka.streams.KeyedStream;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import io.gofka.streams.operator.Operator;
+import io.gofka.streams.operator.OperatorContext;
+import io.gofka.streams.operator.Times;
+import io.gofka.streams.state.StateFormat;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+
+/** {@link Streams}: collects the nodes, and the names that they use. */
+public final class Description implements Streams {
+  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]+");
+  private static final long DEFAULT_IDLE_AFTER_MS = 10_000;
+
+  private final String name;
+  private final BiFunction<Description, Gofka, InstanceBuilder> instances;
+  private final List<Node> nodes = new ArrayList<>();
+  private final Map<String, Graph.Name> names = new LinkedHashMap<>();
+  private final Map<String, TypedTopic<?, ?>> globalTables = new LinkedHashMap<>();
+  private final Map<String, Integer> partitions = new TreeMap<>();
+  private final Set<String> topicsRead = new HashSet<>();
+  private HandlerPolicy policy = HandlerPolicy.FOREVER;
+  private long idleAfterMs = DEFAULT_IDLE_AFTER_MS;
+  private Topology finished;
+
+  /**
+   * @param instances makes what {@link #on} returns
+   */
+  public Description(String name, BiFunction<Description, Gofka, InstanceBuilder> instances) {
+    this.name = checked(name);
+    this.instances = instances;
+    TopicNames.check(InternalTopics.queries(name));
+  }
+
+  public static Description of(Streams app) {
+    if (Objects.requireNonNull(app, "app") instanceof Description ours) {
+      return ours;
+    }
+    throw OwnTypes.refuse("Streams", "Streams.named");
+  }
+
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public <K, V> KeyedStream<K, V> stream(Topic<K, V> topic) {
+    return stream(TypedTopic.of(topic), Optional.empty());
+  }
+
+  @Override
+  public <K, V> KeyedStream<K, V> stream(
+      Topic<K, V> topic, Function<? super V, Instant> timestamp) {
+    return stream(
+        TypedTopic.of(topic), Optional.of(Objects.requireNonNull(timestamp, "timestamp")));
+  }
+
+  private <K, V> KeyedStream<K, V> stream(
+      TypedTopic<K, V> topic, Optional<Function<? super V, Instant>> timestamp) {
+    requireUnread(topic);
+    Node node = read(new Source<>(topic.name(), topic, Source.Kind.STREAM, false, timestamp));
+    return new DescribedStream<>(
+        this, node.output(0), topic.key(), Optional.of(topic.value()), false);
+  }
+
+  @Override
+  public <K, V> Table<K, V> table(Topic<K, V> topic) {
+    return table(TypedTopic.of(topic), Source.Kind.TABLE);
+  }
+
+  @Override
+  public <K, V> Table<K, V> lookupTable(Topic<K, V> topic) {
+    return table(TypedTopic.of(topic), Source.Kind.LOOKUP_TABLE);
+  }
+
+  private <K, V> Table<K, V> table(TypedTopic<K, V> topic, Source.Kind kind) {
+    requireUnread(topic);
+    claimUnchecked(new Graph.Name(topic.name(), NameKind.TABLE, "", List.of()));
+    Node node = read(new Source<>(topic.name(), topic, kind, false, Optional.empty()));
+    return DescribedTable.storing(this, topic.name(), node, topic.key(), topic.value(), false);
+  }
+
+  @Override
+  public <K, V> GlobalTable<K, V> globalTable(Topic<K, V> topic) {
+    requireOpen();
+    TypedTopic<K, V> typed = TypedTopic.of(topic);
+    if (globalTables.putIfAbsent(typed.name(), typed) != null) {
+      throw new IllegalArgumentException(
+          typed.name() + " is a global table already: use that object again");
+    }
+    return new DescribedGlobalTable<>(this, typed);
+  }
+
+  @Override
+  public Streams onFailure(FailurePolicy chosen) {
+    requireOpen();
+    policy = HandlerPolicy.of(chosen);
+    return this;
+  }
+
+  @Override
+  public Streams idleAfter(Duration duration) {
+    requireOpen();
+    idleAfterMs = Times.of(duration, 1, "idleAfter");
+    return this;
+  }
+
+  @Override
+  public Streams partitions(String ofName, int count) {
+    requireOpen();
+    if (count < 1) {
+      throw new IllegalArgumentException(
+          ofName + " can't have " + count + " partitions: it needs at least one");
+    }
+    partitions.put(checked(ofName), count);
+    return this;
+  }
+
+  @Override
+  public String describe() {
+    return topology().graph().toString();
+  }
+
+  @Override
+  public InstanceBuilder on(Gofka kafka) {
+    return instances.apply(this, Objects.requireNonNull(kafka, "kafka"));
+  }
+
+  /**
+   * Ends the description.
+   *
+   * @throws IllegalStateException when it can't run
+   */
+  public synchronized Topology finish() {
+    if (finished == null) {
+      if (nodes.isEmpty() && globalTables.isEmpty()) {
+        throw new IllegalStateException(
+            name + " reads no topic: begin with app.stream or app.table");
+      }
+      for (String each : partitions.keySet()) {
+        if (!names.containsKey(each) || !names.get(each).kind().isRepartitioning()) {
+          throw new IllegalStateException(
+              "partitions(\"%s\", …) names no keyBy, repartition or aggregateBy of %s"
+                  .formatted(each, name));
+        }
+      }
+      finished = topology();
+    }
+    return finished;
+  }
+
+  /** The graph so far. */
+  public Topology topology() {
+    return new Topology(
+        name,
+        List.copyOf(nodes),
+        List.copyOf(names.values()),
+        List.copyOf(globalTables.values()),
+        Map.copyOf(partitions),
+        policy,
+        idleAfterMs);
+  }
+
+  Node add(
+      String label, List<Node.Input> inputs, Function<OperatorContext, Operator<?, ?>> operator) {
+    requireOpen();
+    Node node = new Node(nodes.size(), label, inputs, operator);
+    nodes.add(node);
+    return node;
+  }
+
+  /** Adds a node that hands on what it gets. */
+  Node addPlain(String label, List<Node.Input> inputs) {
+    return add(label, inputs, context -> context::emit);
+  }
+
+  private Node read(Source<?, ?> source) {
+    Node node = addPlain(source.name(), List.of());
+    node.source = source;
+    topicsRead.add(source.topicName());
+    return node;
+  }
+
+  /**
+   * Adds the two ends of a repartition topic, and returns the one that reads it.
+   *
+   * @param label of the end that writes
+   * @param rekey what that end does with each record before it is written
+   */
+  <K, V> Node through(
+      Source<K, V> topic,
+      String label,
+      List<Node.Input> inputs,
+      Function<OperatorContext, Operator<?, ?>> rekey) {
+    add(label, inputs, rekey).writesTo = topic.topicName();
+    return read(topic);
+  }
+
+  <K, V> Source<K, V> repartitioning(
+      String ofName, String topic, Source.Kind kind, Codec<K> key, Codec<V> value) {
+    return new Source<>(
+        ofName,
+        new TypedTopic<>(topic, key, value, Optional.empty()),
+        kind,
+        true,
+        Optional.empty());
+  }
+
+  <K, V> Source<K, V> repartitioning(
+      String ofName, Source.Kind kind, Codec<K> key, Codec<V> value) {
+    return repartitioning(ofName, InternalTopics.repartition(name, ofName), kind, key, value);
+  }
+
+  StateSpec state(String ofName, StateFormat format) {
+    return new StateSpec(ofName, InternalTopics.changelog(name, ofName), format);
+  }
+
+  /** Takes a name for state or a repartitioning. The last check of a call, before it adds nodes. */
+  void claim(String wanted, NameKind kind, String windows, List<String> follows) {
+    claimUnchecked(new Graph.Name(checked(wanted), kind, windows, follows));
+  }
+
+  void claim(String wanted, NameKind kind) {
+    claim(wanted, kind, "", List.of());
+  }
+
+  private void claimUnchecked(Graph.Name wanted) {
+    requireOpen();
+    InternalTopics.of(name, wanted).forEach(TopicNames::check);
+    Graph.Name taken = names.putIfAbsent(wanted.name(), wanted);
+    if (taken != null) {
+      throw new IllegalArgumentException(
+          "the name %s is taken by %s: give this one another"
+              .formatted(wanted.name(), taken.describe()));
+    }
+  }
+
+  private static String checked(String name) {
+    if (!NAME.matcher(Objects.requireNonNull(name, "name")).matches()) {
+      throw new IllegalArgumentException(
+          "'" + name + "' can't be a name: it takes letters, digits, dashes and underscores");
+    }
+    return name;
+  }
+
+  private void requireUnread(TypedTopic<?, ?> topic) {
+    if (topicsRead.contains(topic.name())) {
+      throw new IllegalArgumentException(
+          topic.name()
+              + " is read already: use that stream or table again. The changes() of a table are a stream");
+    }
+  }
+
+  private synchronized void requireOpen() {
+    if (finished != null) {
+      throw new IllegalStateException(
+          name + " has been started, and can't be changed any more: describe all of it first");
+    }
+  }
+
+  /** For the other side of a join or a merge. */
+  void requireOwn(Description other) {
+    if (other != this) {
+      throw new IllegalArgumentException(
+          "a stream or table of another Streams ("
+              + other.name
+              + ") can't be used in "
+              + name
+              + ": write it to a topic there, and read that here");
+    }
+  }
+}

@@ -1,0 +1,110 @@
+package io.gofka.streams.topology;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * An application without its functions and codecs, as it is shown and stored.
+ *
+ * @param vertices by subtopology, and in each after their inputs
+ */
+public record Graph(
+    String application, List<Vertex> vertices, List<Name> names, List<String> globalTables) {
+  /**
+   * A {@link Node}. The names of topics are empty where there is none.
+   *
+   * @param inputs their ids
+   */
+  public record Vertex(
+      int id,
+      int subtopology,
+      String label,
+      List<Integer> inputs,
+      String reads,
+      String writes,
+      String changelog) {}
+
+  /**
+   * State or a repartitioning.
+   *
+   * @param windows or the kind and distance of a join of streams; empty for all others
+   * @param follows the names of the tables of which it must have seen every change
+   */
+  public record Name(String name, NameKind kind, String windows, List<String> follows) {
+    String describe() {
+      return kind.text() + (windows.isEmpty() ? "" : " (" + windows + ")");
+    }
+  }
+
+  /**
+   * One line of the text.
+   *
+   * @param vertices those that it names, in its order
+   */
+  public record Line(String text, List<Vertex> vertices) {}
+
+  /** Each input with what follows it, indented. What has two inputs stands below the last. */
+  public List<Line> lines() {
+    Map<Integer, List<Vertex>> next = new HashMap<>();
+    vertices.forEach(
+        vertex ->
+            new LinkedHashSet<>(vertex.inputs())
+                .forEach(
+                    input -> next.computeIfAbsent(input, any -> new ArrayList<>()).add(vertex)));
+    List<Line> lines = new ArrayList<>();
+    Map<Integer, Integer> visits = new HashMap<>();
+    vertices.stream()
+        .filter(vertex -> vertex.inputs().isEmpty())
+        .forEach(source -> addLines(source, 0, next, visits, lines));
+    return lines;
+  }
+
+  private static void addLines(
+      Vertex first,
+      int depth,
+      Map<Integer, List<Vertex>> next,
+      Map<Integer, Integer> visits,
+      List<Line> lines) {
+    String indent = "  ".repeat(depth);
+    if (visits.merge(first.id(), 1, Integer::sum) < Set.copyOf(first.inputs()).size()) {
+      lines.add(new Line(indent + first.label() + " (below)", List.of()));
+      return;
+    }
+    List<Vertex> chain = new ArrayList<>(List.of(first));
+    List<Vertex> following = next.getOrDefault(first.id(), List.of());
+    while (isPlain(first) && following.size() == 1 && isPlain(following.get(0))) {
+      chain.add(following.get(0));
+      following = next.getOrDefault(following.get(0).id(), List.of());
+    }
+    lines.add(
+        new Line(
+            indent + chain.stream().map(Vertex::label).collect(Collectors.joining(", ")), chain));
+    following.forEach(vertex -> addLines(vertex, depth + 1, next, visits, lines));
+  }
+
+  /** Several of these share a line. */
+  private static boolean isPlain(Vertex vertex) {
+    return vertex.inputs().size() == 1 && vertex.changelog().isEmpty();
+  }
+
+  public List<String> internalTopics() {
+    return names.stream().flatMap(name -> InternalTopics.of(application, name).stream()).toList();
+  }
+
+  @Override
+  public String toString() {
+    StringBuilder text = new StringBuilder(application).append("\n\n");
+    lines().forEach(line -> text.append(line.text()).append('\n'));
+    globalTables.forEach(table -> text.append(table).append(" (global)\n"));
+    if (!names.isEmpty()) {
+      text.append("\nInternal topics:\n");
+      internalTopics().forEach(topic -> text.append("  ").append(topic).append('\n'));
+    }
+    return text.toString();
+  }
+}

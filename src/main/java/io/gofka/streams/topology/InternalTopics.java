@@ -1,0 +1,57 @@
+package io.gofka.streams.topology;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The names of the topics that an application makes for itself. */
+public final class InternalTopics {
+  private InternalTopics() {}
+
+  /** Its identity, its versions and the status of its instances. */
+  public static String streams(String application) {
+    return application + ".streams";
+  }
+
+  public static String queries(String application) {
+    return application + ".queries";
+  }
+
+  static String changelog(String application, String name) {
+    return application + "." + name + ".changelog";
+  }
+
+  static String repartition(String application, String name) {
+    return application + "." + name + ".repartition";
+  }
+
+  static String requests(String application, String name) {
+    return application + "." + name + ".requests";
+  }
+
+  static String answers(String application, String name) {
+    return application + "." + name + ".answers";
+  }
+
+  static String subscriptions(String application, String name) {
+    return application + "." + name + ".subscriptions";
+  }
+
+  /** All that belong to a name. */
+  public static List<String> of(String application, Graph.Name name) {
+    List<String> topics = new ArrayList<>();
+    if (name.kind().isRepartitioning()) {
+      topics.add(repartition(application, name.name()));
+    }
+    if (name.kind() == NameKind.FOREIGN_KEY_JOIN) {
+      topics.addAll(
+          List.of(
+              requests(application, name.name()),
+              subscriptions(application, name.name()),
+              answers(application, name.name())));
+    }
+    if (name.kind().hasChangelog()) {
+      topics.add(changelog(application, name.name()));
+    }
+    return topics;
+  }
+}

@@ -1,0 +1,206 @@
+package io.gofka.streams.topology;
+
+import io.gofka.client.GofkaException;
+import io.gofka.common.TopicPartition;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * A topology on a cluster: how many partitions each input and each internal topic has, and so which
+ * tasks there are. Inputs that reach the same state have the same {@link Partitioning}.
+ */
+public final class Layout {
+  private final Topology topology;
+  private final Map<String, Integer> existing;
+  private final Map<String, List<Source<?, ?>>> joinedWith = new HashMap<>();
+
+  /** By the name of an input or a changelog. */
+  private final Map<String, Partitioning<?>> partitionings = new HashMap<>();
+
+  private final Set<String> reachingState = new HashSet<>();
+
+  /**
+   * @param existing the numbers of partitions of all inputs of the user, and of the internal topics
+   *     that exist
+   * @throws GofkaException.Refused when they don't fit each other
+   */
+  public Layout(Topology topology, Map<String, Integer> existing) {
+    this.topology = topology;
+    this.existing = Map.copyOf(existing);
+    Groups<Source<?, ?>> joined = new Groups<>(topology.sources());
+    for (Node node : topology.nodes()) {
+      if (node.needsKeysTogether()) {
+        List<Source<?, ?>> sources = topology.sourcesBefore(node);
+        sources.forEach(source -> joined.join(sources.get(0), source));
+        sources.forEach(source -> reachingState.add(source.topicName()));
+      }
+    }
+    joined
+        .all()
+        .forEach(group -> group.forEach(source -> joinedWith.put(source.topicName(), group)));
+    for (List<Source<?, ?>> group : joined.all()) {
+      Source<?, ?> model =
+          group.stream().filter(source -> !source.isInternal()).findFirst().orElse(group.get(0));
+      var partitioning = new Partitioning<>(count(group, new HashSet<>()), model.topic());
+      group.forEach(source -> partitionings.put(source.topicName(), partitioning));
+    }
+    topology
+        .nodes()
+        .forEach(
+            node ->
+                node.state().ifPresent(state -> place(state, topology.sourcesBefore(node).get(0))));
+  }
+
+  /**
+   * @param visited the groups that have asked; a join by a foreign key leads in a circle
+   */
+  private int count(List<Source<?, ?>> group, Set<String> visited) {
+    if (!visited.add(group.get(0).topicName())) {
+      return 0;
+    }
+    List<Source<?, ?>> fixed =
+        group.stream()
+            .filter(source -> fixedCount(source).isPresent())
+            .sorted(Comparator.comparing(Source::isInternal))
+            .toList();
+    for (Source<?, ?> source : fixed) {
+      if (!fixedCount(source).equals(fixedCount(fixed.get(0)))) {
+        throw misfit(fixed.get(0), source);
+      }
+    }
+    if (!fixed.isEmpty()) {
+      return fixedCount(fixed.get(0)).orElseThrow();
+    }
+    int largest = 0;
+    for (Node writer : topology.nodes()) {
+      if (topology
+          .repartitionReader(writer)
+          .flatMap(Node::source)
+          .filter(group::contains)
+          .isPresent()) {
+        for (Source<?, ?> source : topology.sourcesBefore(writer)) {
+          largest = Math.max(largest, count(joinedWith.get(source.topicName()), visited));
+        }
+      }
+    }
+    return largest;
+  }
+
+  private Optional<Integer> fixedCount(Source<?, ?> source) {
+    return Optional.ofNullable(existing.get(source.topicName()))
+        .or(() -> topology.wantedPartitions(source));
+  }
+
+  private GofkaException misfit(Source<?, ?> one, Source<?, ?> other) {
+    String remedy =
+        !other.isInternal()
+            ? "Add .repartition(name) to " + other.name() + " before the join"
+            : existing.containsKey(other.topicName())
+                ? "The keys have moved: give %s and the state behind it new names, or compute everything again after: gofka streams reset %s"
+                    .formatted(other.name(), topology.name())
+                : "Leave partitions(\"" + other.name() + "\", …) out, and it is made to fit";
+    return new GofkaException.Refused(
+        "%s has %s partitions and %s has %s, but they are joined by their keys. %s"
+            .formatted(
+                one.topicName(),
+                fixedCount(one).orElseThrow(),
+                other.topicName(),
+                fixedCount(other).orElseThrow(),
+                remedy),
+        null);
+  }
+
+  private void place(StateSpec state, Source<?, ?> input) {
+    Partitioning<?> partitioning = partitionings.get(input.topicName());
+    int stored = existing.getOrDefault(state.changelog(), partitioning.partitions());
+    if (stored != partitioning.partitions()) {
+      throw new GofkaException.Refused(
+          "%s has %s partitions, but the state %s is stored in %s: the keys have moved. Compute everything again after: gofka streams reset %s. State behind a keyBy or repartition doesn't depend on the partitions of the input"
+              .formatted(
+                  input.topicName(),
+                  partitioning.partitions(),
+                  state.name(),
+                  stored,
+                  topology.name()),
+          null);
+    }
+    partitionings.put(state.changelog(), partitioning);
+  }
+
+  public Topology topology() {
+    return topology;
+  }
+
+  /** Of an input, a repartition topic or a changelog. */
+  public Partitioning<?> partitioning(String topic) {
+    return Objects.requireNonNull(partitionings.get(topic), topic);
+  }
+
+  public int partitions(String topic) {
+    return partitioning(topic).partitions();
+  }
+
+  public boolean hasState(String changelog) {
+    return topology.states().stream().anyMatch(state -> state.changelog().equals(changelog));
+  }
+
+  /** Whether the keys of an input must be in the partitions that {@link #partitioning} tells. */
+  public boolean reachesState(Source<?, ?> source) {
+    return reachingState.contains(source.topicName());
+  }
+
+  /** So many tasks have this node, from partition 0 on. After a merge, others may have more. */
+  public int tasksWith(Node node) {
+    return topology.sourcesBefore(node).stream()
+        .mapToInt(source -> partitions(source.topicName()))
+        .max()
+        .orElseThrow();
+  }
+
+  public List<TaskId> tasks() {
+    return topology.subtopologies().stream()
+        .flatMap(
+            each ->
+                IntStream.range(
+                        0, each.nodes().stream().mapToInt(this::tasksWith).max().orElseThrow())
+                    .mapToObj(partition -> new TaskId(each.name(), partition)))
+        .toList();
+  }
+
+  /** The nodes that a task has, each after its inputs. */
+  public List<Node> nodes(TaskId task) {
+    return topology.subtopologies().stream()
+        .filter(each -> each.name().equals(task.subtopology()))
+        .flatMap(each -> each.nodes().stream())
+        .filter(node -> task.partition() < tasksWith(node))
+        .toList();
+  }
+
+  /** The partitions that a task reads. */
+  public Map<TopicPartition, Source<?, ?>> inputs(TaskId task) {
+    Map<TopicPartition, Source<?, ?>> inputs = new LinkedHashMap<>();
+    new Subtopology(nodes(task))
+        .sources()
+        .forEach(
+            source -> inputs.put(new TopicPartition(source.topicName(), task.partition()), source));
+    return inputs;
+  }
+
+  /** The partitions of state that a task has. */
+  public Map<TopicPartition, StateSpec> changelogs(TaskId task) {
+    Map<TopicPartition, StateSpec> states = new LinkedHashMap<>();
+    new Subtopology(nodes(task))
+        .states()
+        .forEach(
+            state -> states.put(new TopicPartition(state.changelog(), task.partition()), state));
+    return states;
+  }
+}

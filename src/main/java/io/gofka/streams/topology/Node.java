@@ -1,0 +1,89 @@
+package io.gofka.streams.topology;
+
+import io.gofka.streams.operator.Operator;
+import io.gofka.streams.operator.OperatorContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** One operator of the graph. It comes after all of its inputs, also across repartition topics. */
+public final class Node {
+  /**
+   * @param output which of that node's outputs
+   * @param isLookup no records and no time come this way; the node only reads that table
+   */
+  public record Input(Node node, int output, boolean isLookup) {}
+
+  private final int id;
+  private final String label;
+  private final List<Input> inputs;
+  private final Function<OperatorContext, Operator<?, ?>> operator;
+
+  // Set by the call that adds the node.
+  Source<?, ?> source;
+  StateSpec state;
+  String writesTo;
+  int concurrency;
+  boolean isTimed;
+
+  Node(
+      int id,
+      String label,
+      List<Input> inputs,
+      Function<OperatorContext, Operator<?, ?>> operator) {
+    this.id = id;
+    this.label = label;
+    this.inputs = List.copyOf(inputs);
+    this.operator = operator;
+  }
+
+  /** Its place in the order of description. */
+  public int id() {
+    return id;
+  }
+
+  /** Such as {@code aggregate hourly, tumbling 1h}. */
+  public String label() {
+    return label;
+  }
+
+  public List<Input> inputs() {
+    return inputs;
+  }
+
+  public Operator<?, ?> newOperator(OperatorContext context) {
+    return operator.apply(context);
+  }
+
+  public Optional<Source<?, ?>> source() {
+    return Optional.ofNullable(source);
+  }
+
+  public Optional<StateSpec> state() {
+    return Optional.ofNullable(state);
+  }
+
+  /** A repartition topic, or one of the user. Empty for {@code send}, which writes to any. */
+  public Optional<String> writesTo() {
+    return Optional.ofNullable(writesTo);
+  }
+
+  /** Of {@code mapAsync}; 0 for all others. */
+  public int concurrency() {
+    return concurrency;
+  }
+
+  /** Whether its inputs must bring each key to one task. */
+  boolean needsKeysTogether() {
+    return state != null || inputs.stream().anyMatch(Input::isLookup);
+  }
+
+  Input output(int output) {
+    return new Input(this, output, false);
+  }
+
+  @Override
+  public String toString() {
+    return label;
+  }
+}

@@ -1,0 +1,169 @@
+package io.gofka.streams.topology;
+
+import io.gofka.client.value.HandlerPolicy;
+import io.gofka.client.value.TypedTopic;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** An application that has been described. Can't be changed, and may be used by all threads. */
+public final class Topology {
+  private final String name;
+  private final List<Node> nodes;
+  private final List<Graph.Name> names;
+  private final List<TypedTopic<?, ?>> globalTables;
+  private final Map<String, Integer> wantedPartitions;
+  private final HandlerPolicy policy;
+  private final long idleAfterMs;
+  private final List<Subtopology> subtopologies;
+  private final Map<String, Node> readers = new HashMap<>();
+  private final Map<Node, List<Source<?, ?>>> sourcesBefore = new HashMap<>();
+  private final Set<Node> needingTime = new HashSet<>();
+
+  Topology(
+      String name,
+      List<Node> nodes,
+      List<Graph.Name> names,
+      List<TypedTopic<?, ?>> globalTables,
+      Map<String, Integer> wantedPartitions,
+      HandlerPolicy policy,
+      long idleAfterMs) {
+    this.name = name;
+    this.nodes = nodes;
+    this.names = names;
+    this.globalTables = globalTables;
+    this.wantedPartitions = wantedPartitions;
+    this.policy = policy;
+    this.idleAfterMs = idleAfterMs;
+    Groups<Node> connected = new Groups<>(nodes);
+    for (Node node : nodes) {
+      Set<Source<?, ?>> before = new LinkedHashSet<>();
+      node.source()
+          .ifPresent(
+              source -> {
+                before.add(source);
+                readers.put(source.topicName(), node);
+              });
+      for (Node.Input input : node.inputs()) {
+        connected.join(input.node(), node);
+        before.addAll(sourcesBefore.get(input.node()));
+      }
+      sourcesBefore.put(node, List.copyOf(before));
+    }
+    this.subtopologies = connected.all().stream().map(Subtopology::new).toList();
+    for (int i = nodes.size() - 1; i >= 0; i--) {
+      Node node = nodes.get(i);
+      if (node.isTimed || repartitionReader(node).filter(needingTime::contains).isPresent()) {
+        needingTime.add(node);
+      }
+      if (needingTime.contains(node)) {
+        node.inputs().stream()
+            .filter(input -> !input.isLookup())
+            .forEach(input -> needingTime.add(input.node()));
+      }
+    }
+  }
+
+  /** Of the application, and of its group. */
+  public String name() {
+    return name;
+  }
+
+  public List<Subtopology> subtopologies() {
+    return subtopologies;
+  }
+
+  public List<Source<?, ?>> sources() {
+    return new Subtopology(nodes).sources();
+  }
+
+  public List<StateSpec> states() {
+    return new Subtopology(nodes).states();
+  }
+
+  public List<TypedTopic<?, ?>> globalTables() {
+    return globalTables;
+  }
+
+  public HandlerPolicy policy() {
+    return policy;
+  }
+
+  public long idleAfterMs() {
+    return idleAfterMs;
+  }
+
+  /** The user's topics that must exist: inputs, global tables, outputs, dead letters. */
+  public NavigableSet<String> userTopics() {
+    NavigableSet<String> topics = new TreeSet<>();
+    sources().stream()
+        .filter(source -> !source.isInternal())
+        .forEach(source -> topics.add(source.topicName()));
+    globalTables.forEach(table -> topics.add(table.name()));
+    nodes.stream()
+        .filter(node -> repartitionReader(node).isEmpty())
+        .forEach(node -> node.writesTo().ifPresent(topics::add));
+    policy.deadLetterTopic().ifPresent(topics::add);
+    return topics;
+  }
+
+  /** The node that reads the repartition topic which this one writes. */
+  public Optional<Node> repartitionReader(Node writer) {
+    return writer.writesTo().map(readers::get).filter(reader -> reader.source.isInternal());
+  }
+
+  /** Whether a window, a join of streams, {@code sorted} or {@code process} is or follows it. */
+  public boolean needsTime(Node node) {
+    return needingTime.contains(node);
+  }
+
+  /**
+   * The user's topics whose time counts. Until a task has read a record of one of them, no time
+   * follows the wall clock.
+   */
+  public List<String> timedInputs() {
+    return sources().stream()
+        .filter(source -> !source.isInternal())
+        .map(Source::topicName)
+        .filter(topic -> needsTime(readers.get(topic)))
+        .toList();
+  }
+
+  /** The inputs of its subtopology from which a node gets records or rows. */
+  List<Source<?, ?>> sourcesBefore(Node node) {
+    return sourcesBefore.get(node);
+  }
+
+  List<Node> nodes() {
+    return nodes;
+  }
+
+  Optional<Integer> wantedPartitions(Source<?, ?> source) {
+    return Optional.ofNullable(source.isInternal() ? wantedPartitions.get(source.name()) : null);
+  }
+
+  public Graph graph() {
+    List<Graph.Vertex> vertices = new ArrayList<>();
+    for (int i = 0; i < subtopologies.size(); i++) {
+      for (Node node : subtopologies.get(i).nodes()) {
+        vertices.add(
+            new Graph.Vertex(
+                node.id(),
+                i,
+                node.label(),
+                node.inputs().stream().map(input -> input.node().id()).toList(),
+                node.source().map(Source::topicName).orElse(""),
+                node.writesTo().orElse(""),
+                node.state().map(StateSpec::changelog).orElse("")));
+      }
+    }
+    return new Graph(name, vertices, names, globalTables.stream().map(TypedTopic::name).toList());
+  }
+}

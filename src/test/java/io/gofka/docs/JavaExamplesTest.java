@@ -1,0 +1,63 @@
+package io.gofka.docs;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every example in Java, except for Spring, is part of the classes in {@code src/test/java/guide},
+ * which the compiler checks, and {@code GuideIT} or the tests among them run. Spaces and line ends
+ * may differ.
+ */
+class JavaExamplesTest {
+  private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
+
+  @Test
+  void everyExampleOfTheClientIsCompiled() throws IOException {
+    assertCompiled("src/test/java/guide", "docs/client.md", "docs/deploy.md");
+  }
+
+  @Test
+  void everyExampleOfStreamsIsCompiled() throws IOException {
+    assertCompiled("src/test/java/guide/streams", "docs/streams.md");
+  }
+
+  private static void assertCompiled(String folder, String... pages) throws IOException {
+    List<String> classes = new ArrayList<>();
+    try (Stream<Path> files = Files.list(Path.of(folder))) {
+      for (Path file : files.filter(each -> !each.endsWith("GuideIT.java")).toList()) {
+        if (Files.isRegularFile(file)) {
+          classes.add(withoutSpaces(Files.readString(file)));
+        }
+      }
+    }
+    List<String> missing = new ArrayList<>();
+    int examples = 0;
+    for (String page : pages) {
+      Matcher example = EXAMPLE.matcher(Files.readString(Path.of(page)));
+      while (example.find()) {
+        examples++;
+        String code = withoutSpaces(example.group(1));
+        if (!code.startsWith("@SpringBootTest")
+            && classes.stream().noneMatch(source -> source.contains(code))) {
+          missing.add(example.group(1));
+        }
+      }
+    }
+    assertEquals(List.of(), missing);
+    assertTrue(examples > 15, "only " + examples);
+  }
+
+  private static String withoutSpaces(String code) {
+    return code.replaceAll("\\s", "");
+  }
+}

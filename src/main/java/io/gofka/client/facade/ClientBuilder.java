@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /** Reads the settings of a client, and opens it. */
 public final class ClientBuilder implements Gofka.Builder {
@@ -105,7 +106,12 @@ public final class ClientBuilder implements Gofka.Builder {
     Context current = Vertx.currentContext();
     Optional<Vertx> shared = vertx.or(() -> Optional.ofNullable(current).map(Context::owner));
     return new GofkaClient(
-        addresses, shared.orElseGet(ClientBuilder::ownVertx), shared.isEmpty(), config, closeMs);
+        addresses,
+        shared.orElseGet(ClientBuilder::ownVertx),
+        shared.isEmpty(),
+        config,
+        Set.copyOf(given.values().keySet()),
+        closeMs);
   }
 
   /** One event loop is enough for a client, and it reads no files from jars. */

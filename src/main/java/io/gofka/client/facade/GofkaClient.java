@@ -32,6 +32,7 @@ import io.vertx.core.internal.VertxInternal;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -44,13 +45,20 @@ final class GofkaClient implements Gofka {
   private final Reader reader;
   private final Consumers consumers;
   private final ClientAdmin admin;
+  private final ClientParts parts;
   private final Lifecycle lifecycle;
 
   /**
    * @param ownsVertx whether nobody else uses this Vert.x, so that it is closed with the client
+   * @param given names of the properties that the user has set
    */
   GofkaClient(
-      List<HostPort> bootstrap, Vertx vertx, boolean ownsVertx, ClientConfig config, int closeMs) {
+      List<HostPort> bootstrap,
+      Vertx vertx,
+      boolean ownsVertx,
+      ClientConfig config,
+      Set<String> given,
+      int closeMs) {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
     this.loop = new ClientLoop(vertx, context);
     Cluster cluster = new Cluster(loop, bootstrap, config.connections());
@@ -62,18 +70,32 @@ final class GofkaClient implements Gofka {
             new ConsumerParts(
                 cluster, config.consuming(), config.groups(), producer, transactions));
     this.admin = new ClientAdmin(cluster);
+    this.parts =
+        new ClientParts(
+            cluster,
+            producer,
+            new Dependents(loop),
+            config.sending(),
+            config.consuming(),
+            config.groups(),
+            config.transactions(),
+            given);
     this.lifecycle =
         new Lifecycle(
             loop,
             ownsVertx,
             new Lifecycle.Parts(
-                consumers::close,
+                ms -> Future.join(consumers.close(ms), parts.dependents().close()).mapEmpty(),
                 this::closeProducers,
                 ms ->
                     Future.join(reader.close(), admin.close())
                         .eventually(cluster::close)
                         .mapEmpty()),
             closeMs);
+  }
+
+  ClientParts parts() {
+    return parts;
   }
 
   /** The work of a transaction may still use the producer. */
@@ -158,7 +180,7 @@ final class GofkaClient implements Gofka {
   @Override
   public void close() {
     lifecycle.close();
-    if (lifecycle.mayBlock() && !consumers.isInHandler()) {
+    if (lifecycle.mayBlock() && !consumers.isInHandler() && !parts.dependents().isWorking()) {
       lifecycle.await();
     }
   }

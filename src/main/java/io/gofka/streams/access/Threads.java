@@ -4,6 +4,7 @@ import io.gofka.streams.task.Now;
 import io.vertx.core.Future;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 
 /** The clock and the threads of an instance. Its loop is the client's event loop. */
 public interface Threads {
@@ -30,6 +31,11 @@ public interface Threads {
    * workers.
    */
   boolean mayWait();
+
+  /** From any thread: where somebody who subscribes on it gets the answers. */
+  default Executor ofSubscriber() {
+    return Runnable::run;
+  }
 
   /** For ids that no other instance has. */
   UUID randomId();

@@ -1,0 +1,77 @@
+package io.gofka.streams.state;
+
+import java.util.List;
+import org.rocksdb.AbstractNativeReference;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Cache;
+import org.rocksdb.CompressionType;
+import org.rocksdb.IndexType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.WriteBufferManager;
+import org.rocksdb.WriteOptions;
+
+/** How RocksDB is set up. These objects are native, and are closed after the database. */
+final class RocksOptions implements AutoCloseable {
+  private static final int WRITE_BUFFERS = 3;
+  private static final long MAX_WRITE_BUFFER_BYTES = 64L << 20;
+  private static final int BLOOM_BITS_PER_KEY = 10;
+  private static final int MAX_OPEN_FILES = 4096;
+  private static final int MAX_FILES_IN_LEVEL_0 = 36;
+
+  final Options database;
+
+  /**
+   * The changelog is the log. A write that has to wait is refused, so that its wait has a bound.
+   */
+  final WriteOptions write = new WriteOptions().setDisableWAL(true).setNoSlowdown(true);
+
+  private final List<AbstractNativeReference> all;
+
+  RocksOptions(long memoryBytes, boolean isNew) {
+    // Up to half of it is kept for indexes and filters; what they don't need is for data.
+    Cache cache = new LRUCache(memoryBytes, -1, false, 0.5);
+    // It must not stall writes: after a failed flush it would do so for ever.
+    var writeBuffers = new WriteBufferManager(memoryBytes / 2, cache, false);
+    var filter = new BloomFilter(BLOOM_BITS_PER_KEY);
+    long writeBufferBytes = Math.min(memoryBytes / 8, MAX_WRITE_BUFFER_BYTES);
+    database =
+        new Options()
+            .setCreateIfMissing(isNew)
+            .setWriteBufferManager(writeBuffers)
+            .setWriteBufferSize(writeBufferBytes)
+            .setMaxWriteBufferNumber(WRITE_BUFFERS)
+            .setMemtableWholeKeyFiltering(true)
+            .setMemtablePrefixBloomSizeRatio(0.03)
+            .setLevel0SlowdownWritesTrigger(MAX_FILES_IN_LEVEL_0)
+            .setLevel0StopWritesTrigger(MAX_FILES_IN_LEVEL_0)
+            .setCompressionType(CompressionType.LZ4_COMPRESSION)
+            .setMaxOpenFiles(MAX_OPEN_FILES)
+            .setAllowFAllocate(false)
+            .setAvoidFlushDuringShutdown(true)
+            .setMaxManifestFileSize(16L << 20)
+            .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+            .setMaxLogFileSize(1L << 20)
+            .setKeepLogFileNum(2)
+            .setStatsDumpPeriodSec(0)
+            .setTableFormatConfig(
+                new BlockBasedTableConfig()
+                    .setBlockCache(cache)
+                    .setFilterPolicy(filter)
+                    .setCacheIndexAndFilterBlocks(true)
+                    .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                    // In pieces: when they outgrow the cache, a miss reads 4 KiB, not megabytes.
+                    .setIndexType(IndexType.kTwoLevelIndexSearch)
+                    .setPartitionFilters(true)
+                    .setPinTopLevelIndexAndFilter(true)
+                    .setPinL0FilterAndIndexBlocksInCache(true));
+    all = List.of(write, database, filter, writeBuffers, cache);
+  }
+
+  @Override
+  public void close() {
+    all.forEach(AbstractNativeReference::close);
+  }
+}

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** Kafka's rule for names of topics, checked before a request is sent. */
 public final class TopicNames {
-  private static final int MAX_LENGTH = 249;
+  public static final int MAX_LENGTH = 249;
   private static final Pattern LEGAL = Pattern.compile("[a-zA-Z0-9._-]+");
 
   private TopicNames() {}

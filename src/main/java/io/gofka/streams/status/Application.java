@@ -1,0 +1,42 @@
+package io.gofka.streams.status;
+
+import io.gofka.streams.topology.Graph;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * What the topic {@code APP.streams} has.
+ *
+ * @param identity stays the same until a reset
+ * @param versions the one that was written last comes last
+ * @param reports the last of each instance, also of those that have died
+ * @param unreadVersions why versions are missing above: a key and a reason each
+ * @param unreadReports the same for reports
+ */
+public record Application(
+    String name,
+    Optional<UUID> identity,
+    List<AppVersion> versions,
+    List<InstanceReport> reports,
+    List<String> unreadVersions,
+    List<String> unreadReports) {
+  /** A report this old is of an instance that has died. It isn't shown, and is deleted. */
+  static final long EXPIRES_AFTER_MS = 600_000;
+
+  /** Of all versions, each once. */
+  public List<Graph.Name> names() {
+    return versions.stream()
+        .flatMap(version -> version.graph().names().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** The instances for which one that runs writes {@link StatusRecords#gone}. */
+  public List<String> expired(long timestampMs) {
+    return reports.stream()
+        .filter(report -> timestampMs - report.timestampMs() > EXPIRES_AFTER_MS)
+        .map(InstanceReport::id)
+        .toList();
+  }
+}

@@ -1,0 +1,179 @@
+package io.gofka.streams.status;
+
+import io.gofka.client.Admin;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.Plan;
+import io.gofka.client.Position;
+import io.gofka.client.admin.Counted;
+import io.gofka.client.value.TopicNames;
+import io.gofka.common.ErrorCode;
+import io.gofka.streams.topology.InternalTopics;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Deletes the offsets and the internal topics of an application.
+ *
+ * <p>The group goes first: the broker refuses that while an instance runs, and an instance that
+ * finds state without offsets stops. {@code APP.streams} goes last, because it names the others. So
+ * a reset that fails halfway can be repeated.
+ */
+public final class Reset implements Plan {
+  /** Without a dot, which could lead to the topics of another user of the same prefix. */
+  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]+");
+
+  private record Deletion(String topic, long records, Plan plan) {}
+
+  private final Applications applications;
+  private final Admin admin;
+  private final String name;
+  private final Optional<Application> planned;
+  private final List<Deletion> deletions;
+
+  private Reset(
+      Applications applications,
+      String name,
+      Optional<Application> planned,
+      List<Deletion> deletions) {
+    this.applications = applications;
+    this.admin = applications.kafka().admin();
+    this.name = name;
+    this.planned = planned;
+    this.deletions = deletions;
+  }
+
+  /**
+   * Fails with {@link GofkaException.Refused} while an instance runs. The plan for an application
+   * that has never run, or has been reset, does nothing.
+   */
+  public static Uni<Plan> plan(Gofka kafka, String application) {
+    return plan(new Applications(kafka), application).map(plan -> plan);
+  }
+
+  public static Uni<Reset> plan(Applications applications, String name) {
+    Admin admin = applications.kafka().admin();
+    return requireStopped(applications, name)
+        .chain(() -> applications.read(name))
+        .chain(
+            found ->
+                Multi.createFrom()
+                    .iterable(found.map(Reset::topicsOf).orElse(List.of()))
+                    .onItem()
+                    .transformToUniAndConcatenate(
+                        topic -> Applications.ifThere(deletion(admin, topic)))
+                    .collect()
+                    .asList()
+                    .map(
+                        all ->
+                            new Reset(
+                                applications,
+                                name,
+                                found,
+                                all.stream().flatMap(Optional::stream).toList())));
+  }
+
+  /** In the order of deletion. All begin with {@code APP.}, whatever the records say. */
+  static List<String> topicsOf(Application app) {
+    return Stream.concat(
+            app.names().stream()
+                .filter(name -> NAME.matcher(name.name()).matches())
+                .flatMap(name -> InternalTopics.of(app.name(), name).stream())
+                .filter(topic -> topic.length() <= TopicNames.MAX_LENGTH)
+                .distinct()
+                .sorted(),
+            Stream.of(InternalTopics.queries(app.name()), InternalTopics.streams(app.name())))
+        .toList();
+  }
+
+  private static Uni<Deletion> deletion(Admin admin, String topic) {
+    return Uni.combine()
+        .all()
+        .unis(
+            admin.offsets(topic, Position.earliest()),
+            admin.offsets(topic, Position.latest()),
+            admin.planDeleteTopic(topic))
+        .with((first, end, plan) -> new Deletion(topic, sum(end) - sum(first), plan));
+  }
+
+  private static long sum(Map<Integer, Long> offsets) {
+    return offsets.values().stream().mapToLong(Long::longValue).sum();
+  }
+
+  private static Uni<Void> requireStopped(Applications applications, String name) {
+    return applications
+        .group(name)
+        .invoke(
+            group -> {
+              int members = group.map(found -> found.members().size()).orElse(0);
+              if (members > 0) {
+                throw new GofkaException.Refused(
+                    "%s can't be reset while it has %s. Stop all first; one that was killed, or has an instance id, counts until its session times out"
+                        .formatted(name, Counted.of(members, "running instance")),
+                    ErrorCode.NON_EMPTY_GROUP.toString());
+              }
+            })
+        .replaceWithVoid();
+  }
+
+  /** Those that it deletes, in that order; none when there is nothing to reset. */
+  public List<String> topics() {
+    return deletions.stream().map(Deletion::topic).toList();
+  }
+
+  @Override
+  public Uni<Void> apply() {
+    if (planned.isEmpty()) {
+      return requireUnchanged();
+    }
+    return requireStopped(applications, name)
+        .chain(this::requireUnchanged)
+        .chain(() -> Applications.ifThere(admin.planDeleteGroup(name)))
+        .chain(group -> group.map(Plan::apply).orElse(Uni.createFrom().voidItem()))
+        .onItem()
+        .transformToMulti(none -> Multi.createFrom().iterable(deletions))
+        .onItem()
+        .transformToUniAndConcatenate(
+            deletion -> requireStopped(applications, name).chain(deletion.plan()::apply))
+        .onItem()
+        .ignoreAsUni();
+  }
+
+  /** A topic that was made since the plan would stay, with state of before the reset. */
+  private Uni<Void> requireUnchanged() {
+    return applications
+        .read(name)
+        .invoke(
+            now -> {
+              if (now.isPresent()
+                  && !(now.flatMap(Application::identity)
+                          .equals(planned.flatMap(Application::identity))
+                      && now.map(Reset::topicsOf).equals(planned.map(Reset::topicsOf)))) {
+                throw new GofkaException.Refused(
+                    name + " has changed since the reset was planned; plan it again", null);
+              }
+            })
+        .replaceWithVoid();
+  }
+
+  @Override
+  public String toString() {
+    if (planned.isEmpty()) {
+      return name + " has nothing to reset";
+    }
+    int unread = planned.get().unreadVersions().size();
+    return "deletes the offsets of %s, and %s with %s"
+            .formatted(
+                name,
+                Counted.of(deletions.size(), "internal topic"),
+                Counted.of(deletions.stream().mapToLong(Deletion::records).sum(), "record"))
+        + (unread == 0
+            ? ""
+            : "; the topics of " + Counted.of(unread, "version") + " that can't be read may stay");
+  }
+}

@@ -1,0 +1,132 @@
+package io.gofka.streams.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.DecodeException;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.regex.Pattern;
+
+/**
+ * Folds the records of {@code APP.streams}, in bounded memory. Never throws: it ignores keys that
+ * it doesn't know, and tells which values it can't read. For one thread.
+ */
+public final class StatusReader {
+  private static final int MAX_KEY_BYTES = 500;
+  private static final int MAX_VALUE_BYTES = 1 << 20;
+
+  // Of versions, and of reports. Beyond them, those that were written first are left out.
+  private static final int MAX_KEYS = 1_000;
+  private static final int MAX_BYTES = 8 << 20;
+
+  private static final Pattern IDENTITY =
+      Pattern.compile(
+          StatusRecords.IDENTITY + "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+  private final String application;
+  private final LastValues versions = new LastValues(StatusRecords.VERSION);
+  private final LastValues reports = new LastValues(StatusRecords.INSTANCE);
+  private Optional<UUID> identity = Optional.empty();
+
+  public StatusReader(String application) {
+    this.application = application;
+  }
+
+  /** The next record. Key and value may be {@code null}. */
+  public void add(byte[] key, byte[] value) {
+    if (key == null || key.length > MAX_KEY_BYTES) {
+      return;
+    }
+    String text = new String(key, UTF_8);
+    if (identity.isEmpty() && value != null && IDENTITY.matcher(text).matches()) {
+      identity = Optional.of(UUID.fromString(text.substring(StatusRecords.IDENTITY.length())));
+    }
+    versions.maybePut(text, value);
+    reports.maybePut(text, value);
+  }
+
+  /** What the records so far say. Decodes them, so call it once they have been read. */
+  public Application application() {
+    List<String> unreadVersions = new ArrayList<>();
+    List<String> unreadReports = new ArrayList<>();
+    return new Application(
+        application,
+        identity,
+        versions.read((hash, json) -> VersionJson.read(application, hash, json), unreadVersions),
+        reports.read(ReportJson::read, unreadReports),
+        unreadVersions,
+        unreadReports);
+  }
+
+  /** The last value of each key that has a prefix, in the order in which they were written. */
+  private static final class LastValues {
+    private final String prefix;
+    private final Map<String, byte[]> values = new LinkedHashMap<>();
+    private int bytes;
+    private boolean hasLeftOut;
+
+    LastValues(String prefix) {
+      this.prefix = prefix;
+    }
+
+    void maybePut(String key, byte[] value) {
+      if (!key.startsWith(prefix)) {
+        return;
+      }
+      byte[] before = values.remove(key);
+      bytes -= before == null ? 0 : before.length;
+      if (value != null) {
+        byte[] kept = value.length > MAX_VALUE_BYTES ? new byte[0] : value;
+        values.put(key, kept);
+        bytes += kept.length;
+      }
+      Iterator<byte[]> oldest = values.values().iterator();
+      while (values.size() > MAX_KEYS || bytes > MAX_BYTES) {
+        bytes -= oldest.next().length;
+        oldest.remove();
+        hasLeftOut = true;
+      }
+    }
+
+    <T> List<T> read(BiFunction<String, Fields, T> reader, List<String> unread) {
+      if (hasLeftOut) {
+        unread.add(
+            "%s…: there are more than %s, or more than %s bytes"
+                .formatted(prefix, MAX_KEYS, MAX_BYTES));
+      }
+      List<T> all = new ArrayList<>();
+      values.forEach(
+          (key, value) -> {
+            try {
+              all.add(reader.apply(key.substring(prefix.length()), fields(value)));
+            } catch (IllegalArgumentException unreadable) {
+              unread.add(key + ": " + unreadable.getMessage());
+            }
+          });
+      return all;
+    }
+
+    private static Fields fields(byte[] value) {
+      Fields fields;
+      try {
+        fields = new Fields(new JsonObject(Buffer.buffer(value)));
+      } catch (DecodeException | ClassCastException notJson) {
+        throw new IllegalArgumentException("it is not a JSON object of at most 1 MiB", notJson);
+      }
+      long format = fields.number("format");
+      if (format != StatusRecords.FORMAT) {
+        throw new IllegalArgumentException(
+            "it has format " + format + ", which needs a newer Gofka");
+      }
+      return fields;
+    }
+  }
+}

@@ -1,0 +1,10 @@
+/**
+ * What an application tells about itself in its topic {@code APP.streams}, and what is made of it.
+ *
+ * <p>{@link io.gofka.streams.status.StatusRecords} makes the records, {@link
+ * io.gofka.streams.status.Reporter} the reports of an instance. {@link
+ * io.gofka.streams.status.StatusReader} folds the topic into an {@link
+ * io.gofka.streams.status.Application}. Any client may have written the topic: the reader bounds
+ * sizes, counts and depth, and whoever shows a text of it must escape it.
+ */
+package io.gofka.streams.status;

@@ -864,6 +864,7 @@
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>META-INF/services/ch.qos.logback.classic.spi.Configurator</exclude>
                     <exclude>io/gofka/cli/**</exclude>
+                    <exclude>io/gofka/streams/**</exclude>
                     <exclude>io/gofka/Main.class</exclude>
                     <exclude>proto/**</exclude>
                     <exclude>schemas/**</exclude>

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,8 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** Programs that have the built jars on their class path, and of other jars only what they need. */
 class JarsIT {
-  private static final Path FAT_JAR = Path.of(System.getProperty("gofka.jar", "target/gofka.jar"));
-
   /** What the POM declares for everybody: not the libraries that only a server needs. */
   private static final Pattern CLIENT_LIBRARIES =
       Pattern.compile(
@@ -42,7 +40,7 @@ class JarsIT {
     var result =
         run(
             "OldProject.java",
-            Stream.of(testingJar().toString(), clients.toAbsolutePath() + "/*"),
+            Stream.of(BuiltJars.testing().toString(), clients.toAbsolutePath() + "/*"),
             "none",
             "gzip",
             "snappy",
@@ -64,14 +62,16 @@ class JarsIT {
     var result =
         run(
             "NewProject.java",
-            Stream.concat(Stream.of(plainJar().toString(), testingJar().toString()), libraries));
+            Stream.concat(
+                Stream.of(BuiltJars.plain().toString(), BuiltJars.testing().toString()),
+                libraries));
     assertEquals("orders-0@0 o-1: tea\norders-0@1 o-2: milk\n", result.out(), result::all);
   }
 
   @Test
   void jarForTestsHasNothingThatCouldMeetTheLibrariesOfAProject() throws IOException {
     Set<String> ours = new TreeSet<>();
-    try (JarFile jar = new JarFile(testingJar().toFile())) {
+    try (JarFile jar = new JarFile(BuiltJars.testing().toFile())) {
       for (String name : names(jar)) {
         assertTrue(name.startsWith(PUBLIC) || name.startsWith("META-INF/"), name);
         assertFalse(name.contains("/netty/channel/epoll/"), "JDK 25 warns of native code: " + name);
@@ -80,13 +80,32 @@ class JarsIT {
         }
       }
     }
-    try (Stream<Path> classes = Files.list(FAT_JAR.resolveSibling("classes").resolve(PUBLIC))) {
+    try (Stream<Path> classes =
+        Files.list(GofkaProcess.jar().resolveSibling("classes").resolve(PUBLIC))) {
       assertEquals(
           classes
               .filter(Files::isRegularFile)
               .map(file -> file.getFileName().toString())
               .collect(Collectors.toCollection(TreeSet::new)),
           ours);
+    }
+  }
+
+  @Test
+  void noJarHasRocksDbAndTheOneForTestsHasNoStreams() throws IOException {
+    for (Path path : List.of(GofkaProcess.jar(), BuiltJars.plain(), BuiltJars.testing())) {
+      try (JarFile jar = new JarFile(path.toFile())) {
+        List<String> names = names(jar);
+        assertEquals(
+            List.of(),
+            names.stream()
+                .filter(name -> name.matches(".*(org/rocksdb/|librocksdbjni).*"))
+                .toList());
+        assertEquals(
+            !path.equals(BuiltJars.testing()),
+            names.stream().anyMatch(name -> name.contains("io/gofka/streams/")),
+            "whether " + path + " has Streams");
+      }
     }
   }
 
@@ -112,26 +131,6 @@ class JarsIT {
       return result;
     } catch (URISyntaxException e) {
       throw new IllegalStateException(e);
-    }
-  }
-
-  private static Path plainJar() {
-    return artifact("");
-  }
-
-  private static Path testingJar() {
-    return artifact("-testing");
-  }
-
-  /** By the version of this build, since the folder may still have the jars of another one. */
-  private static Path artifact(String classifier) {
-    try (var fat = new JarFile(FAT_JAR.toFile())) {
-      String version = fat.getManifest().getMainAttributes().getValue("Implementation-Version");
-      Path jar = FAT_JAR.toAbsolutePath().resolveSibling("gofka-" + version + classifier + ".jar");
-      assertTrue(Files.exists(jar), () -> "no " + jar + ": mvn -B -Dmaven.test.skip verify");
-      return jar;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 }

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Programs that were written or compiled against the last release still compile and link. */
 class PublicApiIT {
   private static final Pattern PROMISED =
-      Pattern.compile("io\\.gofka\\.((client|testing)\\.[^.]+|EmbeddedNode(\\$.+)?)");
+      Pattern.compile("io\\.gofka\\.((client|streams|testing)\\.[^.]+|EmbeddedNode(\\$.+)?)");
 
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the release.

@@ -1,0 +1,115 @@
+package io.gofka.streams.assign;
+
+import static io.gofka.streams.assign.UserData.readList;
+import static io.gofka.streams.assign.UserData.writeList;
+import static io.gofka.streams.assign.UserData.writeString;
+
+import io.gofka.protocol.WireException;
+import io.gofka.protocol.WireReader;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * What a member tells when it joins. Written as {@link UserData}, in the order of the components.
+ *
+ * @param version the same for all members with the same graph
+ * @param startedAtMs wall clock
+ * @param promised the tasks that the last round took from others for this member
+ */
+record Subscription(
+    long version,
+    long startedAtMs,
+    int parallelism,
+    int standbys,
+    List<Shape> subtopologies,
+    List<Copy> copies,
+    List<TaskNumber> promised) {
+
+  /**
+   * A subtopology. Members of any versions can take each other's tasks where these are equal.
+   *
+   * @param tasksWithState from partition 0 on. After a merge, there can be more tasks.
+   */
+  record Shape(SortedSet<String> inputs, SortedSet<String> changelogs, int tasksWithState) {}
+
+  /**
+   * The local state of a task.
+   *
+   * @param offsets the sum over its changelogs
+   */
+  record Copy(TaskNumber task, long offsets, boolean hasCaughtUp) {}
+
+  /**
+   * A task, between one member and the leader.
+   *
+   * @param subtopology its index in the subscription of that member
+   */
+  record TaskNumber(int subtopology, int partition) {
+    void write(ByteBuf out) {
+      out.writeShort(subtopology).writeInt(partition);
+    }
+
+    static TaskNumber read(WireReader in) {
+      return new TaskNumber(in.uint16("subtopology"), in.int32("partition"));
+    }
+  }
+
+  /** Of all that a restart can change, and that the leader goes by. */
+  long fingerprint() {
+    return (version * 31 + parallelism) * 1_000_003 + standbys;
+  }
+
+  byte[] encode() {
+    return UserData.write(
+        out -> {
+          out.writeLong(version).writeLong(startedAtMs).writeInt(parallelism).writeInt(standbys);
+          writeList(
+              out,
+              subtopologies,
+              shape -> {
+                writeList(out, shape.inputs(), topic -> writeString(out, topic));
+                writeList(out, shape.changelogs(), topic -> writeString(out, topic));
+                out.writeInt(shape.tasksWithState());
+              });
+          writeList(
+              out,
+              copies,
+              copy -> {
+                copy.task().write(out);
+                out.writeLong(copy.offsets()).writeBoolean(copy.hasCaughtUp());
+              });
+          writeList(out, promised, task -> task.write(out));
+        });
+  }
+
+  /**
+   * @throws WireException when the data is none
+   */
+  static Subscription decode(byte[] data) {
+    WireReader in = UserData.reader(data, "The subscription");
+    return new Subscription(
+        in.int64("version"),
+        in.int64("startedAtMs"),
+        Math.max(1, in.int32("parallelism")),
+        Math.max(0, in.int32("standbys")),
+        readList(
+            in,
+            "subtopologies",
+            () ->
+                new Shape(
+                    topics(in, "inputs"), topics(in, "changelogs"), in.int32("tasksWithState"))),
+        readList(
+            in,
+            "copies",
+            () ->
+                new Copy(
+                    TaskNumber.read(in), Math.max(0, in.int64("offsets")), in.bool("hasCaughtUp"))),
+        readList(in, "promised", () -> TaskNumber.read(in)));
+  }
+
+  private static SortedSet<String> topics(WireReader in, String name) {
+    return new TreeSet<>(readList(in, name, () -> in.string(false, false, name)));
+  }
+}

@@ -2,6 +2,7 @@ package io.gofka.client.group;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.TreeSet;
 import java.util.zip.CRC32;
 
 /**
@@ -21,7 +22,7 @@ final class BeginningMark {
     String text =
         subscription instanceof Subscription.ToPattern pattern
             ? pattern.names().flags() + " " + pattern.except().orElse("") + " " + pattern.names()
-            : ((Subscription.ToTopic) subscription).name();
+            : String.join(" ", new TreeSet<>(((Subscription.ByName) subscription).topics()));
     CRC32 checksum = new CRC32();
     checksum.update(text.getBytes(StandardCharsets.UTF_8));
     return BEGUN + HexFormat.of().toHexDigits((int) checksum.getValue());

@@ -42,23 +42,16 @@ public final class SubscribedTopics {
     return layouts()
         .map(
             found ->
-                subscription instanceof Subscription.ToTopic topic
-                    ? Set.of(topic.name())
+                subscription instanceof Subscription.ByName named
+                    ? named.topics()
                     : new TreeSet<>(found.keySet()));
   }
 
   /** The subscribed topics that exist now, by their names. Fails as {@link #find} does. */
   Future<Map<String, TopicLayout>> layouts() {
     Future<Collection<TopicLayout>> asked =
-        subscription instanceof Subscription.ToTopic topic
-            ? cluster
-                .refreshNow(topic.name())
-                .<Collection<TopicLayout>>map(List::of)
-                .recover(
-                    cause ->
-                        isUnknownTopic(cause)
-                            ? Future.succeededFuture(List.of())
-                            : Future.failedFuture(cause))
+        subscription instanceof Subscription.ByName named
+            ? layouts(named.topics())
             : cluster.allTopics().map(Map::values);
     return asked.map(
         all -> {
@@ -76,6 +69,24 @@ public final class SubscribedTopics {
         });
   }
 
+  private Future<Collection<TopicLayout>> layouts(Set<String> names) {
+    List<TopicLayout> found = new ArrayList<>();
+    List<Future<Boolean>> asked =
+        names.stream()
+            .map(
+                name ->
+                    cluster
+                        .refreshNow(name)
+                        .map(found::add)
+                        .recover(
+                            cause ->
+                                isUnknownTopic(cause)
+                                    ? Future.succeededFuture()
+                                    : Future.failedFuture(cause)))
+            .toList();
+    return Future.all(asked).map(found);
+  }
+
   /** A rebalance may meet a new topic before {@link #find} is called again. */
   private void onSeen(TopicLayout topic) {
     if (existing != null && isSubscribed(topic)) {
@@ -84,8 +95,8 @@ public final class SubscribedTopics {
   }
 
   private boolean isSubscribed(TopicLayout topic) {
-    return subscription instanceof Subscription.ToTopic one
-        ? one.name().equals(topic.name())
+    return subscription instanceof Subscription.ByName named
+        ? named.topics().contains(topic.name())
         : matches(topic);
   }
 
@@ -141,8 +152,8 @@ public final class SubscribedTopics {
 
   @Override
   public String toString() {
-    return subscription instanceof Subscription.ToTopic topic
-        ? "topic " + topic.name()
+    return subscription instanceof Subscription.ByName named
+        ? "topic " + Names.some(named.topics())
         : "topics that match " + ((Subscription.ToPattern) subscription).names();
   }
 }

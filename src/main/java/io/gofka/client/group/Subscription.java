@@ -1,12 +1,28 @@
 package io.gofka.client.group;
 
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** What a member consumes. */
 public sealed interface Subscription {
-  /** One topic, which need not exist yet. */
-  record ToTopic(String name) implements Subscription {}
+  /** Topics by their names. They need not exist yet. */
+  sealed interface ByName extends Subscription {
+    Set<String> topics();
+  }
+
+  record ToTopic(String name) implements ByName {
+    @Override
+    public Set<String> topics() {
+      return Set.of(name);
+    }
+  }
+
+  record ToTopics(Set<String> topics) implements ByName {
+    public ToTopics {
+      topics = Set.copyOf(topics);
+    }
+  }
 
   /**
    * All topics whose whole name matches, except internal ones.

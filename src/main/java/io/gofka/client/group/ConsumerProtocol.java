@@ -1,5 +1,6 @@
 package io.gofka.client.group;
 
+import io.gofka.client.group.OwnAssignor.Share;
 import io.gofka.client.group.assign.Assignor;
 import io.gofka.client.group.assign.StickyUserData;
 import io.gofka.client.group.assign.Subscriber;
@@ -37,6 +38,9 @@ final class ConsumerProtocol {
 
   /** All versions of an assignment have the same content, and every client reads the first. */
   private static final short ASSIGNMENT_VERSION = 0;
+
+  /** Between the words of an assignment and the user data of an {@link OwnAssignor}. */
+  private static final byte END_OF_WORDS = 0;
 
   private static final UnpooledByteBufAllocator HEAP = new UnpooledByteBufAllocator(false, true);
 
@@ -78,12 +82,18 @@ final class ConsumerProtocol {
    *
    * @param topics the {@link TopicsChecksum} of the topics that it subscribes to; of all topics of
    *     the group for the leader
+   * @param userData of an {@link OwnAssignor}
    */
-  record Assignment(Set<TopicPartition> partitions, Set<Mark> marks, String topics) {
+  record Assignment(
+      Set<TopicPartition> partitions, Set<Mark> marks, String topics, Optional<ByteBuf> userData) {
     static final Assignment NONE = new Assignment(Set.of(), Set.of());
 
     Assignment(Set<TopicPartition> partitions, Set<Mark> marks) {
       this(partitions, marks, TopicsChecksum.UNKNOWN);
+    }
+
+    Assignment(Set<TopicPartition> partitions, Set<Mark> marks, String topics) {
+      this(partitions, marks, topics, Optional.empty());
     }
 
     boolean is(Mark mark) {
@@ -96,19 +106,26 @@ final class ConsumerProtocol {
           partitions.stream()
               .filter(partition -> subscribed.contains(partition.topic()))
               .collect(Collectors.toUnmodifiableSet());
-      return new Assignment(own, marks, topics);
+      return new Assignment(own, marks, topics, userData);
     }
   }
 
   private ConsumerProtocol() {}
 
   static ByteBuf subscription(Assignor assignor, Subscribed member) {
+    return subscription(member, userData(assignor, member));
+  }
+
+  /**
+   * @param userData null for none
+   */
+  static ByteBuf subscription(Subscribed member, ByteBuf userData) {
     ConsumerProtocolSubscription message =
         new ConsumerProtocolSubscription()
             .topics(member.topics.stream().sorted().toList())
             .generationId(member.generationId)
             .rackId(member.rack.isEmpty() ? null : member.rack)
-            .userData(userData(assignor, member));
+            .userData(userData);
     byTopic(member.owned)
         .forEach(
             (topic, partitions) ->
@@ -137,6 +154,23 @@ final class ConsumerProtocol {
    */
   static Subscriber subscriber(
       Assignor assignor, String memberId, Optional<String> instanceId, ByteBuf bytes) {
+    Subscriber told = subscriber(memberId, instanceId, bytes);
+    Set<TopicPartition> previous = new HashSet<>(told.owned());
+    int generationId = told.generationId();
+    ByteBuf userData = told.userData();
+    if (assignor == Assignor.STICKY && userData.isReadable()) {
+      generationId = StickyUserData.read(userData, previous);
+    } else if (assignor == Assignor.COOPERATIVE_STICKY
+        && generationId < 0
+        && userData.readableBytes() >= Integer.BYTES) {
+      generationId = userData.readInt();
+    }
+    return new Subscriber(
+        memberId, instanceId, told.topics(), told.owned(), previous, generationId);
+  }
+
+  /** The same with its user data, which is left to an {@link OwnAssignor}. */
+  static Subscriber subscriber(String memberId, Optional<String> instanceId, ByteBuf bytes) {
     ConsumerProtocolSubscription message =
         read(
             bytes,
@@ -146,19 +180,18 @@ final class ConsumerProtocol {
     for (ConsumerProtocolSubscription.TopicPartition topic : message.ownedPartitions()) {
       topic.partitions().forEach(each -> owned.add(new TopicPartition(topic.topic(), each)));
     }
-    Set<TopicPartition> previous = new HashSet<>(owned);
-    int generationId = message.generationId();
-    ByteBuf userData = message.userData();
-    if (assignor == Assignor.STICKY && userData != null && userData.isReadable()) {
-      generationId = StickyUserData.read(userData, previous);
-    } else if (assignor == Assignor.COOPERATIVE_STICKY
-        && generationId < 0
-        && userData != null
-        && userData.readableBytes() >= Integer.BYTES) {
-      generationId = userData.readInt();
-    }
     return new Subscriber(
-        memberId, instanceId, Set.copyOf(message.topics()), owned, previous, generationId);
+        memberId,
+        instanceId,
+        Set.copyOf(message.topics()),
+        owned,
+        owned,
+        message.generationId(),
+        orEmpty(message.userData()));
+  }
+
+  private static ByteBuf orEmpty(ByteBuf userData) {
+    return userData == null ? Unpooled.EMPTY_BUFFER : userData;
   }
 
   static ByteBuf assignment(Assignment assignment) {
@@ -166,9 +199,10 @@ final class ConsumerProtocol {
         Stream.concat(
                 assignment.marks.stream().map(Mark::name).sorted(), Stream.of(assignment.topics))
             .collect(Collectors.joining(" "));
-    ConsumerProtocolAssignment message =
-        new ConsumerProtocolAssignment()
-            .userData(Unpooled.copiedBuffer(words, StandardCharsets.US_ASCII));
+    ByteBuf userData = Unpooled.buffer().writeBytes(words.getBytes(StandardCharsets.US_ASCII));
+    assignment.userData.ifPresent(
+        own -> userData.writeByte(END_OF_WORDS).writeBytes(own.duplicate()));
+    ConsumerProtocolAssignment message = new ConsumerProtocolAssignment().userData(userData);
     byTopic(assignment.partitions)
         .forEach(
             (topic, indexes) ->
@@ -186,8 +220,33 @@ final class ConsumerProtocol {
    * @throws WireException when they can't be read
    */
   static Assignment assignment(ByteBuf bytes) {
+    Share share = share(bytes);
+    return assignment(share.partitions(), share.userData(), Optional.empty());
+  }
+
+  /** The same from an {@link OwnAssignor}. Its user data is empty when another one has assigned. */
+  static Assignment ownAssignment(ByteBuf bytes) {
+    Share share = share(bytes);
+    ByteBuf rest = share.userData().duplicate();
+    int length = rest.bytesBefore(END_OF_WORDS);
+    ByteBuf words = rest.readSlice(length + 1).slice(0, Math.max(0, length));
+    return assignment(
+        share.partitions(), words, Optional.of(length < 0 ? Unpooled.EMPTY_BUFFER : rest));
+  }
+
+  private static Assignment assignment(
+      Set<TopicPartition> partitions, ByteBuf text, Optional<ByteBuf> userData) {
+    List<String> words = List.of(text.toString(StandardCharsets.US_ASCII).split(" ", -1));
+    Set<Mark> marks =
+        Arrays.stream(Mark.values())
+            .filter(mark -> words.contains(mark.name()))
+            .collect(Collectors.toUnmodifiableSet());
+    return new Assignment(partitions, marks, TopicsChecksum.in(words), userData);
+  }
+
+  private static Share share(ByteBuf bytes) {
     if (!bytes.isReadable()) {
-      return Assignment.NONE;
+      return new Share(Set.of(), Unpooled.EMPTY_BUFFER);
     }
     ConsumerProtocolAssignment message =
         read(bytes, ConsumerProtocolAssignment.HIGHEST_VERSION, ConsumerProtocolAssignment::read);
@@ -195,18 +254,7 @@ final class ConsumerProtocol {
     for (ConsumerProtocolAssignment.TopicPartition topic : message.assignedPartitions()) {
       topic.partitions().forEach(each -> partitions.add(new TopicPartition(topic.topic(), each)));
     }
-    List<String> words = words(message.userData());
-    Set<Mark> marks =
-        Arrays.stream(Mark.values())
-            .filter(mark -> words.contains(mark.name()))
-            .collect(Collectors.toUnmodifiableSet());
-    return new Assignment(Set.copyOf(partitions), marks, TopicsChecksum.in(words));
-  }
-
-  private static List<String> words(ByteBuf userData) {
-    return userData == null
-        ? List.of()
-        : List.of(userData.toString(StandardCharsets.US_ASCII).split(" ", -1));
+    return new Share(Set.copyOf(partitions), orEmpty(message.userData()));
   }
 
   private static ByteBuf versioned(short version, ApiMessage message) {

@@ -81,7 +81,7 @@ final class CoordinatorCalls {
       return core.onRefused(turn, error, nowMs());
     }
     coordinator.endPatience();
-    Assignment assignment = ConsumerProtocol.assignment(response.assignment());
+    Assignment assignment = requests.assignment(response);
     Assignment own = assignment.only(subscribed);
     List<MemberEffect> decided = core.onSynced(turn, own, nowMs());
     if (own.partitions().size() == assignment.partitions().size()) {

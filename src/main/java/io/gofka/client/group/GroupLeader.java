@@ -6,6 +6,7 @@ import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -24,15 +25,21 @@ final class GroupLeader {
 
   /** Computes the assignment of all members, from the partitions that there are now. */
   Future<Planned> plan(Plan plan) {
-    return topics
-        .partitionCounts(topicsOf(plan.members()))
+    return partitionCounts(plan)
         .compose(
-            counts -> {
-              planned.onPlanned(counts);
-              return beginning
-                  .withoutOffsets()
-                  .map(later -> Sharing.share(plan, counts, later, this::isSettled));
-            });
+            counts ->
+                beginning
+                    .withoutOffsets()
+                    .map(later -> Sharing.share(plan, counts, later, this::isSettled)));
+  }
+
+  /** The same by an assignor that the member has brought. */
+  Future<Planned> plan(Plan plan, OwnAssignor assignor) {
+    return partitionCounts(plan).map(counts -> Sharing.share(plan, counts, assignor));
+  }
+
+  private Future<Map<String, Integer>> partitionCounts(Plan plan) {
+    return topics.partitionCounts(topicsOf(plan.members())).onSuccess(planned::onPlanned);
   }
 
   /** Whether members may read these partitions from their beginning if they have no offset. */

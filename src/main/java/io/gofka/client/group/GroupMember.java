@@ -15,6 +15,8 @@ import io.gofka.client.group.MemberEffect.ReleaseInstanceId;
 import io.gofka.client.group.MemberEffect.Start;
 import io.gofka.client.group.MemberEffect.Stop;
 import io.gofka.client.group.MemberEffect.Sync;
+import io.gofka.client.group.MemberEffect.Tell;
+import io.gofka.client.group.OwnAssignor.Share;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -58,6 +60,7 @@ public final class GroupMember {
   private final Membership membership;
   private final GroupSettings settings;
   private final MemberListener listener;
+  private final Optional<OwnAssignor> own;
   private final BeginningRequests.Lookup lookup;
   private final Ownership ownership = new Ownership();
   private final ProtocolChoice choice;
@@ -106,11 +109,15 @@ public final class GroupMember {
     this.membership = membership;
     this.settings = settings;
     this.listener = listener;
+    own = listener instanceof OwnAssignor assignor ? Optional.of(assignor) : Optional.empty();
+    if (own.isPresent() && settings.protocol() != GroupProtocol.CLASSIC) {
+      throw new IllegalArgumentException("only in classic groups do members assign partitions");
+    }
     this.lookup = lookup;
     choice = new ProtocolChoice(settings);
     coordinator = new CoordinatorLink(cluster, membership.group());
     classicGroup = new ClassicGroup(cluster, coordinator, membership);
-    requests = new MemberRequests(membership, settings);
+    requests = new MemberRequests(membership, settings, own);
     newCore();
     topicIds = new TopicIds(cluster, coordinator, this::assignedId);
     offsets = new GroupOffsets(cluster, coordinator, membership, topicIds);
@@ -129,13 +136,7 @@ public final class GroupMember {
             new BeginningRequests(cluster, coordinator, membership, subscribed, offsets, lookup));
     epochCalls = new EpochCalls(coordinator, membership, settings, subscribed);
     leader = new GroupLeader(subscribed, beginning);
-    topics =
-        new TopicWatch(
-            cluster,
-            subscribed,
-            leader,
-            () -> core.followers(),
-            reason -> perform(core.joinAgain(reason, nowMs())));
+    topics = new TopicWatch(cluster, subscribed, leader, () -> core.followers(), this::joinAgain);
     startingPoints =
         new StartingPoints(
             cluster,
@@ -190,9 +191,18 @@ public final class GroupMember {
             });
   }
 
+  /**
+   * Begins a rebalance, or one more after that which is under way.
+   *
+   * @param reason in words
+   */
+  public void joinAgain(String reason) {
+    perform(core.joinAgain(reason, nowMs()));
+  }
+
   /** What can't be cured by waiting is left to the join, which explains it if it matters. */
   private Future<Void> beginBeforeJoining() {
-    if (ended) {
+    if (ended || own.isPresent()) {
       return Future.succeededFuture();
     }
     return beginning
@@ -277,6 +287,15 @@ public final class GroupMember {
   public Future<Void> leave() {
     if (left == null) { // A member that has failed has left already.
       left = endAndLeave();
+    }
+    return left;
+  }
+
+  /** Goes silent without telling the coordinator, unless it has left already. */
+  public Future<Void> close() {
+    if (left == null) {
+      end();
+      left = coordinator.close();
     }
     return left;
   }
@@ -375,7 +394,9 @@ public final class GroupMember {
       calls
           .told(
               plan.turn(),
-              leader.plan(plan).map(planned -> asking.onPlanned(plan.turn(), planned, nowMs())))
+              own.map(assignor -> leader.plan(plan, assignor))
+                  .orElseGet(() -> leader.plan(plan))
+                  .map(planned -> asking.onPlanned(plan.turn(), planned, nowMs())))
           .onSuccess(this::perform);
     } else if (effect instanceof ForgetCoordinator) {
       coordinator.forget();
@@ -386,7 +407,9 @@ public final class GroupMember {
     } else if (effect instanceof Begin begin) {
       begin(begin, false);
     } else if (effect instanceof Start start) {
-      startingPoints.find(start);
+      start(start);
+    } else if (effect instanceof Tell tell) {
+      own.orElseThrow().onShare(new Share(ownership.running(), tell.userData().duplicate()));
     } else if (effect instanceof Stop stop) {
       stop(stop);
     } else if (effect instanceof Lose lose) {
@@ -415,6 +438,9 @@ public final class GroupMember {
   }
 
   private Future<List<MemberEffect>> joinWithAssignorOfGroup(Join join) {
+    if (own.isPresent()) {
+      return calls.join(join, topics.subscribed(), Optional.empty());
+    }
     CoordinatorCalls asking = calls;
     return classicGroup
         .assignor(settings.heartbeatTimeoutMs())
@@ -472,6 +498,14 @@ public final class GroupMember {
                 cluster.pause(RETRY_MS).onSuccess(over -> begin(begin, true));
               }
             });
+  }
+
+  private void start(Start start) {
+    if (own.isPresent()) {
+      ownership.onStarted(start.number(), start.partitions());
+    } else {
+      startingPoints.find(start);
+    }
   }
 
   /** Other members don't wait for the listener forever. */

@@ -15,6 +15,7 @@ import io.gofka.client.group.MemberEffect.Plan;
 import io.gofka.client.group.MemberEffect.Start;
 import io.gofka.client.group.MemberEffect.Stop;
 import io.gofka.client.group.MemberEffect.Sync;
+import io.gofka.client.group.MemberEffect.Tell;
 import io.gofka.client.group.assign.Subscriber;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
@@ -250,7 +251,7 @@ final class MemberCore implements ProtocolCore {
 
   @Override
   public List<MemberEffect> onStopped(int number, long now) {
-    return step(now, () -> carryOut(ownership.onStopped(number), ""));
+    return step(now, () -> stopped(ownership.onStopped(number)));
   }
 
   @Override
@@ -340,6 +341,7 @@ final class MemberCore implements ProtocolCore {
     patienceEndsMs = answer.is(Mark.UNFINISHED) ? nowMs + patienceMs() : Long.MAX_VALUE;
     carryOut(
         ownership.assign(answer.partitions()), "the group no longer assigns them to this member");
+    answer.userData().ifPresent(userData -> effects.add(new Tell(userData)));
     if (!planned.beginning().isEmpty()) {
       effects.add(new Begin(new Identity(memberId, generationId), planned.beginning()));
     }
@@ -364,6 +366,13 @@ final class MemberCore implements ProtocolCore {
   private int patienceMs() {
     boolean isBack = !joined.assigns() && !joined.members().isEmpty();
     return isBack ? 0 : settings.rebalanceTimeoutMs();
+  }
+
+  private void stopped(Ownership.Change change) {
+    carryOut(change, "");
+    if (!change.starting().isEmpty()) {
+      assignment.userData().ifPresent(userData -> effects.add(new Tell(userData)));
+    }
   }
 
   private void carryOut(Ownership.Change change, String why) {

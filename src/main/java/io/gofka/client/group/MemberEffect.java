@@ -87,6 +87,9 @@ sealed interface MemberEffect {
    */
   record Start(int number, Set<TopicPartition> partitions, boolean begun) implements MemberEffect {}
 
+  /** Tell the {@link OwnAssignor} what the member has. */
+  record Tell(ByteBuf userData) implements MemberEffect {}
+
   /** Have the listener finish with these partitions, and call {@link ProtocolCore#onStopped}. */
   record Stop(int number, Set<TopicPartition> partitions, String reason) implements MemberEffect {}
 

@@ -3,6 +3,7 @@ package io.gofka.client.group;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.Remedy;
+import io.gofka.client.group.ConsumerProtocol.Assignment;
 import io.gofka.client.group.ConsumerProtocol.Subscribed;
 import io.gofka.client.group.MemberEffect.Heartbeat;
 import io.gofka.client.group.MemberEffect.Identity;
@@ -27,6 +28,7 @@ import io.gofka.protocol.message.LeaveGroupResponse;
 import io.gofka.protocol.message.SyncGroupRequest;
 import io.gofka.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import io.gofka.protocol.message.SyncGroupResponse;
+import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -45,7 +47,11 @@ final class MemberRequests {
   private final Membership membership;
   private final GroupSettings settings;
 
-  MemberRequests(Membership membership, GroupSettings settings) {
+  /** Takes the name and place of {@link Assignor#COOPERATIVE_STICKY}, whose rules it follows. */
+  private final Optional<OwnAssignor> own;
+
+  MemberRequests(Membership membership, GroupSettings settings, Optional<OwnAssignor> own) {
+    this.own = own;
     this.membership = membership;
     this.settings = settings;
   }
@@ -77,6 +83,7 @@ final class MemberRequests {
     Subscribed subscribed =
         new Subscribed(
             topics, join.owned(), join.previous(), join.generationId(), membership.rack());
+    Optional<ByteBuf> userData = own.map(OwnAssignor::userData);
     return new Call<>(
         ApiKey.JOIN_GROUP,
         version ->
@@ -87,10 +94,20 @@ final class MemberRequests {
                 .memberId(join.memberId())
                 .groupInstanceId(version < 5 ? null : instanceId())
                 .protocolType(ConsumerProtocol.TYPE)
-                .protocols(protocols(subscribed, preferred))
+                .protocols(
+                    userData
+                        .map(data -> ownProtocol(subscribed, data))
+                        .orElseGet(() -> protocols(subscribed, preferred)))
                 .reason(version < 8 ? null : shortened(join.reason())),
         JoinGroupResponse.class,
         settings.rebalanceTimeoutMs());
+  }
+
+  private List<JoinGroupRequestProtocol> ownProtocol(Subscribed subscribed, ByteBuf userData) {
+    return List.of(
+        new JoinGroupRequestProtocol()
+            .name(own.orElseThrow().protocolName())
+            .metadata(ConsumerProtocol.subscription(subscribed, userData.duplicate())));
   }
 
   /** A member votes for the first of its assignors that all members have. */
@@ -115,12 +132,14 @@ final class MemberRequests {
    */
   Joined joined(JoinGroupResponse response) {
     Assignor assignor =
-        Assignor.of(response.protocolName())
-            .orElseThrow(
-                () ->
-                    new ApiException(
-                        ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
-                        "the group uses the unknown assignor " + response.protocolName()));
+        own.isPresent()
+            ? Assignor.COOPERATIVE_STICKY
+            : Assignor.of(response.protocolName())
+                .orElseThrow(
+                    () ->
+                        new ApiException(
+                            ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
+                            "the group uses the unknown assignor " + response.protocolName()));
     boolean leads = response.memberId().equals(response.leader());
     List<Subscriber> members = new ArrayList<>();
     response.members().forEach(member -> members.add(subscriber(assignor, member)));
@@ -137,8 +156,9 @@ final class MemberRequests {
   private Subscriber subscriber(Assignor assignor, JoinGroupResponseMember member) {
     Optional<String> instanceId = Optional.ofNullable(member.groupInstanceId());
     try {
-      return ConsumerProtocol.subscriber(
-          assignor, member.memberId(), instanceId, member.metadata());
+      return own.isPresent()
+          ? ConsumerProtocol.subscriber(member.memberId(), instanceId, member.metadata())
+          : ConsumerProtocol.subscriber(assignor, member.memberId(), instanceId, member.metadata());
     } catch (WireException unreadable) {
       LOG.warn(
           "Group {}: member {} gets no partitions, because its subscription can't be read: {}",
@@ -167,10 +187,22 @@ final class MemberRequests {
                 .memberId(sync.identity().memberId())
                 .groupInstanceId(version < 3 ? null : instanceId())
                 .protocolType(version < 5 ? null : ConsumerProtocol.TYPE)
-                .protocolName(version < 5 ? null : sync.assignor().protocolName())
+                .protocolName(
+                    version < 5
+                        ? null
+                        : own.map(OwnAssignor::protocolName).orElse(sync.assignor().protocolName()))
                 .assignments(assignments),
         SyncGroupResponse.class,
         settings.rebalanceTimeoutMs());
+  }
+
+  /**
+   * @throws WireException when it can't be read
+   */
+  Assignment assignment(SyncGroupResponse response) {
+    return own.isPresent()
+        ? ConsumerProtocol.ownAssignment(response.assignment())
+        : ConsumerProtocol.assignment(response.assignment());
   }
 
   Call<HeartbeatResponse> heartbeat(Heartbeat heartbeat) {

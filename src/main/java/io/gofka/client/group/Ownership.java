@@ -125,6 +125,13 @@ final class Ownership {
     return holding != null && holding.phase != Phase.STARTING;
   }
 
+  /** Those that the listener has, and keeps. */
+  Set<TopicPartition> running() {
+    Set<TopicPartition> running = new TreeSet<>(held.keySet());
+    running.removeIf(partition -> held.get(partition).phase != Phase.RUNNING);
+    return running;
+  }
+
   boolean isEmpty() {
     return held.isEmpty();
   }

@@ -3,6 +3,7 @@ package io.gofka.client.group;
 import io.gofka.client.group.ConsumerProtocol.Assignment;
 import io.gofka.client.group.ConsumerProtocol.Mark;
 import io.gofka.client.group.MemberEffect.Plan;
+import io.gofka.client.group.OwnAssignor.Share;
 import io.gofka.client.group.assign.Subscriber;
 import io.gofka.common.TopicPartition;
 import io.netty.buffer.ByteBuf;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -38,8 +40,6 @@ final class Sharing {
     Map<String, ByteBuf> encoded = new HashMap<>();
     for (Subscriber member : plan.members()) {
       boolean leads = member.memberId().equals(plan.leaderId());
-      Map<String, Integer> watched = new TreeMap<>(now);
-      watched.keySet().removeIf(topic -> !leads && !member.topics().contains(topic));
       Set<TopicPartition> free = new HashSet<>(assignment.get(member.memberId()));
       free.removeAll(notYetFree);
       Set<Mark> marks = EnumSet.of(Mark.GENTLE);
@@ -54,9 +54,34 @@ final class Sharing {
       }
       encoded.put(
           member.memberId(),
-          ConsumerProtocol.assignment(new Assignment(free, marks, TopicsChecksum.of(watched))));
+          ConsumerProtocol.assignment(new Assignment(free, marks, checksum(now, member, leads))));
     }
     return new Planned(encoded, later);
+  }
+
+  /** The same by an assignor that the members have brought. */
+  static Planned share(Plan plan, Map<String, Integer> partitionCounts, OwnAssignor assignor) {
+    Map<String, Share> shares = assignor.assign(plan.members(), partitionCounts);
+    Map<String, ByteBuf> encoded = new HashMap<>();
+    for (Subscriber member : plan.members()) {
+      boolean leads = member.memberId().equals(plan.leaderId());
+      Share share = shares.get(member.memberId());
+      encoded.put(
+          member.memberId(),
+          ConsumerProtocol.assignment(
+              new Assignment(
+                  share.partitions(),
+                  leads ? Set.of(Mark.LEADER) : Set.of(),
+                  checksum(partitionCounts, member, leads),
+                  Optional.of(share.userData()))));
+    }
+    return new Planned(encoded, Set.of());
+  }
+
+  private static String checksum(Map<String, Integer> counts, Subscriber member, boolean leads) {
+    Map<String, Integer> watched = new TreeMap<>(counts);
+    watched.keySet().removeIf(topic -> !leads && !member.topics().contains(topic));
+    return TopicsChecksum.of(watched);
   }
 
   /**

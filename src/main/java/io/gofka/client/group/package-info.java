@@ -7,6 +7,7 @@
  * Sharing} shares the partitions of a group that a member leads, and {@code GroupBeginning} finds
  * out where a group begins.
  *
- * <p>{@code assign} has the assignors of the classic protocol.
+ * <p>{@code assign} has the assignors of the classic protocol; a listener that is an {@link
+ * io.gofka.client.group.OwnAssignor} brings another one.
  */
 package io.gofka.client.group;

@@ -1,0 +1,84 @@
+package io.gofka.client.group;
+
+import io.gofka.client.connection.Cluster;
+import io.gofka.client.value.Place;
+import io.gofka.common.Backoff;
+import io.gofka.common.Clock;
+import io.gofka.common.TopicPartition;
+import io.vertx.core.Future;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BiFunction;
+
+/**
+ * Reads the offsets of a group once no open transaction can change them (KIP-447). Confined to the
+ * client's event loop.
+ */
+public final class StableOffsets {
+  private static final int RETRY_MS = 10;
+  private static final int MAX_RETRY_MS = 250;
+
+  private final Cluster cluster;
+  private final CoordinatorLink coordinator;
+  private final GroupOffsets offsets;
+
+  public StableOffsets(Cluster cluster, String group) {
+    this.cluster = cluster;
+    this.coordinator = new CoordinatorLink(cluster, group);
+    var outsider =
+        new Membership(
+            group, Optional.empty(), new Subscription.ToTopics(Set.of()), new Place.Earliest(), "");
+    this.offsets =
+        new GroupOffsets(
+            cluster,
+            coordinator,
+            outsider,
+            new TopicIds(cluster, coordinator, topic -> Optional.empty()));
+  }
+
+  /**
+   * Those without an offset are missing. Asks again while it may help, for the time-out of one
+   * request.
+   *
+   * @param reader gets each offset with its metadata
+   */
+  public <T> Future<Map<TopicPartition, T>> fetch(
+      Collection<TopicPartition> partitions, BiFunction<Long, String, T> reader) {
+    long deadlineMs = Clock.SYSTEM.nowMs() + cluster.settings().requestTimeoutMs();
+    return fetch(
+            partitions,
+            deadlineMs,
+            new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current()))
+        .map(
+            found -> {
+              Map<TopicPartition, T> read = new HashMap<>();
+              found.forEach(
+                  (partition, each) ->
+                      read.put(partition, reader.apply(each.point().offset(), each.metadata())));
+              return read;
+            });
+  }
+
+  private Future<Map<TopicPartition, GroupOffsets.Committed>> fetch(
+      Collection<TopicPartition> partitions, long deadlineMs, Backoff pauses) {
+    return coordinator.isClosed()
+        ? Future.failedFuture(new IllegalStateException("the reader of offsets is closed"))
+        : offsets
+            .fetch(partitions)
+            .recover(
+                cause ->
+                    MemberRequests.isTemporary(cause) && Clock.SYSTEM.nowMs() < deadlineMs
+                        ? cluster
+                            .pause(pauses.nextMs())
+                            .compose(over -> fetch(partitions, deadlineMs, pauses))
+                        : Future.failedFuture(cause));
+  }
+
+  public Future<Void> close() {
+    return coordinator.close();
+  }
+}

@@ -16,6 +16,19 @@ public interface FetchListener {
    */
   default void onPassed(TopicPartition partition) {}
 
+  /**
+   * The node has answered a fetch of this partition, with or without records. Called after {@link
+   * #onRecords}.
+   *
+   * @param endOffset the last stable offset, when only what is committed is read
+   * @param askedAtMs when the fetch was sent, monotonic
+   */
+  default void onAnswered(
+      TopicPartition partition, long endOffset, long highWatermark, long askedAtMs) {}
+
+  /** A fetch has failed, or the leader isn't known. It is tried again. */
+  default void onRetry(TopicPartition partition) {}
+
   /** The log has no such offset. The partition waits until it is told where to go on. */
   void onOutOfRange(TopicPartition partition, long offset);
 

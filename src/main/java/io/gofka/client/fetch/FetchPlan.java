@@ -181,7 +181,11 @@ final class FetchPlan {
 
   /** False when the partition has been removed or moved elsewhere since. */
   boolean isCurrent(Outcome outcome) {
-    return partitions.get(outcome.fetch().partition()) == outcome.fetch();
+    return isCurrent(outcome.fetch());
+  }
+
+  boolean isCurrent(PartitionFetch fetch) {
+    return partitions.get(fetch.partition()) == fetch;
   }
 
   private void want(PartitionFetch fetch) {

@@ -255,10 +255,22 @@ public final class Fetcher {
     if (error == ErrorCode.NONE) {
       FetchMessages.nodes(response).forEach(cluster::onNode);
       handle(plan.onAnswer(ask, FetchMessages.answers(ask, response), nowMs));
+      tellEnds(ask);
     } else if (FetchSession.isLost(error)) {
       plan.onAnswer(ask, Map.of(), nowMs); // The next request begins a new session at once.
     } else {
       handle(plan.onError(ask, error, nowMs));
+    }
+  }
+
+  /** In a session, the node leaves out the partitions whose ends are as before. */
+  private void tellEnds(Ask ask) {
+    for (FetchPlan.Part part : ask.parts().values()) {
+      PartitionFetch fetch = part.fetch();
+      if (fetch.knowsEnd() && plan.isCurrent(fetch)) {
+        listener.onAnswered(
+            fetch.partition(), fetch.endOffset(), fetch.highWatermark(), ask.askedAtMs());
+      }
     }
   }
 
@@ -291,6 +303,7 @@ public final class Fetcher {
         listener.onFailure(partition, failed.cause());
       } else {
         onMoved((FetchEvent.Moved) event);
+        listener.onRetry(partition);
       }
     }
   }

@@ -43,6 +43,7 @@ final class PartitionFetch {
   private static final int MAX_SHARED_FACTOR = 4;
 
   private static final int NO_NODE = -1;
+  private static final long UNKNOWN = -1;
   private static final long NEVER = Long.MIN_VALUE;
   private static final long RETRY_MS = 20;
   private static final long MAX_RETRY_MS = 1_000;
@@ -67,6 +68,7 @@ final class PartitionFetch {
   private int fetchedEpoch;
   private boolean hasFetched;
   private long endOffset = Long.MAX_VALUE; // Until an answer tells it.
+  private long highWatermark = UNKNOWN; // Also after an answer that is not about records.
   private int askBytes;
   private long filledAtMs = NEVER; // When the last answer came that had more to follow.
   private long servedTurn;
@@ -118,6 +120,20 @@ final class PartitionFetch {
     return offset >= endOffset;
   }
 
+  /** Whether the last answer has told {@link #endOffset} and {@link #highWatermark}. */
+  boolean knowsEnd() {
+    return highWatermark != UNKNOWN && !isStopped;
+  }
+
+  /** Up to where it can be read. */
+  long endOffset() {
+    return endOffset;
+  }
+
+  long highWatermark() {
+    return highWatermark;
+  }
+
   /** Whether it should be asked for: the reader has used enough of what was fetched for it. */
   boolean isWanted() {
     return !isAsked
@@ -164,6 +180,7 @@ final class PartitionFetch {
   /** Empty when there is nothing new for anybody. */
   Optional<FetchEvent> onAnswer(PartitionData answer, Reply reply) {
     long nowMs = reply.nowMs();
+    highWatermark = UNKNOWN;
     ErrorCode error = ErrorCode.of(answer.errorCode());
     if (error != ErrorCode.NONE) {
       return onError(error, answer.currentLeader(), nowMs);
@@ -184,6 +201,7 @@ final class PartitionFetch {
 
   private Optional<FetchEvent> onRecords(PartitionData answer, Reply reply) {
     waitsUntilEmpty = false;
+    highWatermark = answer.highWatermark();
     endOffset = settings.readCommitted() ? answer.lastStableOffset() : answer.highWatermark();
     ByteBuf bytes =
         answer.records() == null ? Unpooled.EMPTY_BUFFER : (ByteBuf) answer.records().part();

@@ -9,6 +9,7 @@ import io.gofka.protocol.message.FetchResponse.PartitionData;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -79,6 +80,7 @@ final class FetchPlan {
   private final FetchSettings settings;
   private final Map<TopicPartition, PartitionFetch> partitions = new HashMap<>();
   private final Set<PartitionFetch> wanted = new LinkedHashSet<>();
+  private final Set<PartitionFetch> awaited = new HashSet<>();
   private final Map<Integer, Ask> first = new HashMap<>();
   private final Map<Integer, Ask> second = new HashMap<>();
   private final List<Outcome> late = new ArrayList<>();
@@ -111,6 +113,7 @@ final class FetchPlan {
     PartitionFetch fetch = partitions.remove(partition);
     if (fetch != null) {
       wanted.remove(fetch);
+      awaited.remove(fetch);
       bufferedBytes -= fetch.buffer().bytes();
       fetch.stop();
     }
@@ -118,6 +121,11 @@ final class FetchPlan {
 
   void clear() {
     List.copyOf(partitions.keySet()).forEach(this::remove);
+  }
+
+  /** Until it gets records, it is fetched also without room. Returns whether that is new. */
+  boolean waitFor(TopicPartition partition) {
+    return awaited.add(fetch(partition));
   }
 
   long position(TopicPartition partition) {
@@ -209,11 +217,14 @@ final class FetchPlan {
    * @param leaders empty for a partition whose leader isn't known yet
    */
   List<Ask> next(long nowMs, Function<TopicPartition, Optional<Leader>> leaders) {
-    if (!hasRoom()) {
+    if (!hasRoom() && awaited.isEmpty()) {
       return List.of();
     }
     Map<Integer, Map<TopicPartition, Part>> byNode = new TreeMap<>();
     List<PartitionFetch> inTurn = new ArrayList<>(wanted);
+    if (!hasRoom()) {
+      inTurn.retainAll(awaited);
+    }
     inTurn.sort(Comparator.comparingLong(PartitionFetch::servedTurn));
     for (PartitionFetch fetch : inTurn) {
       Optional<Leader> leader =
@@ -232,12 +243,13 @@ final class FetchPlan {
     return asks;
   }
 
-  private static Wanted wanted(PartitionFetch fetch, Leader leader) {
+  /** Without room, only a little is asked for. */
+  private Wanted wanted(PartitionFetch fetch, Leader leader) {
     return new Wanted(
         fetch.partition(),
         leader.topicId(),
         fetch.offset(),
-        fetch.askBytes(),
+        hasRoom() ? fetch.askBytes() : Math.min(fetch.askBytes(), PartitionFetch.FIRST_BYTES),
         leader.leaderEpoch(),
         fetch.fetchedEpoch());
   }
@@ -310,6 +322,7 @@ final class FetchPlan {
         outcome.apply(fetch).ifPresent(event -> outcomes.add(new Outcome(fetch, event)));
         if (fetch.offset() != offset) {
           fetch.onServed(++lastTurn);
+          awaited.remove(fetch);
         }
         bufferedBytes += fetch.buffer().bytes() - before;
         want(fetch);

@@ -101,6 +101,16 @@ public final class Fetcher {
     return hasMore;
   }
 
+  /**
+   * The reader can't go on without the next records of this partition. They are fetched even while
+   * the others fill all room.
+   */
+  public void waitFor(TopicPartition partition) {
+    if (plan.waitFor(partition)) {
+      schedule();
+    }
+  }
+
   /** Stops with a partition, and drops what was fetched of it. */
   public void remove(TopicPartition partition) {
     plan.remove(partition);

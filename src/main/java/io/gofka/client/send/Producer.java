@@ -4,10 +4,14 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /** Sends records. May be used from any thread. */
@@ -30,6 +34,15 @@ public final class Producer {
   /** As {@link io.gofka.client.Sender#sendAll}. */
   public Multi<SentRecord> sendAll(Multi<NewRecord> records) {
     return new SendAllMulti(shell, records, target);
+  }
+
+  /**
+   * Sends records in their order, however many they are. Only on the client's event loop.
+   *
+   * @return the offset of the last record in each partition; -1 when the broker has forgotten it
+   */
+  public Future<Map<TopicPartition, Long>> sendList(List<EncodedRecord> records) {
+    return ListSend.send(shell, records, target);
   }
 
   /** As {@link io.gofka.client.Gofka#sendAndForget}. */

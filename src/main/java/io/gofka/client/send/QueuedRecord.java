@@ -35,7 +35,8 @@ abstract class QueuedRecord {
       size += length(part) + Short.BYTES;
     }
     this.sizeInBytes = size;
-    this.keyHash = content.key() == null ? 0 : Murmur2.hash(content.key());
+    this.keyHash =
+        content.key() == null || content.partition() >= 0 ? 0 : Murmur2.hash(content.key());
   }
 
   private static int length(byte[] bytes) {
@@ -70,7 +71,7 @@ abstract class QueuedRecord {
     return sizeInBytes + OBJECT_BYTES;
   }
 
-  /** Of a record that has a key. */
+  /** Of a record that has a key, and no partition yet. */
   final int keyHash() {
     return keyHash;
   }

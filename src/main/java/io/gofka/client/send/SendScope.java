@@ -5,8 +5,13 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.Sender;
 import io.gofka.client.SentRecord;
 import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -90,6 +95,11 @@ public final class SendScope implements Sender {
     return new SendAllMulti(shell, records, this::add)
         .onFailure(GofkaException.class)
         .invoke(this::onFailure);
+  }
+
+  /** As {@link Producer#sendList}. */
+  public Future<Map<TopicPartition, Long>> sendList(List<EncodedRecord> records) {
+    return ListSend.send(shell, records, this::add);
   }
 
   private void add(QueuedRecord record) {

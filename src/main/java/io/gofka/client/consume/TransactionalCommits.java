@@ -265,8 +265,9 @@ final class TransactionalCommits implements Committing {
     done.forEach((stay, offset) -> offsets.put(stay.partition(), stay.pointAt(offset)));
     // By this text, the offsets tell afterwards whether this very transaction was committed.
     String metadata = ("transaction " + UUID.randomUUID() + " " + access.metadata()).strip();
-    committing =
-        Optional.of(new ConsumedOffsets(group, offsets, metadata, () -> committer(offsets)));
+    Map<TopicPartition, String> ofEach = new TreeMap<>();
+    offsets.keySet().forEach(partition -> ofEach.put(partition, metadata));
+    committing = Optional.of(new ConsumedOffsets(group, offsets, ofEach, () -> committer(offsets)));
     ConsumedOffsets consumed = committing.get();
     Transaction open = transaction;
     maybeCheckTopics(offsets.keySet()).onSuccess(checked -> open.commit(consumed));
@@ -324,7 +325,7 @@ final class TransactionalCommits implements Committing {
         () -> access.committedMetadata(offsets.offsets().keySet()),
         stored ->
             then(
-                stored.contains(offsets.metadata())
+                stored.stream().anyMatch(offsets.metadata()::containsValue)
                     ? cycle::onCommitted
                     : () -> cycle.onAborted(nowMs())));
   }

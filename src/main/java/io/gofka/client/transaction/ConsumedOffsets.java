@@ -17,5 +17,5 @@ import java.util.function.Supplier;
 public record ConsumedOffsets(
     String group,
     Map<TopicPartition, StartingPoint> offsets,
-    String metadata,
+    Map<TopicPartition, String> metadata,
     Supplier<Committer> committer) {}

@@ -224,7 +224,7 @@ final class CoordinatorRequests {
                             .partitionIndex(partition.partition())
                             .committedOffset(offset.offset())
                             .committedLeaderEpoch(offset.leaderEpoch())
-                            .committedMetadata(consumed.metadata())));
+                            .committedMetadata(consumed.metadata().get(partition))));
     return List.copyOf(topics.values());
   }
 

@@ -232,6 +232,13 @@ public final class ClientAdmin implements Admin {
     return calls.close();
   }
 
+  // ---- Records, beyond Admin
+
+  /** Deletes all records before these offsets, without a plan. */
+  public Uni<Void> deleteRecordsBefore(Map<TopicPartition, Long> offsets) {
+    return loop.uni(() -> recordDeletion.delete(offsets));
+  }
+
   // ---- Groups, beyond Admin
 
   /** As {@link #planReset(String, String, Position)}, with the numbers of records. */

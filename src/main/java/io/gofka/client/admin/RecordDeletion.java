@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Plans the deletion of a topic's oldest records. */
+/** Deletes the oldest records of topics, by a plan or at once. */
 final class RecordDeletion {
   private final AdminCalls calls;
   private final OffsetLookup lookup;
@@ -56,6 +56,22 @@ final class RecordDeletion {
         calls.cluster().loop(),
         "deletes " + Counted.of(records, "record") + " of " + topic.name(),
         () -> delete(topic, new TreeMap<>(ends)));
+  }
+
+  /**
+   * @param starts the new first offset of each partition
+   */
+  Future<Void> delete(Map<TopicPartition, Long> starts) {
+    Map<String, Map<TopicPartition, Long>> byTopic = new TreeMap<>();
+    starts.forEach(
+        (partition, start) ->
+            byTopic
+                .computeIfAbsent(partition.topic(), name -> new TreeMap<>())
+                .put(partition, start));
+    List<Future<Void>> asked = new ArrayList<>();
+    byTopic.forEach(
+        (name, open) -> asked.add(calls.topic(name).compose(topic -> delete(topic, open))));
+    return Future.join(asked).mapEmpty();
   }
 
   /**

@@ -35,7 +35,7 @@ public final class OffsetLookup {
   }
 
   /** Uses connections that its owner closes. */
-  OffsetLookup(Cluster cluster, boolean readCommitted, Optional<NodeConnections> kept) {
+  public OffsetLookup(Cluster cluster, boolean readCommitted, Optional<NodeConnections> kept) {
     this.cluster = cluster;
     this.readCommitted = readCommitted;
     this.kept = kept;

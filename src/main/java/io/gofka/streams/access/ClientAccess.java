@@ -1,6 +1,7 @@
 package io.gofka.streams.access;
 
 import io.gofka.client.Gofka;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Verticles;
 import io.gofka.client.facade.ClientParts;
@@ -28,7 +29,7 @@ public final class ClientAccess {
     ClientLoop loop = parts.cluster().loop();
     this.callers = loop.handlersContext();
     this.threads = new ClientThreading(loop, parts.dependents(), callers);
-    this.cluster = null;
+    this.cluster = new KafkaCluster(parts, ClientAdmin.of(kafka), application, threads);
   }
 
   public ClusterAccess cluster() {

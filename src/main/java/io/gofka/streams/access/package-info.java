@@ -1,6 +1,7 @@
 /**
  * All that an instance needs from outside: the cluster, through {@link
- * io.gofka.streams.access.ClusterAccess}, and {@link io.gofka.streams.access.Threads}. Here they
- * are made of the client's parts; a simulation has its own.
+ * io.gofka.streams.access.ClusterAccess}, and {@link io.gofka.streams.access.Threads}. {@link
+ * io.gofka.streams.access.ClientAccess} makes them of the client's parts, with the defaults in
+ * {@code InstanceSettings}; a simulation has its own.
  */
 package io.gofka.streams.access;

@@ -3,6 +3,7 @@ package io.gofka.streams;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
+import io.gofka.streams.instance.Builder;
 import io.gofka.streams.topology.Description;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +23,7 @@ public interface Streams {
    * @param name of the consumer group, and the beginning of the names of internal topics
    */
   static Streams named(String name) {
-    return new Description(name, null);
+    return new Description(name, Builder::new);
   }
 
   /** The records of a topic. Those without a value are left out. */

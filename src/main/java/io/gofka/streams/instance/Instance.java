@@ -1,25 +1,252 @@
 package io.gofka.streams.instance;
 
+import io.gofka.client.GofkaException;
+import io.gofka.common.Loggers;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.access.ClusterAccess;
+import io.gofka.streams.access.Commits;
+import io.gofka.streams.access.Member;
 import io.gofka.streams.access.Threads;
+import io.gofka.streams.assign.Membership;
+import io.gofka.streams.state.StoreException;
+import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.task.TaskStatus;
+import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.Topology;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
 
-/** One instance of an application. */
+/**
+ * One instance of an application, on its loop. It prepares the topics, opens the store, loads the
+ * global tables, and only then joins its group, so that it gets no task that it can't run.
+ */
 public final class Instance {
-  private Instance() {}
+  private static final Logger LOG = Loggers.of(Instance.class);
+
+  // The steps of closing. Together they take at most 30 seconds.
+  private static final long COMMIT_MS = 12_000;
+  private static final long LEAVE_MS = 5_000;
+  private static final long DISCONNECT_MS = 3_000;
+  private static final long CLOSE_STORE_MS = 9_000;
+
+  private final Topology topology;
+  private final InstanceOptions options;
+  private final ClusterAccess access;
+  private final Threads threads;
+  private final StoreOpener opener;
+  private final long startedAtMs;
+
+  /** Until it is closed; {@code working} ends before that, when nothing more is committed. */
+  private final Scope life;
+
+  private final Scope working;
+  private final Warnings warnings;
+  private final Workers workers;
+  private final StatusTopic statusTopic;
+  private final Topics topics;
+
+  // For any thread.
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
+  private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+  /** These three are {@code null} until the start has got so far. */
+  private volatile LocalTasks tasks;
+
+  private Future<StoreOpener.Opened> store;
+  private Member member;
+
+  private Optional<Throwable> failure = Optional.empty();
+  private boolean isClosing;
+
+  private Instance(
+      Topology topology,
+      InstanceOptions options,
+      ClusterAccess access,
+      Threads threads,
+      StoreOpener opener) {
+    this.topology = topology;
+    this.options = options;
+    this.access = access;
+    this.threads = threads;
+    this.opener = opener;
+    this.startedAtMs = threads.now().timestampMs();
+    this.life = new Scope(threads, this::fail);
+    this.working = life.inner();
+    this.warnings = new Warnings(topology.name(), threads);
+    this.workers = new Workers(threads, options.parallelism());
+    this.statusTopic = new StatusTopic(topology.name(), working, access, threads);
+    this.topics = new Topics(topology, working, access, statusTopic);
+  }
 
   /**
    * From any thread. The instance closes {@code access} and its store when it ends. Its {@code
    * close()} waits only where {@link Threads#mayWait}.
    */
-  @SuppressWarnings("DoNotCallSuggester")
   public static RunningStreams start(
       Topology topology,
       InstanceOptions options,
       ClusterAccess access,
       Threads threads,
       StoreOpener store) {
-    throw new UnsupportedOperationException();
+    Instance instance = new Instance(topology, options, access, threads, store);
+    threads.onLoop(() -> instance.working.run(() -> instance.topics.prepare(instance::openStore)));
+    return new StartedInstance(instance, threads);
+  }
+
+  private void openStore(UUID application) {
+    store = threads.onWorker(() -> opener.open(application));
+    working.when(
+        store,
+        opened ->
+            working.when(
+                threads.onWorker(() -> new LocalStates(opened.store())),
+                states -> loadGlobalTables(states, idOf(opened))));
+  }
+
+  private String idOf(StoreOpener.Opened opened) {
+    return options
+        .instanceId()
+        .orElseGet(() -> opened.id().orElseGet(threads::randomId).toString());
+  }
+
+  private void loadGlobalTables(LocalStates states, String id) {
+    GlobalTables globals = new GlobalTables(working, access, topics, states, workers);
+    statusTopic.report(id, topology.graph(), this::status, warnings);
+    topics.onChanged(globals::onTopicsChanged);
+    working.when(globals.load(), loaded -> join(states, globals, id));
+  }
+
+  private void join(LocalStates states, GlobalTables globals, String id) {
+    Membership membership = new Membership(options.parallelism(), options.standbys(), startedAtMs);
+    tasks = new LocalTasks(working, membership, topics, states);
+    member =
+        access.join(
+            topology.sources().stream()
+                .map(Source::topicName)
+                .collect(Collectors.toCollection(TreeSet::new)),
+            options.instanceId(),
+            tasks);
+    Commits commits = access.commits(topology.name() + "." + id, member);
+    Parts parts =
+        new Parts(
+            threads,
+            access,
+            options,
+            topics,
+            workers,
+            states,
+            new Readers(working, access),
+            new Readers(working, access),
+            new Committer(working, commits, options.commitEveryMs(), warnings),
+            new Calls(working, threads),
+            new CommittedInputs(working, access, topics, warnings),
+            warnings,
+            this::stop);
+    tasks.start(member, parts, globals::uses);
+    topics.onChanged(tasks::onTopicsChanged);
+    parts.committer().start();
+    parts.committed().start();
+    working.when(tasks.ready(), ready::complete);
+  }
+
+  /** From any thread. */
+  List<TaskStatus> status() {
+    LocalTasks known = tasks;
+    return known == null || closed.isDone() ? List.of() : known.status();
+  }
+
+  CompletableFuture<Void> ready() {
+    return ready;
+  }
+
+  CompletableFuture<Void> closed() {
+    return closed;
+  }
+
+  /** Commits what has been processed, and ends. */
+  void close() {
+    if (!isClosing) {
+      isClosing = true;
+      life.run(
+          () -> {
+            if (tasks == null) {
+              end();
+            } else {
+              working.waitFor(tasks.close(), COMMIT_MS, this::end);
+            }
+          });
+    }
+  }
+
+  /** The same, for a reason of its own. */
+  private void stop(Throwable cause) {
+    noteFailure(cause);
+    close();
+  }
+
+  /** Ends without another commit. */
+  private void fail(Throwable cause) {
+    noteFailure(cause);
+    isClosing = true;
+    end();
+  }
+
+  private void noteFailure(Throwable cause) {
+    if (failure.isEmpty()) {
+      failure = Optional.of(cause);
+      boolean explainsItself =
+          cause instanceof GofkaException
+              || cause instanceof StoreException
+              || cause instanceof UnknownFormatException;
+      LOG.atError()
+          .setCause(explainsItself ? null : cause)
+          .log(
+              "{} stops: {}",
+              topology.name(),
+              explainsItself ? cause.getMessage() : cause.toString());
+    }
+  }
+
+  private void end() {
+    if (working.hasEnded()) {
+      return;
+    }
+    working.end();
+    Runnable closeStore = () -> attempt(this::closeStore, CLOSE_STORE_MS, this::onEnded);
+    attempt(this::leave, LEAVE_MS, () -> attempt(access::close, DISCONNECT_MS, closeStore));
+  }
+
+  /** A step that fails or hangs must not keep the others from being done. */
+  private void attempt(Supplier<Future<?>> step, long limitMs, Runnable next) {
+    life.waitFor(Future.succeededFuture().compose(any -> step.get()), limitMs, next);
+  }
+
+  private Future<?> leave() {
+    // After a fencing, the report has the name of the process that has taken over.
+    boolean isFenced = failure.filter(GofkaException.Fenced.class::isInstance).isPresent();
+    return Future.join(
+        member == null ? Future.succeededFuture() : member.leave(),
+        isFenced ? Future.succeededFuture() : statusTopic.close());
+  }
+
+  private Future<?> closeStore() {
+    return store == null
+        ? Future.succeededFuture()
+        : store.compose(opened -> threads.onWorker(Executors.callable(opened.close())));
+  }
+
+  private void onEnded() {
+    life.end();
+    failure.ifPresentOrElse(closed::completeExceptionally, () -> closed.complete(null));
+    ready.completeExceptionally(
+        failure.orElseGet(() -> new IllegalStateException(topology.name() + " has been closed")));
   }
 }

@@ -10,4 +10,24 @@ public record InstanceOptions(
     Optional<String> instanceId,
     Position startAt,
     long commitEveryMs,
-    int parallelism) {}
+    int parallelism) {
+  InstanceOptions withStandbys(int changed) {
+    return new InstanceOptions(changed, instanceId, startAt, commitEveryMs, parallelism);
+  }
+
+  InstanceOptions withInstanceId(String changed) {
+    return new InstanceOptions(standbys, Optional.of(changed), startAt, commitEveryMs, parallelism);
+  }
+
+  InstanceOptions withStartAt(Position changed) {
+    return new InstanceOptions(standbys, instanceId, changed, commitEveryMs, parallelism);
+  }
+
+  InstanceOptions withCommitEveryMs(long changed) {
+    return new InstanceOptions(standbys, instanceId, startAt, changed, parallelism);
+  }
+
+  InstanceOptions withParallelism(int changed) {
+    return new InstanceOptions(standbys, instanceId, startAt, commitEveryMs, changed);
+  }
+}

@@ -11,8 +11,13 @@ public interface StoreOpener {
 
   /**
    * @param id is kept with the state, for the transactional id of an instance without a name
+   * @param close closes the store, and what it lies in
    */
-  record Opened(Store store, Optional<UUID> id) {}
+  record Opened(Store store, Optional<UUID> id, Runnable close) {
+    public Opened(Store store, Optional<UUID> id) {
+      this(store, id, store::close);
+    }
+  }
 
   /**
    * @param application its identity, which a reset changes. State of another one is deleted.

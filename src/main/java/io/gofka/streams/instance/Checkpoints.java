@@ -1,0 +1,45 @@
+package io.gofka.streams.instance;
+
+import io.gofka.streams.access.ClusterAccess.LogEnds;
+import io.gofka.streams.state.Checkpoint;
+import io.gofka.streams.task.Fetched;
+import java.time.Instant;
+import java.util.Optional;
+
+/** When local state can be brought up to date from its topic, and when it must be thrown away. */
+final class Checkpoints {
+  /** The {@code delete.retention.ms} of changelogs, and Kafka's default. */
+  static final long TOMBSTONES_KEPT_MS = 86_400_000;
+
+  private Checkpoints() {}
+
+  static boolean isTooOld(Checkpoint checkpoint, long timestampMs) {
+    return timestampMs - checkpoint.timestampMs() > TOMBSTONES_KEPT_MS / 2;
+  }
+
+  static Optional<String> whyUseless(Checkpoint checkpoint, LogEnds log, long timestampMs) {
+    if (checkpoint.offset() < log.logStartOffset() || checkpoint.offset() > log.highWatermark()) {
+      return Optional.of(
+          "it is at offset %s, and the topic goes from %s to %s"
+              .formatted(checkpoint.offset(), log.logStartOffset(), log.highWatermark()));
+    }
+    return isTooOld(checkpoint, timestampMs)
+        ? Optional.of(
+            "it was last up to date at %s, and tombstones may have been removed since"
+                .formatted(Instant.ofEpochMilli(checkpoint.timestampMs())))
+        : Optional.empty();
+  }
+
+  /** Of an empty state. The tombstones of all that it reads stay for their time from now on. */
+  static Checkpoint atBeginning(LogEnds log, long timestampMs) {
+    return new Checkpoint(log.logStartOffset(), timestampMs);
+  }
+
+  static Checkpoint after(Checkpoint before, Fetched answer) {
+    return new Checkpoint(
+        answer.position(),
+        answer.position() >= answer.lastStableOffset()
+            ? answer.asked().timestampMs()
+            : before.timestampMs());
+  }
+}

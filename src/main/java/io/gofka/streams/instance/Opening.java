@@ -1,0 +1,185 @@
+package io.gofka.streams.instance;
+
+import io.gofka.client.GofkaException;
+import io.gofka.client.Position;
+import io.gofka.common.Loggers;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.access.ClusterAccess.LogEnds;
+import io.gofka.streams.state.KeyRange;
+import io.gofka.streams.task.InputOffset;
+import io.gofka.streams.task.Task;
+import io.gofka.streams.task.TaskSetup;
+import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.Source;
+import io.gofka.streams.topology.TaskId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+
+/**
+ * The one way to open a task: for a start, a move, a standby that takes over, and a failure.
+ *
+ * <p>The order matters. The offsets are asked for when no transaction of this instance can change
+ * them, and the cluster answers when none of another can. Only then do the changelogs have all that
+ * belongs to these offsets, so their ends are asked for afterwards.
+ */
+final class Opening {
+  private static final Logger LOG = Loggers.of(Opening.class);
+
+  /** Called while the scope lasts. */
+  interface Listener extends RunningTask.Owner {
+    void onRestoring(long lag);
+
+    void onOpened(RunningTask task);
+  }
+
+  private final TaskId id;
+  private final Layout layout;
+  private final Scope scope;
+  private final Parts parts;
+  private final Listener listener;
+  private final Map<TopicPartition, Source<?, ?>> inputs;
+  private final Set<TopicPartition> changelogs;
+  private final Map<TopicPartition, Long> beginnings;
+  private Map<TopicPartition, InputOffset> committed;
+  private Map<TopicPartition, LogEnds> logs;
+  private Restore restore;
+
+  /**
+   * @param beginnings where inputs without an offset begin. Kept from one opening to the next, so
+   *     that no record is skipped when the first transaction fails.
+   */
+  Opening(
+      TaskId id,
+      Scope scope,
+      Parts parts,
+      Map<TopicPartition, Long> beginnings,
+      Listener listener) {
+    this.id = id;
+    this.layout = parts.topics().layout();
+    this.scope = scope;
+    this.parts = parts;
+    this.listener = listener;
+    this.inputs = layout.inputs(id);
+    this.changelogs = layout.changelogs(id).keySet();
+    this.beginnings = beginnings;
+  }
+
+  void start() {
+    scope.when(
+        parts.committer().settled(id),
+        settled ->
+            scope.ask(() -> parts.access().committedOffsets(inputs.keySet()), this::onOffsets));
+  }
+
+  private void onOffsets(Map<TopicPartition, InputOffset> offsets) {
+    committed = offsets;
+    List<TopicPartition> atPosition =
+        inputs.keySet().stream()
+            .filter(input -> !offsets.containsKey(input) && !beginnings.containsKey(input))
+            .filter(input -> inputs.get(input).mayStartLater() && !parts.topics().isAdded(input))
+            .toList();
+    Position startAt = parts.options().startAt();
+    if (atPosition.isEmpty() || startAt.equals(Position.earliest())) {
+      askForEnds();
+      return;
+    }
+    scope.ask(
+        () -> parts.access().offsetsAt(startAt, atPosition),
+        found -> {
+          beginnings.putAll(found);
+          askForEnds();
+        });
+  }
+
+  private void askForEnds() {
+    List<TopicPartition> all =
+        Stream.concat(inputs.keySet().stream(), changelogs.stream()).toList();
+    scope.ask(() -> parts.access().ends(all), this::restore);
+  }
+
+  private void restore(Map<TopicPartition, LogEnds> ends) {
+    logs = ends;
+    Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
+    inputs.keySet().forEach(input -> offsets.put(input, startOf(input)));
+    Scope restoring = scope.inner();
+    Runnable onProgress =
+        () -> {
+          listener.onRestoring(restore.lag());
+          if (restore.isComplete()) {
+            restoring.end();
+            run(offsets);
+          }
+        };
+    restore = new Restore(id, layout, restoring, parts, onProgress, listener::onBroken);
+    restore.start(ends);
+  }
+
+  private InputOffset startOf(TopicPartition input) {
+    LogEnds log = logs.get(input);
+    InputOffset at = committed.get(input);
+    if (at == null) {
+      return InputOffset.at(Math.max(beginnings.getOrDefault(input, 0L), log.logStartOffset()));
+    }
+    if (at.offset() > log.highWatermark()) {
+      throw new GofkaException.Refused(
+          "%s has read %s up to offset %s, but it ends at %s: the topic has been made again, or has lost records. Set the offsets of the group %1$s, or compute everything again after: gofka streams reset %1$s"
+              .formatted(layout.topology().name(), input, at.offset(), log.highWatermark()),
+          null);
+    }
+    if (at.offset() < log.logStartOffset()) {
+      LOG.warn(
+          "{}: the offsets {} to {} of {} were deleted before they were read. Task {} goes on behind them",
+          layout.topology().name(),
+          at.offset(),
+          log.logStartOffset() - 1,
+          input,
+          id);
+      return new InputOffset(log.logStartOffset(), at.timeMs(), at.byClock());
+    }
+    return at;
+  }
+
+  private void run(Map<TopicPartition, InputOffset> offsets) {
+    TaskSetup setup =
+        new TaskSetup(
+            layout,
+            parts.states().store(),
+            parts.topics()::shape,
+            layout.topology().policy(),
+            true);
+    scope.when(
+        parts
+            .workers()
+            .laneOf(id)
+            .run(
+                () -> {
+                  requireOffsetsOfState();
+                  return new Task(id, setup, offsets, parts.threads().now());
+                }),
+        task -> {
+          RunningTask running =
+              new RunningTask(
+                  task, changelogs, List.copyOf(inputs.keySet()), scope, parts, listener);
+          running.start(offsets);
+          listener.onOpened(running);
+        });
+  }
+
+  /** An aborted first transaction leaves offsets in a changelog, too, so only entries count. */
+  private void requireOffsetsOfState() {
+    for (TopicPartition changelog : changelogs) {
+      if (committed.isEmpty()
+          && logs.get(changelog).highWatermark() > 0
+          && !parts.states().store().state(changelog).scan(KeyRange.ALL, 1).isEmpty()) {
+        throw new GofkaException.Refused(
+            "%s has state in %s, but no offset for %s: its offsets have expired or been deleted, or the state has another input than before. It would count records twice. Set the offsets of the group %1$s, or compute everything again after: gofka streams reset %1$s"
+                .formatted(layout.topology().name(), changelog, inputs.keySet()),
+            null);
+      }
+    }
+  }
+}

@@ -1,0 +1,26 @@
+package io.gofka.streams.instance;
+
+import io.gofka.streams.access.ClusterAccess;
+import io.gofka.streams.access.Threads;
+import java.util.function.Consumer;
+
+/**
+ * What the tasks of an instance share, on its loop.
+ *
+ * @param inputs reads the inputs, and {@code changelogs} the changelogs
+ * @param finishWith commits what has been processed, and stops the instance with this reason
+ */
+record Parts(
+    Threads threads,
+    ClusterAccess access,
+    InstanceOptions options,
+    Topics topics,
+    Workers workers,
+    LocalStates states,
+    Readers inputs,
+    Readers changelogs,
+    Committer committer,
+    Calls calls,
+    CommittedInputs committed,
+    Warnings warnings,
+    Consumer<Throwable> finishWith) {}

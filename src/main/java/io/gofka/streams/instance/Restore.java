@@ -1,0 +1,118 @@
+package io.gofka.streams.instance;
+
+import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.access.ClusterAccess.LogEnds;
+import io.gofka.streams.state.Checkpoint;
+import io.gofka.streams.state.StateFormat;
+import io.gofka.streams.state.StateWrite;
+import io.gofka.streams.topology.Layout;
+import io.gofka.streams.topology.StateSpec;
+import io.gofka.streams.topology.TaskId;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+
+/** Brings the state of one task up to date, and keeps it so until its scope ends. */
+final class Restore {
+  private final Map<TopicPartition, StateSpec> changelogs;
+  private final Scope scope;
+  private final Parts parts;
+  private final Workers.Lane lane;
+  private final Runnable onProgress;
+  private final Runnable onGap;
+  private final Map<TopicPartition, Follower> followers = new LinkedHashMap<>();
+  private Map<TopicPartition, LogEnds> logs;
+
+  /**
+   * @param onProgress also once at the beginning
+   * @param onGap must end the scope, and may begin another restore
+   */
+  Restore(
+      TaskId task, Layout layout, Scope scope, Parts parts, Runnable onProgress, Runnable onGap) {
+    this.changelogs = layout.changelogs(task);
+    this.scope = scope;
+    this.parts = parts;
+    this.lane = parts.workers().laneOf(task);
+    this.onProgress = onProgress;
+    this.onGap = onGap;
+  }
+
+  /**
+   * @param ends of its changelogs, as they are now
+   */
+  void start(Map<TopicPartition, LogEnds> ends) {
+    logs = ends;
+    long timestampMs = scope.now().timestampMs();
+    scope.when(
+        lane.run(() -> checkpoints(ends, timestampMs)),
+        checkpoints -> {
+          checkpoints.forEach(this::follow);
+          onProgress.run();
+        });
+  }
+
+  /** In the lane, so behind all that an earlier role of the task still had to write. */
+  private Map<TopicPartition, Checkpoint> checkpoints(
+      Map<TopicPartition, LogEnds> ends, long timestampMs) {
+    LocalStates states = parts.states();
+    Map<TopicPartition, Checkpoint> all = new LinkedHashMap<>();
+    for (TopicPartition changelog : changelogs.keySet()) {
+      LogEnds log = ends.get(changelog);
+      states
+          .checkpoint(changelog)
+          .flatMap(checkpoint -> Checkpoints.whyUseless(checkpoint, log, timestampMs))
+          .ifPresent(why -> states.drop(changelog, why));
+      if (states.checkpoint(changelog).isEmpty()) {
+        states.write(
+            List.of(
+                new StateWrite(changelog, List.of(), Checkpoints.atBeginning(log, timestampMs))));
+      }
+      all.put(changelog, states.checkpoint(changelog).orElseThrow());
+    }
+    return all;
+  }
+
+  private void follow(TopicPartition changelog, Checkpoint from) {
+    StateFormat format = changelogs.get(changelog).format();
+    Follower.Target target =
+        new Follower.Target() {
+          @Override
+          public void write(List<StoredRecord> records, Checkpoint checkpoint) {
+            parts
+                .states()
+                .write(List.of(new StateWrite(changelog, format.restore(records), checkpoint)));
+          }
+
+          @Override
+          public void onProgress() {
+            onProgress.run();
+          }
+
+          @Override
+          public void onGap() {
+            // Also if the log has that offset again by now: it may have other records there.
+            Runnable drop = () -> parts.states().drop(changelog, "its changelog can't be followed");
+            lane.run(Executors.callable(drop)).onFailure(scope::stopInstance);
+            onGap.run();
+          }
+        };
+    Follower follower = new Follower(changelog, scope, parts.changelogs(), lane, target);
+    followers.put(changelog, follower);
+    follower.start(from, logs.get(changelog));
+  }
+
+  /**
+   * Whether the store has all that any transaction had written at the beginning. The last stable
+   * offset wouldn't do: committed records can lie behind an open transaction of a former owner.
+   */
+  boolean isComplete() {
+    return followers.entrySet().stream()
+        .allMatch(each -> each.getValue().offset() >= logs.get(each.getKey()).highWatermark());
+  }
+
+  long lag() {
+    return followers.values().stream().mapToLong(Follower::lag).sum();
+  }
+}

@@ -1,0 +1,251 @@
+package io.gofka.streams.instance;
+
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.query.Page;
+import io.gofka.streams.query.Question;
+import io.gofka.streams.task.InputOffset;
+import io.gofka.streams.task.Now;
+import io.gofka.streams.task.Task;
+import io.gofka.streams.task.TaskEffect;
+import io.gofka.streams.task.TaskStatus;
+import io.gofka.streams.topology.TaskId;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+/**
+ * A {@link Task} from the loop's side, from its opening until its scope ends: collects its events,
+ * gives it turns, and carries out its effects. The task itself is only touched in its lane.
+ */
+final class RunningTask {
+  /** So that its status and its marks are up to date, also when nothing comes. */
+  private static final long TURN_EVERY_MS = 1_000;
+
+  /**
+   * A commit proves that this is still the owner, and so keeps the checkpoints of its state new.
+   */
+  private static final long COMMIT_EVERY_MS = 600_000;
+
+  /** Who has opened it. */
+  interface Owner {
+    void onStatus(TaskStatus status);
+
+    /** Its batches can't be committed. The owner ends its scope. */
+    void onBroken();
+  }
+
+  private record Asked(Question question, Promise<Optional<Page>> answer) {}
+
+  private final Task task;
+  private final TaskId id;
+  private final Scope scope;
+  private final Scope reading;
+  private final Parts parts;
+  private final Owner owner;
+  private final Workers.Lane lane;
+  private final Alarm alarm;
+  private final Set<TopicPartition> changelogs;
+  private final List<TopicPartition> partitions;
+  private final List<TaskInput> inputs = new ArrayList<>();
+  private final List<Asked> questions = new ArrayList<>();
+  private List<Consumer<Task>> events = new ArrayList<>();
+  private boolean hasTurn;
+  private boolean isWoken;
+  private boolean isToSeal;
+  private boolean knowsOfRecords;
+
+  /** {@code null} when it has no batch that waits for its commit. */
+  private Turn.Sealed sealed;
+
+  private long sealedAtMs;
+
+  /** {@code null} until it is to be given away. */
+  private Promise<Void> finished;
+
+  RunningTask(
+      Task task,
+      Set<TopicPartition> changelogs,
+      List<TopicPartition> inputs,
+      Scope scope,
+      Parts parts,
+      Owner owner) {
+    this.task = task;
+    this.id = task.id();
+    this.changelogs = changelogs;
+    this.partitions = inputs;
+    this.scope = scope;
+    this.reading = scope.inner();
+    this.parts = parts;
+    this.owner = owner;
+    this.lane = parts.workers().laneOf(id);
+    this.alarm = new Alarm(scope, this::wake);
+    this.sealedAtMs = scope.now().nowMs();
+  }
+
+  void start(Map<TopicPartition, InputOffset> offsets) {
+    parts.committer().add(this, scope);
+    scope.atEnd(
+        () -> {
+          parts.calls().cancel(this);
+          List.copyOf(questions).forEach(asked -> asked.answer().tryComplete(Optional.empty()));
+          if (finished != null) {
+            finished.tryComplete();
+          }
+        });
+    for (TopicPartition partition : partitions) {
+      TaskInput input = new TaskInput(partition, this, parts.inputs());
+      inputs.add(input);
+      parts.inputs().add(partition, offsets.get(partition).offset(), input, reading);
+    }
+    wake();
+  }
+
+  TaskId id() {
+    return id;
+  }
+
+  /** The event runs in the next turn, which {@link #wake} asks for. */
+  void tell(Consumer<Task> event) {
+    events.add(event);
+  }
+
+  /** Empty when the task is closed before it has answered. */
+  Future<Optional<Page>> read(Question question) {
+    Asked asked = new Asked(question, Promise.promise());
+    questions.add(asked);
+    wake();
+    return asked.answer().future();
+  }
+
+  void seal() {
+    isToSeal = true;
+    lane.hurry();
+    wake();
+  }
+
+  /** Takes no more input. Completes when all that it has done is committed, or it is closed. */
+  Future<Void> finish() {
+    if (finished == null) {
+      finished = Promise.promise();
+      reading.end();
+      parts.committer().onLeaving(id);
+      wake();
+    }
+    return finished.future();
+  }
+
+  void onCommitted(Map<TopicPartition, Long> lastOffsets) {
+    if (scope.hasEnded()) {
+      return;
+    }
+    // The state was up to date when it was sealed. The process may have been paused since.
+    Now sealedAt = sealed.at();
+    parts.committed().onCommitted(sealed.batch().offsets());
+    sealed = null;
+    tell(
+        each -> {
+          each.onCommitted(lastOffsets, sealedAt);
+          parts.states().onWritten(changelogs);
+        });
+    wake();
+  }
+
+  void openAgain() {
+    scope.run(owner::onBroken);
+  }
+
+  void wake() {
+    isWoken = true;
+    if (!hasTurn && !scope.hasEnded()) {
+      hasTurn = true;
+      scope.when(lane.runPrepared(this::prepareTurn), Runnable::run);
+    }
+  }
+
+  /** Returns the work for the worker, which returns what the loop does afterwards. */
+  private Callable<Runnable> prepareTurn() {
+    if (scope.hasEnded()) {
+      return () -> () -> {};
+    }
+    if (!knowsOfRecords && parts.committed().hasRecords()) {
+      knowsOfRecords = true;
+      tell(Task::onApplicationHasRecords);
+    }
+    boolean isLast = finished != null;
+    Turn turn =
+        new Turn(
+            events,
+            questions.stream().map(Asked::question).toList(),
+            isToSeal,
+            isLast ? 0 : parts.committer().roomBytes(this));
+    boolean isCommitDue =
+        !changelogs.isEmpty() && scope.now().nowMs() - sealedAtMs >= COMMIT_EVERY_MS;
+    events = new ArrayList<>();
+    isWoken = false;
+    inputs.forEach(TaskInput::onTurnBegun);
+    return () -> {
+      Turn.Outcome outcome = turn.take(task, partitions, isCommitDue, parts.threads());
+      return () -> onTurnEnded(turn, outcome, isLast);
+    };
+  }
+
+  private void onTurnEnded(Turn turn, Turn.Outcome outcome, boolean wasLast) {
+    if (outcome.sealed().isPresent()) {
+      sealed = outcome.sealed().get();
+      sealedAtMs = sealed.at().nowMs();
+      isToSeal = false;
+    }
+    for (int i = 0; i < inputs.size() && !reading.hasEnded(); i++) {
+      inputs.get(i).onTurnEnded(outcome.waitingBytes().get(i));
+    }
+    owner.onStatus(outcome.status());
+    parts.committer().onTurn(id, turn, outcome);
+    scope.run(() -> carryOut(outcome.effects()));
+    answer(outcome.pages());
+    hasTurn = false;
+    if (isWoken || outcome.hasMore()) {
+      wake();
+    } else if (wasLast && sealed == null && !outcome.hasSomething()) {
+      finished.tryComplete();
+    } else {
+      alarm.set(Math.min(outcome.wakeAtMs(), scope.now().nowMs() + TURN_EVERY_MS));
+    }
+  }
+
+  private void answer(List<Optional<Page>> pages) {
+    List<Asked> asked = List.copyOf(questions.subList(0, pages.size()));
+    for (int i = 0; i < asked.size(); i++) {
+      if (pages.get(i).isPresent()) {
+        asked.get(i).answer().tryComplete(pages.get(i));
+      }
+    }
+    questions.removeIf(each -> each.answer().future().isComplete());
+  }
+
+  private void carryOut(List<TaskEffect> effects) {
+    List<TaskEffect.Call> calls = new ArrayList<>();
+    for (TaskEffect effect : effects) {
+      if (effect instanceof TaskEffect.Call call) {
+        calls.add(call);
+      } else if (effect instanceof TaskEffect.Warning warning) {
+        parts.warnings().warn(warning.subject(), warning.text(), warning.cause());
+      } else if (effect instanceof TaskEffect.TopicNeeded needed) {
+        scope.when(parts.topics().known(needed.topic()), done -> wake());
+      } else if (effect instanceof TaskEffect.Stopped stopped) {
+        parts.warnings().warn(TaskEffect.Stopped.class, stopped.problem(), Optional.empty());
+        parts.finishWith().accept(stopped.cause());
+      } else {
+        throw new IllegalStateException("nobody carries out " + effect);
+      }
+    }
+    if (!scope.hasEnded()) {
+      parts.calls().add(this, calls);
+    }
+  }
+}

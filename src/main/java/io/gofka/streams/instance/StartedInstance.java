@@ -1,0 +1,59 @@
+package io.gofka.streams.instance;
+
+import io.gofka.streams.RunningStreams;
+import io.gofka.streams.StreamsStatus;
+import io.gofka.streams.access.Threads;
+import io.gofka.streams.query.StateReader;
+import io.gofka.streams.query.TypedQueries;
+import io.gofka.streams.task.InstanceStatus;
+import io.smallrye.mutiny.Uni;
+import java.util.concurrent.CompletableFuture;
+
+/** {@link RunningStreams}: an {@link Instance} for other threads. */
+final class StartedInstance implements RunningStreams, TypedQueries {
+  private final Instance instance;
+  private final Threads threads;
+
+  StartedInstance(Instance instance, Threads threads) {
+    this.instance = instance;
+    this.threads = threads;
+  }
+
+  @Override
+  public Uni<Void> ready() {
+    return uniOf(instance.ready());
+  }
+
+  @Override
+  public Uni<Void> closed() {
+    return uniOf(instance.closed());
+  }
+
+  /** Each subscriber gets a copy, since Mutiny cancels the future of one that gives up. */
+  private Uni<Void> uniOf(CompletableFuture<Void> future) {
+    return Uni.createFrom()
+        .deferred(
+            () -> Uni.createFrom().completionStage(future.copy()).emitOn(threads.ofSubscriber()));
+  }
+
+  @Override
+  public StreamsStatus status() {
+    return new InstanceStatus(instance.status());
+  }
+
+  @Override
+  public void close() {
+    if (instance.closed().isDone()) {
+      return; // The loop may be gone.
+    }
+    threads.onLoop(instance::close);
+    if (threads.mayWait()) {
+      instance.closed().exceptionally(stopped -> null).join();
+    }
+  }
+
+  @Override
+  public StateReader reader() {
+    throw new UnsupportedOperationException("queries need the transport of streams/query");
+  }
+}

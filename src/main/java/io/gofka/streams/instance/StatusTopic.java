@@ -1,0 +1,146 @@
+package io.gofka.streams.instance;
+
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.streams.access.ClusterAccess;
+import io.gofka.streams.access.ClusterAccess.LogEnds;
+import io.gofka.streams.access.Threads;
+import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.status.AppVersion;
+import io.gofka.streams.status.Application;
+import io.gofka.streams.status.Reporter;
+import io.gofka.streams.status.StatusReader;
+import io.gofka.streams.status.StatusRecords;
+import io.gofka.streams.task.Fetched;
+import io.gofka.streams.task.TaskStatus;
+import io.gofka.streams.topology.Graph;
+import io.gofka.streams.topology.InternalTopics;
+import io.gofka.streams.topology.Layout;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** The instance's side of {@code APP.streams}. */
+final class StatusTopic {
+  private static final long AFTER_GAP_MS = 1_000;
+
+  private final String name;
+  private final Scope scope;
+  private final ClusterAccess access;
+  private final Threads threads;
+  private final StatusRecords records;
+  private final TopicPartition partition;
+  private final Readers readers;
+  private Future<Void> reporting = Future.succeededFuture();
+  private String reportsAs;
+
+  StatusTopic(String application, Scope scope, ClusterAccess access, Threads threads) {
+    this.name = application;
+    this.scope = scope;
+    this.access = access;
+    this.threads = threads;
+    this.records = new StatusRecords(application);
+    this.partition = new TopicPartition(InternalTopics.streams(application), 0);
+    this.readers = new Readers(scope, access);
+  }
+
+  /** Creates the topic and gives the application an identity, unless it has them. */
+  void open(Consumer<Application> next) {
+    scope.ask(
+        () -> access.create(partition.topic(), 1, StatusRecords.TOPIC_SETTINGS),
+        created -> read(next));
+  }
+
+  private void read(Consumer<Application> next) {
+    scope.ask(
+        () -> access.ends(List.of(partition)),
+        ends -> {
+          LogEnds log = ends.get(partition);
+          Scope reading = scope.inner();
+          StatusReader reader = new StatusReader(name);
+          Readers.Reader toEnd =
+              new Readers.Reader() {
+                @Override
+                public void onFetched(Fetched answer) {
+                  answer.records().forEach(record -> reader.add(record.key(), record.value()));
+                  if (answer.position() >= log.highWatermark()) {
+                    reading.end();
+                    onRead(reader.application(), next);
+                  }
+                }
+
+                @Override
+                public void onOutOfRange(long offset) {
+                  reading.end();
+                  scope.later(AFTER_GAP_MS, () -> read(next));
+                }
+              };
+          if (log.logStartOffset() == log.highWatermark()) {
+            reading.end();
+            onRead(reader.application(), next);
+          } else {
+            readers.add(partition, log.logStartOffset(), toEnd, reading);
+          }
+        });
+  }
+
+  private void onRead(Application application, Consumer<Application> next) {
+    if (!application.unreadVersions().isEmpty()) {
+      throw new UnknownFormatException(
+          partition.topic() + " has " + application.unreadVersions().get(0));
+    }
+    if (application.identity().isPresent()) {
+      next.accept(application);
+    } else {
+      EncodedRecord proposal = records.identity(threads.randomId(), scope.now().timestampMs());
+      scope.ask(() -> access.send(List.of(proposal)), sent -> read(next));
+    }
+  }
+
+  /** Also deletes the reports of instances that have died long ago. */
+  void addVersion(Layout layout, Application before, Runnable next) {
+    long timestampMs = scope.now().timestampMs();
+    List<EncodedRecord> all = new ArrayList<>();
+    all.add(records.version(AppVersion.of(layout), timestampMs));
+    before.expired(timestampMs).forEach(dead -> all.add(records.gone(dead, timestampMs)));
+    scope.ask(() -> access.send(all), sent -> next.run());
+  }
+
+  void onLayoutChanged(Layout layout) {
+    EncodedRecord version = records.version(AppVersion.of(layout), scope.now().timestampMs());
+    scope.ask(() -> access.send(List.of(version)), sent -> {});
+  }
+
+  /** Reports now, and then every 5 seconds. One that fails isn't repeated. */
+  void report(String instance, Graph graph, Supplier<List<TaskStatus>> tasks, Warnings warnings) {
+    reportsAs = instance;
+    Reporter reporter = new Reporter(instance, AppVersion.hashOf(graph), scope.now().nowMs());
+    Runnable report =
+        () -> {
+          if (reporting.isComplete()) {
+            reporting =
+                access.send(List.of(records.report(reporter.report(tasks.get(), scope.now()))));
+            scope.when(
+                reporting,
+                sent -> {},
+                cause ->
+                    warnings.warn(
+                        StatusTopic.class,
+                        "The status can't be written: " + cause.getMessage(),
+                        Optional.empty()));
+          }
+        };
+    report.run();
+    scope.every(Reporter.REPORT_EVERY_MS, report);
+  }
+
+  /** Deletes the report. Call it when the scope has ended. */
+  Future<Void> close() {
+    return reportsAs == null
+        ? Future.succeededFuture()
+        : access.send(List.of(records.gone(reportsAs, scope.now().timestampMs())));
+  }
+}

@@ -1,0 +1,35 @@
+package io.gofka.streams.instance;
+
+import io.gofka.common.Loggers;
+import io.gofka.streams.access.Threads;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+
+/** Logs one line a minute for each subject, however many tasks have it. */
+final class Warnings {
+  private static final Logger LOG = Loggers.of(Warnings.class);
+  private static final long EVERY_MS = 60_000;
+
+  private final String application;
+  private final Threads threads;
+  private final Map<Object, Long> warnedAtMs = new HashMap<>();
+
+  Warnings(String application, Threads threads) {
+    this.application = application;
+    this.threads = threads;
+  }
+
+  /**
+   * @param subject one of a fixed number of constants
+   */
+  void warn(Object subject, String text, Optional<Throwable> cause) {
+    long nowMs = threads.now().nowMs();
+    Long lastMs = warnedAtMs.get(subject);
+    if (lastMs == null || nowMs - lastMs >= EVERY_MS) {
+      warnedAtMs.put(subject, nowMs);
+      LOG.atWarn().setCause(cause.orElse(null)).log("{}: {}", application, text);
+    }
+  }
+}

@@ -12,6 +12,7 @@ import { rebalances } from '../rebalances.js';
 import { rights } from '../rights.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
+import { StreamsApp } from '../streams/application.js';
 import { withQuery } from '../topic.js';
 
 export const title = 'Groups';
@@ -25,10 +26,11 @@ export function open(main, place) {
   let query, list, group, chosen, failure = '', stopList = () => {}, stopGroup = () => {}, typing, watched, removing;
   const steady = new SteadyRows();
   const move = new GroupMove(() => draw());
+  const application = new StreamsApp(() => draw());
 
   function begin({ params, query: asked }) {
-    const { p, ...rest } = asked;
-    const other = JSON.stringify(rest) !== JSON.stringify(query && { ...query, p: undefined });
+    const { p, tasks, ...rest } = asked;
+    const other = JSON.stringify(rest) !== JSON.stringify(query && { ...query, p: undefined, tasks: undefined });
     query = asked;
     failure = '';
     if (other) {
@@ -57,9 +59,10 @@ export function open(main, place) {
   }
 
   const address = change => withQuery(location.pathname, { ...query, page: '', ...change });
-  const addressOf = name => withQuery(`/groups/${encodeURIComponent(name)}`, { ...query, p: '' });
+  const addressOf = name => withQuery(`/groups/${encodeURIComponent(name)}`, { ...query, p: '', tasks: '' });
 
   function draw() {
+    application.follow(group?.streams ? group.group : undefined, query.tasks);
     if (failure) render(html`${health('bad', 'This list can’t be shown.', failure)}<p><a class="btn" href="/groups">Show all groups</a></p>`, main);
     else if (list?.known && (group?.known || !chosen)) render(page(), main);
   }
@@ -71,6 +74,7 @@ export function open(main, place) {
     <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '' })}>Show all groups</a>`)
       : empty('No group yet.', 'Add one here, or start a consumer in a terminal:', `kcat -b ${bootstrap()} -G my-group TOPIC`, html`<a class="btn" href="#group">Add group</a>`)}</section>
     ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}
+    ${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}
     ${group?.group ? html`<div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${members()}${move.panel()}</div></div>` : nothing}`;
 
   const table = () => html`<div class="scroll"><table class="glist"><thead><tr>${column('name', 'Group')}<th>State</th>${column('members', 'Members', 'num')}${column('', 'Behind', 'num')}
@@ -162,6 +166,7 @@ export function open(main, place) {
       stopList();
       stopGroup();
       move.close();
+      application.close();
       clearTimeout(typing);
     },
   };

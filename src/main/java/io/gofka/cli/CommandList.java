@@ -14,6 +14,7 @@ import io.gofka.cli.group.GroupsCommand;
 import io.gofka.cli.perf.PerfCommand;
 import io.gofka.cli.record.ConsumeCommand;
 import io.gofka.cli.record.ProduceCommand;
+import io.gofka.cli.streams.StreamsCommand;
 import io.gofka.cli.topic.RecordsCommand;
 import io.gofka.cli.topic.TopicsCommand;
 import io.gofka.cli.transaction.TransactionsCommand;
@@ -36,6 +37,7 @@ enum CommandList {
   RECORDS(RecordsCommand.class, RecordsCommand.SUMMARY),
   GROUPS(GroupsCommand.class, GroupsCommand.SUMMARY),
   TRANSACTIONS(TransactionsCommand.class, TransactionsCommand.SUMMARY),
+  STREAMS(StreamsCommand.class, StreamsCommand.SUMMARY),
   CONFIGS(ConfigsCommand.class, ConfigsCommand.SUMMARY),
   USERS(UsersCommand.class, UsersCommand.SUMMARY),
   ACLS(AclsCommand.class, AclsCommand.SUMMARY),

@@ -6,10 +6,10 @@
  * for answers, and turns failures into sentences and exit codes. {@link PlanOptions} ask before
  * something is done that can't be undone.
  *
- * <p>{@code topic}, {@code group}, {@code transaction}, {@code config}, {@code perf}, {@code
- * chaos}, {@code certs}, {@code demo} and {@code completion} have the commands of these names;
- * {@code record} produces and consumes; {@code cluster} has the commands about nodes, with their
- * plan in {@code balance}; {@code access} those about users, ACLs and quotas. {@code login} reads
- * TLS and login options, and {@code text} writes amounts and times.
+ * <p>{@code topic}, {@code group}, {@code transaction}, {@code streams}, {@code config}, {@code
+ * perf}, {@code chaos}, {@code certs}, {@code demo} and {@code completion} have the commands of
+ * these names; {@code record} produces and consumes; {@code cluster} has the commands about nodes,
+ * with their plan in {@code balance}; {@code access} those about users, ACLs and quotas. {@code
+ * login} reads TLS and login options, and {@code text} writes amounts and times.
  */
 package io.gofka.cli;

@@ -166,6 +166,8 @@ class RequiredPermissionsTest {
         raft FIGURES, shared: DESCRIBE all
         security FIGURES, personal: DESCRIBE CLUSTER kafka-cluster
         shell FIGURES, personal: nothing
+        streams FIGURES, personal: DESCRIBE GROUP g, READ TOPIC g.streams
+        streams.problems RECORDS, personal: DESCRIBE GROUP g, READ TOPIC g.streams
         tail RECORDS, personal: READ TOPIC t
         topic FIGURES, personal: DESCRIBE TOPIC t
         topics FIGURES, personal: nothing

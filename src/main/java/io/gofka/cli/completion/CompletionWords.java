@@ -23,6 +23,7 @@ final class CompletionWords {
           Map.entry("TOPIC", "@topics"),
           Map.entry("GROUP", "@groups"),
           Map.entry("TRANSACTION", "@transactions"),
+          Map.entry("APP", "@streams"),
           Map.entry("FILE", "@files"),
           Map.entry("KIND", "topic group broker"),
           Map.entry("SHELL", "bash"),

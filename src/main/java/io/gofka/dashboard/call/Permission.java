@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -55,10 +56,19 @@ public final class Permission {
 
   /** On the resource whose name is in {@code field}. */
   public static Permission on(Operation operation, ResourceType type, String field) {
+    return on(operation, type, field, UnaryOperator.identity());
+  }
+
+  /** On the resource whose name is made of what is in {@code field}. */
+  public static Permission on(
+      Operation operation, ResourceType type, String field, UnaryOperator<String> nameOf) {
     return new Permission(
         (caller, fields) -> {
           String name =
-              fields.text(field).orElseThrow(() -> Refused.badRequest(field + " is missing."));
+              fields
+                  .text(field)
+                  .map(nameOf)
+                  .orElseThrow(() -> Refused.badRequest(field + " is missing."));
           require(
               caller,
               caller.may(operation, type, name),

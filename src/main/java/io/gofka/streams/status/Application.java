@@ -24,6 +24,11 @@ public record Application(
   /** A report this old is of an instance that has died. It isn't shown, and is deleted. */
   static final long EXPIRES_AFTER_MS = 600_000;
 
+  /** False for a topic that has only the name of an application's. */
+  public boolean exists() {
+    return identity.isPresent() || !versions.isEmpty();
+  }
+
   /** Of all versions, each once. */
   public List<Graph.Name> names() {
     return versions.stream()

@@ -3,35 +3,81 @@ package io.gofka.streams.status;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
-import io.gofka.client.GroupDescription;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
+import io.gofka.client.TopicDescription;
 import io.gofka.common.ErrorCode;
 import io.gofka.streams.topology.InternalTopics;
 import io.smallrye.mutiny.Uni;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds applications in a cluster, by the requests that any Kafka answers. */
 public record Applications(Gofka kafka) {
-  /** What {@code APP.streams} has; empty when there is no such topic, or it has something else. */
-  public Uni<Optional<Application>> read(String name) {
-    Topic<byte[], byte[]> topic =
-        Topic.of(InternalTopics.streams(name), Codec.bytes(), Codec.bytes());
-    Uni<Application> read =
-        kafka
-            .read(topic, 0, Position.earliest(), Position.latest())
-            .collect()
-            .in(
-                () -> new StatusReader(name),
-                (reader, record) -> reader.add(record.key(), record.value()))
-            .map(StatusReader::application);
-    return ifThere(kafka.admin().topic(topic.name()).chain(() -> read))
-        .map(found -> found.filter(app -> app.identity().isPresent()));
+  /** That of an application, or of state. A dot could lead to the topics of somebody else. */
+  static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]+");
+
+  private static final String SUFFIX = InternalTopics.streams("");
+
+  /** All whose {@code APP.streams} this user may read, by name. */
+  public Uni<List<Application>> all() {
+    return kafka
+        .admin()
+        .topics()
+        .onItem()
+        .<TopicDescription>disjoint()
+        .filter(topic -> topic.name().endsWith(SUFFIX))
+        .map(topic -> topic.name().substring(0, topic.name().length() - SUFFIX.length()))
+        .onItem()
+        .transformToUniAndConcatenate(
+            name ->
+                read(name)
+                    .onFailure(GofkaException.AccessDenied.class)
+                    .recoverWithItem(Optional.empty()))
+        .collect()
+        .with(Collectors.flatMapping(Optional::stream, Collectors.toList()));
   }
 
-  /** Its group; empty when there is none. */
-  Uni<Optional<GroupDescription>> group(String name) {
-    return ifThere(kafka.admin().group(name));
+  /** What {@code APP.streams} has; empty when there is no such topic, or it has something else. */
+  public Uni<Optional<Application>> read(String name) {
+    if (!NAME.matcher(name).matches()) {
+      return Uni.createFrom().item(Optional.empty());
+    }
+    return ifThere(
+            Uni.createFrom()
+                .item(() -> new StatusReader(name))
+                .call(reader -> readInto(reader, 0))
+                .map(StatusReader::application))
+        .map(found -> found.filter(Application::exists));
+  }
+
+  /** Adds the records from an offset on, and tells the offset behind them. */
+  public Uni<Long> readInto(StatusReader reader, long offset) {
+    Topic<byte[], byte[]> topic = Topic.of(reader.topic(), Codec.bytes(), Codec.bytes());
+    Position from = offset == 0 ? Position.earliest() : Position.offset(offset);
+    return kafka
+        .admin()
+        .offsets(topic.name(), Position.latest())
+        .map(ends -> ends.get(0))
+        .call(
+            end ->
+                end == offset
+                    ? Uni.createFrom().voidItem()
+                    : kafka
+                        .read(topic, 0, from, Position.offset(end))
+                        .select()
+                        .first(record -> !reader.isOtherTopic())
+                        .invoke(record -> reader.add(record.key(), record.value()))
+                        .onItem()
+                        .ignoreAsUni());
+  }
+
+  /** How many members an application's group has. */
+  public Uni<Integer> members(String name) {
+    return ifThere(kafka.admin().group(name))
+        .map(group -> group.map(found -> found.members().size()).orElse(0));
   }
 
   /** Empty when the topic or the group that is asked about doesn't exist. */

@@ -44,11 +44,15 @@ final class ReportJson {
     return array;
   }
 
-  private static JsonObject of(InstanceReport.Task task) {
+  static JsonObject of(TaskId task) {
+    return new JsonObject()
+        .put("subtopology", task.subtopology())
+        .put("partition", task.partition());
+  }
+
+  static JsonObject of(InstanceReport.Task task) {
     JsonObject json =
-        new JsonObject()
-            .put("subtopology", task.id().subtopology())
-            .put("partition", task.id().partition())
+        of(task.id())
             .put("phase", task.phase().name())
             .put("lag", task.lag())
             .put("processed", task.processed())

@@ -14,7 +14,6 @@ import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -25,8 +24,6 @@ import java.util.stream.Stream;
  * a reset that fails halfway can be repeated.
  */
 public final class Reset implements Plan {
-  /** Without a dot, which could lead to the topics of another user of the same prefix. */
-  private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_-]+");
 
   private record Deletion(String topic, long records, Plan plan) {}
 
@@ -82,7 +79,7 @@ public final class Reset implements Plan {
   static List<String> topicsOf(Application app) {
     return Stream.concat(
             app.names().stream()
-                .filter(name -> NAME.matcher(name.name()).matches())
+                .filter(name -> Applications.NAME.matcher(name.name()).matches())
                 .flatMap(name -> InternalTopics.of(app.name(), name).stream())
                 .filter(topic -> topic.length() <= TopicNames.MAX_LENGTH)
                 .distinct()
@@ -107,10 +104,9 @@ public final class Reset implements Plan {
 
   private static Uni<Void> requireStopped(Applications applications, String name) {
     return applications
-        .group(name)
+        .members(name)
         .invoke(
-            group -> {
-              int members = group.map(found -> found.members().size()).orElse(0);
+            members -> {
               if (members > 0) {
                 throw new GofkaException.Refused(
                     "%s can't be reset while it has %s. Stop all first; one that was killed, or has an instance id, counts until its session times out"

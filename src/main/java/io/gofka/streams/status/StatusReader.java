@@ -2,6 +2,7 @@ package io.gofka.streams.status;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.streams.topology.InternalTopics;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
@@ -27,6 +28,9 @@ public final class StatusReader {
   private static final int MAX_KEYS = 1_000;
   private static final int MAX_BYTES = 8 << 20;
 
+  /** An instance writes the identity before it reports. */
+  private static final int MAX_RECORDS_WITHOUT_IDENTITY = 1_000;
+
   private static final Pattern IDENTITY =
       Pattern.compile(
           StatusRecords.IDENTITY + "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
@@ -35,6 +39,7 @@ public final class StatusReader {
   private final LastValues versions = new LastValues(StatusRecords.VERSION);
   private final LastValues reports = new LastValues(StatusRecords.INSTANCE);
   private Optional<UUID> identity = Optional.empty();
+  private int recordsWithoutIdentity;
 
   public StatusReader(String application) {
     this.application = application;
@@ -42,6 +47,7 @@ public final class StatusReader {
 
   /** The next record. Key and value may be {@code null}. */
   public void add(byte[] key, byte[] value) {
+    recordsWithoutIdentity += identity.isEmpty() ? 1 : 0;
     if (key == null || key.length > MAX_KEY_BYTES) {
       return;
     }
@@ -51,6 +57,15 @@ public final class StatusReader {
     }
     versions.maybePut(text, value);
     reports.maybePut(text, value);
+  }
+
+  /** Whether the topic only has the name of an application's topic, and needn't be read on. */
+  public boolean isOtherTopic() {
+    return recordsWithoutIdentity > MAX_RECORDS_WITHOUT_IDENTITY;
+  }
+
+  String topic() {
+    return InternalTopics.streams(application);
   }
 
   /** What the records so far say. Decodes them, so call it once they have been read. */

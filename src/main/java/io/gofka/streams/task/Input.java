@@ -137,6 +137,10 @@ final class Input<K, V> {
     return lastStableOffset == Long.MAX_VALUE ? 0 : Math.max(0, lastStableOffset - offset);
   }
 
+  boolean needsTime() {
+    return needsTime;
+  }
+
   long shownTimeMs() {
     return source.isInternal() && !needsTime ? highestTimestampMs : timeMs;
   }

@@ -339,7 +339,12 @@ public final class Task {
                     calling.stream()
                         .flatMap(stage -> stage.calls.problem(nowMs).stream())
                         .findFirst());
-    long timeMs = allInputs.stream().mapToLong(Input::shownTimeMs).min().orElseThrow();
+    long timeMs =
+        allInputs.stream()
+            .filter(input -> timed.isEmpty() || input.needsTime())
+            .mapToLong(Input::shownTimeMs)
+            .min()
+            .orElseThrow();
     List<TaskStatus.Counts> counts = stages.stream().map(Stage::counts).toList();
     return new TaskStatus(
         task.id,

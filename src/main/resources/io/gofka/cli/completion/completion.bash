@@ -48,7 +48,7 @@ _gofka_value() {
   esac
 }
 
-# The names of all topics, groups or open transactions. They are asked for once in half a minute.
+# The names of all topics, groups, applications or open transactions, asked for once in half a minute.
 _gofka_names() {
   local kind=$1 bootstrap=()
   if [[ $COMP_LINE =~ --bootstrap(-server)?[=\ ]+([^ ]+) ]]; then

@@ -8,6 +8,8 @@ import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
+import io.gofka.streams.topology.InternalTopics;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -43,7 +45,26 @@ public final class GroupArea implements Area {
                     context.lags(),
                     query.requiredText("group"),
                     (int) query.number("page", 1, 1, MAX_PAGES),
-                    query.caller())));
+                    query.caller())),
+        streams("streams", false),
+        streams("streams.problems", true).withRecords());
+  }
+
+  private ViewType streams(String name, boolean withProblems) {
+    return ViewType.personal(
+        name,
+        Permission.onGroup(Operation.DESCRIBE)
+            .and(
+                Permission.on(
+                    Operation.READ, ResourceType.TOPIC, "group", InternalTopics::streams)),
+        ViewType.SLOW_MS,
+        query ->
+            new StreamsView(
+                context,
+                query.requiredText("group"),
+                (int) query.number("page", 1, 1, MAX_PAGES),
+                query.caller(),
+                withProblems));
   }
 
   @Override

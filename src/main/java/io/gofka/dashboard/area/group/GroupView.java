@@ -10,6 +10,7 @@ import io.gofka.dashboard.report.DemoClients;
 import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
+import io.gofka.streams.topology.InternalTopics;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -24,9 +25,10 @@ import java.util.TreeMap;
  * <p>{@code {known, group, type, unread, history, state, protocol, level, words, members, behind,
  * exact, records, reads, topics: [name], partitions, page, pages, order: [key], rows: {key: {topic,
  * partition, member, offset, end, records, behind, exact}}, who: {memberId: {name, client, host,
- * partitions, behind, records, has, target, epoch}}, news: [{at, text}], runs}}. {@code runs} says
- * that a node runs the members for the dashboard, where they can be changed. Without {@code group}
- * there is none of this name. A partition of which nothing was committed has no offset.
+ * partitions, behind, records, has, target, epoch}}, news: [{at, text}], runs, streams}}. {@code
+ * streams} says that a {@link StreamsView} may have more. {@code runs} says that a node runs the
+ * members for the dashboard, where they can be changed. Without {@code group} there is none of this
+ * name. A partition of which nothing was committed has no offset.
  */
 final class GroupView implements View {
   private static final int PAGE_ROWS = 60;
@@ -102,7 +104,13 @@ final class GroupView implements View {
             caller.mayOnEvery(Operation.DESCRIBE, ResourceType.TOPIC)
                 ? RecordJson.list(report.news().orElse(List.of()))
                 : new JsonArray())
-        .put("runs", runsHere());
+        .put("runs", runsHere())
+        .put("streams", seesStreamsTopic());
+  }
+
+  private boolean seesStreamsTopic() {
+    String topic = InternalTopics.streams(name);
+    return cluster.image().topic(topic).isPresent() && caller.seesTopic(topic);
   }
 
   /** History and targets can name topics that the group doesn't read now. */

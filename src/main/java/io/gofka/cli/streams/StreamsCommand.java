@@ -1,0 +1,204 @@
+package io.gofka.cli.streams;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.HelpCommand;
+import io.gofka.cli.Listing;
+import io.gofka.cli.PlanOptions;
+import io.gofka.cli.text.Sentences;
+import io.gofka.client.GofkaException;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.SimilarName;
+import io.gofka.streams.status.Application;
+import io.gofka.streams.status.Applications;
+import io.gofka.streams.status.Reset;
+import io.gofka.streams.status.Summary;
+import io.gofka.streams.status.SummaryJson;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code gofka streams}: all applications, or graph and tasks of those that are named. */
+@Command(
+    name = "streams",
+    description = StreamsCommand.SUMMARY,
+    abbreviateSynopsis = true,
+    optionListHeading = "%nOptions:%n",
+    commandListHeading = "%nCommands:%n",
+    subcommands = {
+      StreamsCommand.ListApplications.class,
+      StreamsCommand.Describe.class,
+      StreamsCommand.ResetApplication.class,
+      HelpCommand.class
+    })
+public final class StreamsCommand implements Callable<Integer> {
+  public static final String SUMMARY = "Show applications of Gofka Streams; reset them.";
+
+  @Mixin private ClientConnection connection;
+  @Mixin private ListOptions list;
+  @Spec private CommandSpec spec;
+
+  @Parameters(
+      paramLabel = "APP",
+      arity = "0..*",
+      description = "Shows graph and tasks of these applications. Default: a list of all.")
+  private List<String> names = List.of();
+
+  @Override
+  public Integer call() {
+    return names.isEmpty()
+        ? list.run(connection)
+        : describe(connection, names, spec.subcommands().keySet());
+  }
+
+  /** How to list. */
+  private static final class ListOptions {
+    @Option(names = "--names", description = "Print only the names, one a line.")
+    private boolean onlyNames;
+
+    int run(ClientConnection connection) {
+      return connection.use(
+          kafka -> {
+            Applications applications = new Applications(kafka);
+            List<Summary> all =
+                connection.await(applications.all()).stream()
+                    .map(app -> summary(connection, applications, app))
+                    .toList();
+            var listing = new Listing<>("applications", all, SummaryJson::brief);
+            return onlyNames
+                ? listing.printNames(connection, app -> Stream.of(app.name()))
+                : listing.printTable(
+                    connection,
+                    StreamsReport::printList,
+                    "There are no applications of Gofka Streams.");
+          });
+    }
+  }
+
+  private static int describe(
+      ClientConnection connection, List<String> names, Set<String> commands) {
+    return connection.use(
+        kafka -> {
+          Applications applications = new Applications(kafka);
+          List<Summary> found =
+              names.stream()
+                  .map(
+                      name ->
+                          summary(
+                              connection,
+                              applications,
+                              find(connection, applications, name, commands)))
+                  .toList();
+          return new Listing<>("applications", found, app -> SummaryJson.of(app, app.tasks(), true))
+              .printEach(connection, StreamsReport::print);
+        });
+  }
+
+  private static Summary summary(
+      ClientConnection connection, Applications applications, Application app) {
+    return Summary.of(
+        app, connection.await(applications.members(app.name())), Clock.SYSTEM.timestampMs());
+  }
+
+  /**
+   * @param commands what could stand there instead of the name
+   */
+  private static Application find(
+      ClientConnection connection, Applications applications, String name, Set<String> commands) {
+    return connection
+        .await(applications.read(name))
+        .orElseThrow(
+            () -> {
+              List<String> all =
+                  connection.await(applications.all()).stream().map(Application::name).toList();
+              return new GofkaException.Refused(
+                  "There is no application '"
+                      + name
+                      + "'"
+                      + SimilarName.among(all, name)
+                          .or(
+                              () ->
+                                  SimilarName.among(commands, name)
+                                      .map(near -> "gofka streams " + near))
+                          .map(near -> "; did you mean '" + near + "'?")
+                          .orElse("; 'gofka streams' lists all"),
+                  ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.toString());
+            });
+  }
+
+  /** {@code gofka streams list}. */
+  @Command(
+      name = "list",
+      description = "List all applications.",
+      abbreviateSynopsis = true,
+      optionListHeading = "%nOptions:%n")
+  static final class ListApplications implements Callable<Integer> {
+    @Mixin private ClientConnection connection;
+    @Mixin private ListOptions list;
+
+    @Override
+    public Integer call() {
+      return list.run(connection);
+    }
+  }
+
+  /** {@code gofka streams describe}, also for applications that are called like a command. */
+  @Command(
+      name = "describe",
+      description = "Show graph, rates and tasks, and which task holds time back.",
+      abbreviateSynopsis = true,
+      optionListHeading = "%nOptions:%n")
+  static final class Describe implements Callable<Integer> {
+    @Mixin private ClientConnection connection;
+
+    @Parameters(paramLabel = "APP", arity = "1..*", description = "Names of applications.")
+    private List<String> names;
+
+    @Override
+    public Integer call() {
+      return describe(connection, names, Set.of());
+    }
+  }
+
+  /** {@code gofka streams reset}. */
+  @Command(
+      name = "reset",
+      description = {
+        "Delete an application's offsets and internal topics, after asking.",
+        "Its instances must be stopped. At their next start, they compute everything again."
+      },
+      abbreviateSynopsis = true,
+      optionListHeading = "%nOptions:%n")
+  static final class ResetApplication implements Callable<Integer> {
+    @Mixin private ClientConnection connection;
+    @Mixin private PlanOptions options;
+
+    @Parameters(paramLabel = "APP", description = "Name of the application.")
+    private String name;
+
+    @Override
+    public Integer call() {
+      return connection.use(
+          kafka -> {
+            Applications applications = new Applications(kafka);
+            find(connection, applications, name, Set.of());
+            Reset reset = connection.await(Reset.plan(applications, name));
+            return options.carryOut(
+                connection,
+                List.of(reset),
+                (plans, out) -> {
+                  out.println(Sentences.begin(reset + ":"));
+                  reset.topics().forEach(topic -> out.println("  " + topic));
+                  out.println("Input and output topics stay as they are.");
+                });
+          });
+    }
+  }
+}

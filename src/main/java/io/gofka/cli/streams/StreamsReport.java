@@ -1,0 +1,135 @@
+package io.gofka.cli.streams;
+
+import io.gofka.cli.text.Ages;
+import io.gofka.cli.text.Counts;
+import io.gofka.cli.text.Printable;
+import io.gofka.cli.text.TextTable;
+import io.gofka.streams.StreamsStatus.Phase;
+import io.gofka.streams.status.AppVersion;
+import io.gofka.streams.status.InstanceReport;
+import io.gofka.streams.status.Summary;
+import io.gofka.streams.status.Summary.TaskRow;
+import io.gofka.streams.topology.Graph;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+
+/** Applications as text for people. Any client may have chosen the texts in them. */
+final class StreamsReport {
+  private static final String NONE = "-";
+
+  private StreamsReport() {}
+
+  static void printList(List<Summary> all, PrintWriter out) {
+    TextTable table =
+        new TextTable("APPLICATION", "INSTANCES", "TASKS", "LAG", "LATE", "STATE")
+            .numbers("INSTANCES", "TASKS", "LAG", "LATE");
+    for (Summary app : all) {
+      table.add(
+          app.name(),
+          Counts.text(app.running().size()),
+          Counts.text(app.activeTasks().count()),
+          sum(app, InstanceReport.Task::lag),
+          sum(app, InstanceReport.Task::late),
+          app.running().isEmpty()
+              ? "stopped"
+              : app.troubles().isEmpty() ? "running" : app.troubles());
+    }
+    table.print(out);
+  }
+
+  private static String sum(Summary app, ToLongFunction<InstanceReport.Task> figure) {
+    return app.running().isEmpty()
+        ? NONE
+        : Counts.text(
+            app.activeTasks().flatMap(task -> task.report().stream()).mapToLong(figure).sum());
+  }
+
+  static void print(Summary app, PrintWriter out) {
+    out.println(app.name() + ": " + app.headline());
+    app.holder().ifPresent(holder -> out.println(Printable.of(holder.sentence()) + "."));
+    for (Summary.Instance instance : app.silent()) {
+      out.println(
+          "Instance "
+              + Printable.of(instance.id())
+              + " last reported "
+              + age(instance.ageMs())
+              + " ago.");
+    }
+    app.notes().forEach(note -> out.println(Printable.of(note)));
+    app.version()
+        .filter(version -> !version.graph().vertices().isEmpty())
+        .ifPresent(version -> printGraph(app, version, out));
+    if (!app.running().isEmpty()) {
+      out.println();
+      printTasks(app.tasks(), out);
+    }
+  }
+
+  /** The rate of a line is that of the records which its last operator gets. */
+  private static void printGraph(Summary app, AppVersion version, PrintWriter out) {
+    TextTable table = new TextTable("OPERATOR", "RECORDS", "LATE").numbers("RECORDS", "LATE");
+    for (Graph.Line line : version.graph().lines()) {
+      List<InstanceReport.Operator> counts =
+          line.vertices().stream()
+              .map(vertex -> app.operators().get(vertex.id()))
+              .filter(Objects::nonNull)
+              .toList();
+      long late = counts.stream().mapToLong(InstanceReport.Operator::late).sum();
+      Integer partitions =
+          line.vertices().isEmpty()
+              ? null
+              : version.partitions().get(line.vertices().get(0).reads());
+      table.add(
+          line.text() + (partitions == null ? "" : " (" + Counts.of(partitions, "partition") + ")"),
+          counts.isEmpty() ? "" : rate(counts.get(counts.size() - 1).perSecond()),
+          late == 0 ? "" : Counts.text(late));
+    }
+    version.graph().globalTables().forEach(name -> table.add(name + " (global)", "", ""));
+    out.println();
+    table.print(out);
+  }
+
+  private static String rate(double perSecond) {
+    return (perSecond > 0 && perSecond < 1
+            ? String.format(Locale.ROOT, "%.1f", Math.max(0.1, perSecond))
+            : Counts.text(Math.round(perSecond)))
+        + "/s";
+  }
+
+  private static void printTasks(List<TaskRow> tasks, PrintWriter out) {
+    TextTable table = new TextTable("TASK", "INSTANCE", "PHASE", "LAG", "TIME").numbers("LAG");
+    for (TaskRow task : tasks) {
+      table.add(
+          task.id(),
+          task.instance().orElse(NONE),
+          task.phase(),
+          task.report().map(report -> Counts.text(report.lag())).orElse(NONE),
+          task.report()
+              .filter(report -> report.phase() != Phase.STANDBY)
+              .map(report -> time(task, report))
+              .orElse(NONE));
+    }
+    table.print(out);
+  }
+
+  private static String time(TaskRow task, InstanceReport.Task report) {
+    return report
+            .restore()
+            .map(
+                restore ->
+                    restore.percent()
+                        + " %"
+                        + restore.leftMs().map(leftMs -> ", " + age(leftMs) + " left").orElse(""))
+            .or(() -> task.behindMs().map(behindMs -> age(behindMs) + " ago"))
+            .orElse("none yet")
+        + report.problem().map(problem -> ": " + problem).orElse("");
+  }
+
+  private static String age(long ms) {
+    return Ages.text(Duration.ofMillis(ms));
+  }
+}

@@ -1,0 +1,2 @@
+/** {@code gofka streams}: shows and resets applications of Gofka Streams. */
+package io.gofka.cli.streams;

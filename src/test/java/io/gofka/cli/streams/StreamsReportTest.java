@@ -1,0 +1,67 @@
+package io.gofka.cli.streams;
+
+import static io.gofka.streams.status.Shop.task;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.streams.StreamsStatus.Phase;
+import io.gofka.streams.status.InstanceReport;
+import io.gofka.streams.status.InstanceReport.Operator;
+import io.gofka.streams.status.Shop;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StreamsReportTest {
+  private static InstanceReport report(
+      String id, long ageMs, List<Operator> operators, InstanceReport.Task... tasks) {
+    return new InstanceReport(
+        id, Shop.VERSION.hash(), Shop.NOW_MS - ageMs, List.of(tasks), operators);
+  }
+
+  @Test
+  void applicationIsShownWithGraphAndTasksAndItsTextsEscaped() {
+    List<Operator> half =
+        List.of(
+            new Operator(0, 0, 0, 2_105),
+            new Operator(2, 0, 0, 2_100),
+            new Operator(3, 0, 0, 2_095),
+            new Operator(4, 0, 6, 2_095),
+            new Operator(7, 0, 0, 0.1));
+    StringWriter text = new StringWriter();
+    StreamsReport.print(
+        Shop.summary(
+            2,
+            report(
+                "shop-0",
+                0,
+                half,
+                task("orders-0", Phase.RUNNING, 120, 200),
+                task("by-customer-1", Phase.STUCK, 51_200, 240_000),
+                task("by-customer-0", Phase.STANDBY, 3, -1)),
+            report("shop-1", 0, half, task("by-customer-0", Phase.RESTORING, 810_000, -1)),
+            report("dead\n", 90_000, half)),
+        new PrintWriter(text));
+    assertEquals(
+        """
+        shop: 2 instances, 4 tasks, 1 unassigned, 1 stuck, 1 restoring
+        orders-1 holds time back, also for by-customer: no instance runs it.
+        Instance dead\\u000a last reported 1 min 30 s ago.
+
+        OPERATOR                         RECORDS  LATE
+        orders (2 partitions)            4,210/s
+          grace 5s, keyBy by-customer    4,200/s
+        by-customer (2 partitions)       4,190/s
+          aggregate hourly, tumbling 1h  4,190/s    12
+            results, map, to totals        0.2/s
+
+        TASK           INSTANCE  PHASE           LAG  TIME
+        orders-0       shop-0    running         120  200 ms ago
+        orders-1       -         unassigned        -  -
+        by-customer-0  shop-1    restoring   810,000  62 %, 9 s left
+        by-customer-0  shop-0    standby           3  -
+        by-customer-1  shop-0    stuck        51,200  4 min ago: hourly fails at offset 4711:\\u000along overflow
+        """,
+        text.toString());
+  }
+}

@@ -1,0 +1,126 @@
+package io.gofka.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.Codec;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.Plan;
+import io.gofka.client.Position;
+import io.gofka.client.Topic;
+import io.gofka.client.TopicDescription;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.InstanceBuilder;
+import io.gofka.streams.RunningStreams;
+import io.gofka.streams.Streams;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.BrokerFixture;
+import io.gofka.system.process.BrokerSettings;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code gofka streams}, beside an application that counts words. */
+class StreamsCommandIT {
+  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Topic<String, String> LINES = Topic.ofStrings("lines");
+
+  /** It begins like the internal topics. */
+  private static final Topic<String, Long> COUNTS =
+      Topic.of("words.out", Codec.string(), Codec.int64());
+
+  @RegisterExtension
+  static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("streams-command"));
+
+  private static <T> T await(Uni<T> answer) {
+    return answer.await().atMost(LIMIT);
+  }
+
+  /** What it prints, also to the standard error. */
+  private static String gofka(int exitCode, String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    int code = calls.run(List.of((line + " --bootstrap " + FIXTURE.bootstrap()).split(" ")));
+    String printed = calls.out.toString() + calls.err;
+    assertEquals(exitCode, code, printed);
+    return printed;
+  }
+
+  private static InstanceBuilder instance(Gofka kafka, Path folder) {
+    Streams app = Streams.named("words");
+    app.stream(LINES)
+        .keyBy("by-word", word -> word, Codec.string())
+        .aggregate("counts", Aggregate.count())
+        .to(COUNTS);
+    return app.on(kafka).stateIn(folder);
+  }
+
+  private static List<Long> firstCounts(Gofka kafka, int number) {
+    return await(
+        kafka
+            .read(COUNTS, Position.earliest())
+            .select()
+            .first(number)
+            .map(KafkaRecord::value)
+            .collect()
+            .asList());
+  }
+
+  @Test
+  void applicationIsListedAndShownAndAfterAResetComputesEverythingAgain(@TempDir Path folder) {
+    try (Gofka kafka = Gofka.connect(FIXTURE.bootstrap())) {
+      for (String topic : List.of(LINES.name(), COUNTS.name(), "video.streams")) {
+        await(kafka.admin().ensureTopic(topic, 1));
+      }
+      await(kafka.send(LINES.record("1", "be")));
+      await(kafka.send(Topic.ofStrings("video.streams").record("1", "no application")));
+      Plan tooEarly = await(instance(kafka, folder).planReset());
+      assertEquals("words has nothing to reset", tooEarly.toString());
+
+      RunningStreams first = instance(kafka, folder).start();
+      assertEquals(List.of(1L), firstCounts(kafka, 1));
+      Await.until(
+          "it has reported",
+          LIMIT,
+          () -> gofka(0, "streams").matches("APPLICATION.*\nwords +1 +2 +\\d+ +0 +running\n"));
+      String shown = gofka(0, "streams words");
+      assertTrue(
+          shown.matches(
+              "(?s)words: 1 instance, 2 tasks\n.*\n  aggregate counts +[\\d.]+/s\n.*\nby-word-0 +\\S+ +running .*"),
+          shown);
+      JsonObject json =
+          new JsonObject(gofka(0, "streams words --json"))
+              .getJsonArray("applications")
+              .getJsonObject(0);
+      assertEquals("lines-0", json.getJsonArray("tasks").getJsonObject(0).getString("task"));
+      assertEquals(
+          "There is no application 'word'; did you mean 'words'?\n", gofka(1, "streams word"));
+      assertTrue(gofka(1, "streams reset video --yes").startsWith("There is no application"));
+      assertTrue(gofka(1, "streams reset words --yes").contains("has 1 running instance"));
+
+      first.close();
+      assertThrows(GofkaException.Refused.class, () -> await(tooEarly.apply()));
+      assertTrue(gofka(0, "streams reset words --dry-run").contains("  words.counts.changelog\n"));
+      assertTrue(gofka(0, "streams words").startsWith("words: no instance runs, 2 tasks\n\n"));
+      assertTrue(gofka(0, "streams reset words --yes").endsWith("Done.\n"));
+      assertEquals(
+          List.of(COUNTS.name()),
+          await(kafka.admin().topics()).stream()
+              .map(TopicDescription::name)
+              .filter(name -> name.startsWith("words"))
+              .toList());
+
+      RunningStreams second = instance(kafka, folder).start();
+      assertEquals(List.of(1L, 1L), firstCounts(kafka, 2), "the folder's count is gone");
+      second.close();
+    }
+  }
+}

@@ -12,7 +12,7 @@ import java.util.List;
  * @param hasMore whether there may be more behind the last entry; never without entries
  */
 public record Page(List<StateEntry> entries, boolean hasMore) {
-  private static final int MAX_BYTES = 256 * 1024;
+  static final int MAX_BYTES = 256 * 1024;
   private static final int ENTRY_OVERHEAD_BYTES = 10;
   private static final int ENTRIES_PER_READ = 64;
 
@@ -22,6 +22,9 @@ public record Page(List<StateEntry> entries, boolean hasMore) {
       byte[] value = state.get(range.from());
       return new Page(
           value == null ? List.of() : List.of(new StateEntry(range.from(), value)), false);
+    }
+    if (range.endsBefore(range.from())) {
+      return new Page(List.of(), false);
     }
     List<StateEntry> entries = new ArrayList<>();
     long bytes = 0;

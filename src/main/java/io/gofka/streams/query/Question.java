@@ -8,4 +8,9 @@ import io.gofka.streams.state.KeyRange;
  *
  * @param changelog the partition of a state
  */
-public record Question(TopicPartition changelog, KeyRange range) {}
+public record Question(TopicPartition changelog, KeyRange range) {
+  /** Whether it is about the rows of a global table, which each instance has. */
+  public boolean isGlobal() {
+    return changelog.partition() < 0;
+  }
+}

@@ -47,7 +47,7 @@ final class Responder {
     }
     KeyRange range = question.range();
     long bytes =
-        QUESTION_OVERHEAD_BYTES
+        (long) QUESTION_OVERHEAD_BYTES
             + range.from().array().length
             + range.to().map(to -> to.array().length).orElse(0);
     waitingBytes += bytes;

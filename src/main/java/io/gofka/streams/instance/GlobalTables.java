@@ -6,7 +6,6 @@ import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
-import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.task.GlobalRows;
 import io.vertx.core.Future;
@@ -16,7 +15,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /** Loads the global tables of an instance, and keeps them up to date. */
@@ -61,9 +62,11 @@ final class GlobalTables {
         .anyMatch(table -> GlobalRows.rowsOf(table.topic.name()).topic().equals(state.topic()));
   }
 
-  /** {@code null} when there is none. */
-  Future<byte[]> read(String topic, Bytes key) {
-    return workers.newLane().run(() -> states.store().state(GlobalRows.rowsOf(topic)).get(key));
+  /** The states in which their rows are. */
+  Set<TopicPartition> rows() {
+    return tables.stream()
+        .map(table -> GlobalRows.rowsOf(table.topic.name()))
+        .collect(Collectors.toSet());
   }
 
   private final class Table {

@@ -8,6 +8,7 @@ import io.gofka.streams.access.Commits;
 import io.gofka.streams.access.Member;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.assign.Membership;
+import io.gofka.streams.query.QueryRouter;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.UnknownFormatException;
 import io.gofka.streams.task.TaskStatus;
@@ -52,6 +53,7 @@ public final class Instance {
   private final Workers workers;
   private final StatusTopic statusTopic;
   private final Topics topics;
+  private final QueryRouter queries;
 
   // For any thread.
   private final CompletableFuture<Void> ready = new CompletableFuture<>();
@@ -84,6 +86,7 @@ public final class Instance {
     this.workers = new Workers(threads, options.parallelism());
     this.statusTopic = new StatusTopic(topology.name(), working, access, threads);
     this.topics = new Topics(topology, working, access, statusTopic);
+    this.queries = new QueryRouter(topology.name(), access, threads);
   }
 
   /**
@@ -102,6 +105,7 @@ public final class Instance {
   }
 
   private void openStore(UUID application) {
+    queries.onLayout(topics.layout());
     store = threads.onWorker(() -> opener.open(application));
     working.when(
         store,
@@ -125,6 +129,8 @@ public final class Instance {
   }
 
   private void join(LocalStates states, GlobalTables globals, String id) {
+    working.atEnd(
+        queries.onReadable(globals.rows(), asked -> Future.succeededFuture(states.store())));
     Membership membership = new Membership(options.parallelism(), options.standbys(), startedAtMs);
     tasks = new LocalTasks(working, membership, topics, states);
     member =
@@ -149,6 +155,7 @@ public final class Instance {
             new Calls(working, threads),
             new CommittedInputs(working, access, topics, warnings),
             warnings,
+            queries,
             this::stop);
     tasks.start(member, parts, globals::uses);
     topics.onChanged(tasks::onTopicsChanged);
@@ -161,6 +168,10 @@ public final class Instance {
   List<TaskStatus> status() {
     LocalTasks known = tasks;
     return known == null || closed.isDone() ? List.of() : known.status();
+  }
+
+  QueryRouter queries() {
+    return queries;
   }
 
   CompletableFuture<Void> ready() {
@@ -220,6 +231,7 @@ public final class Instance {
       return;
     }
     working.end();
+    queries.close(whyEnded());
     Runnable closeStore = () -> attempt(this::closeStore, CLOSE_STORE_MS, this::onEnded);
     attempt(this::leave, LEAVE_MS, () -> attempt(access::close, DISCONNECT_MS, closeStore));
   }
@@ -246,7 +258,10 @@ public final class Instance {
   private void onEnded() {
     life.end();
     failure.ifPresentOrElse(closed::completeExceptionally, () -> closed.complete(null));
-    ready.completeExceptionally(
-        failure.orElseGet(() -> new IllegalStateException(topology.name() + " has been closed")));
+    ready.completeExceptionally(whyEnded());
+  }
+
+  private Throwable whyEnded() {
+    return failure.orElseGet(() -> new IllegalStateException(topology.name() + " has been closed"));
   }
 }

@@ -23,6 +23,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
@@ -95,11 +96,6 @@ final class LocalTasks implements Member.Listener {
 
   private Optional<LocalTask> ownerOf(TopicPartition changelog) {
     return Optional.ofNullable(ownersOfState.get(changelog)).map(tasks::get);
-  }
-
-  /** The task that has this state, if it runs here. */
-  Optional<RunningTask> running(TopicPartition changelog) {
-    return ownerOf(changelog).flatMap(LocalTask::running);
   }
 
   /** Completes when all tasks run, and none is still being copied in order to move here. */
@@ -209,6 +205,12 @@ final class LocalTasks implements Member.Listener {
                 tasks.computeIfAbsent(
                     id, any -> new LocalTask(id, scope, parts, this::onCaughtUp)));
     tasks.forEach(this::giveRole);
+    parts
+        .queries()
+        .onAssigned(
+            assignment.active().stream()
+                .flatMap(id -> layout.changelogs(id).keySet().stream())
+                .collect(Collectors.toSet()));
     if (assignment.hasNewPartitions()) {
       newPartitions.set(scope.now().nowMs() + LOOK_FOR_PARTITIONS_MS);
     }

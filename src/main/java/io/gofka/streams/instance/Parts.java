@@ -2,6 +2,7 @@ package io.gofka.streams.instance;
 
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Threads;
+import io.gofka.streams.query.QueryRouter;
 import java.util.function.Consumer;
 
 /**
@@ -23,4 +24,5 @@ record Parts(
     Calls calls,
     CommittedInputs committed,
     Warnings warnings,
+    QueryRouter queries,
     Consumer<Throwable> finishWith) {}

@@ -1,8 +1,8 @@
 package io.gofka.streams.instance;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.streams.query.Page;
 import io.gofka.streams.query.Question;
+import io.gofka.streams.state.Store;
 import io.gofka.streams.task.InputOffset;
 import io.gofka.streams.task.Now;
 import io.gofka.streams.task.Task;
@@ -40,7 +40,7 @@ final class RunningTask {
     void onBroken();
   }
 
-  private record Asked(Question question, Promise<Optional<Page>> answer) {}
+  private record Asked(Question question, Promise<Store> answer) {}
 
   private final Task task;
   private final TaskId id;
@@ -64,6 +64,9 @@ final class RunningTask {
   private Turn.Sealed sealed;
 
   private long sealedAtMs;
+
+  /** From the sealing of a batch until a worker has written it to the store. */
+  private volatile boolean isStoreBehind;
 
   /** {@code null} until it is to be given away. */
   private Promise<Void> finished;
@@ -93,7 +96,7 @@ final class RunningTask {
     scope.atEnd(
         () -> {
           parts.calls().cancel(this);
-          List.copyOf(questions).forEach(asked -> asked.answer().tryComplete(Optional.empty()));
+          List.copyOf(questions).forEach(asked -> asked.answer().tryFail("the task is closed"));
           if (finished != null) {
             finished.tryComplete();
           }
@@ -103,6 +106,7 @@ final class RunningTask {
       inputs.add(input);
       parts.inputs().add(partition, offsets.get(partition).offset(), input, reading);
     }
+    scope.atEnd(parts.queries().onReadable(changelogs, this::committed));
     wake();
   }
 
@@ -115,8 +119,11 @@ final class RunningTask {
     events.add(event);
   }
 
-  /** Empty when the task is closed before it has answered. */
-  Future<Optional<Page>> read(Question question) {
+  /** Needs no turn between commits, so a slow function doesn't hold up queries then. */
+  private Future<Store> committed(Question question) {
+    if (!isStoreBehind) {
+      return Future.succeededFuture(parts.states().store());
+    }
     Asked asked = new Asked(question, Promise.promise());
     questions.add(asked);
     wake();
@@ -151,6 +158,7 @@ final class RunningTask {
     tell(
         each -> {
           each.onCommitted(lastOffsets, sealedAt);
+          isStoreBehind = false;
           parts.states().onWritten(changelogs);
         });
     wake();
@@ -199,6 +207,7 @@ final class RunningTask {
     if (outcome.sealed().isPresent()) {
       sealed = outcome.sealed().get();
       sealedAtMs = sealed.at().nowMs();
+      isStoreBehind = true;
       isToSeal = false;
     }
     for (int i = 0; i < inputs.size() && !reading.hasEnded(); i++) {
@@ -207,7 +216,7 @@ final class RunningTask {
     owner.onStatus(outcome.status());
     parts.committer().onTurn(id, turn, outcome);
     scope.run(() -> carryOut(outcome.effects()));
-    answer(outcome.pages());
+    answer(outcome.answerable());
     hasTurn = false;
     if (isWoken || outcome.hasMore()) {
       wake();
@@ -218,11 +227,11 @@ final class RunningTask {
     }
   }
 
-  private void answer(List<Optional<Page>> pages) {
-    List<Asked> asked = List.copyOf(questions.subList(0, pages.size()));
+  private void answer(List<Boolean> answerable) {
+    List<Asked> asked = List.copyOf(questions.subList(0, answerable.size()));
     for (int i = 0; i < asked.size(); i++) {
-      if (pages.get(i).isPresent()) {
-        asked.get(i).answer().tryComplete(pages.get(i));
+      if (answerable.get(i)) {
+        asked.get(i).answer().tryComplete(parts.states().store());
       }
     }
     questions.removeIf(each -> each.answer().future().isComplete());

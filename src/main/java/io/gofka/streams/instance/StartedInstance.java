@@ -54,6 +54,6 @@ final class StartedInstance implements RunningStreams, TypedQueries {
 
   @Override
   public StateReader reader() {
-    throw new UnsupportedOperationException("queries need the transport of streams/query");
+    return instance.queries();
   }
 }

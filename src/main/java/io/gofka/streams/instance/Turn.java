@@ -2,7 +2,6 @@ package io.gofka.streams.instance;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.Threads;
-import io.gofka.streams.query.Page;
 import io.gofka.streams.query.Question;
 import io.gofka.streams.task.Now;
 import io.gofka.streams.task.SealedBatch;
@@ -29,12 +28,12 @@ record Turn(
   record Sealed(SealedBatch batch, long bytes, Now at) {}
 
   /**
-   * @param pages for each question; empty while it has to wait for the sealed batch
+   * @param answerable for each question; not while it has to wait for the sealed batch
    * @param hasMore whether another turn would do something
    * @param waitingBytes for each input
    */
   record Outcome(
-      List<Optional<Page>> pages,
+      List<Boolean> answerable,
       Optional<Sealed> sealed,
       List<TaskEffect> effects,
       boolean hasMore,
@@ -49,7 +48,10 @@ record Turn(
    */
   Outcome take(Task task, List<TopicPartition> inputs, boolean isCommitDue, Threads threads) {
     events.forEach(event -> event.accept(task));
-    List<Optional<Page>> pages = questions.stream().map(asked -> answer(task, asked)).toList();
+    List<Boolean> answerable =
+        questions.stream()
+            .map(asked -> task.committed(asked.changelog().topic(), asked.range()).isPresent())
+            .toList();
     Now began = threads.now();
     boolean hasMore = (isToSeal && task.canSeal()) || work(task, began, threads);
     Now now = threads.now();
@@ -59,7 +61,7 @@ record Turn(
       sealed = Optional.of(new Sealed(task.seal(now), bytes, now));
     }
     return new Outcome(
-        pages,
+        answerable,
         sealed,
         task.takeEffects(),
         hasMore || sealed.isPresent(),
@@ -69,11 +71,6 @@ record Turn(
         task.batchBytes(),
         inputs.stream().map(task::waitingBytes).toList(),
         task.status(now.nowMs()));
-  }
-
-  private static Optional<Page> answer(Task task, Question question) {
-    return task.committed(question.changelog().topic(), question.range())
-        .map(state -> Page.of(state, question.range()));
   }
 
   private boolean work(Task task, Now began, Threads threads) {

@@ -2,7 +2,7 @@ package io.gofka.streams.query;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.Threads;
-import io.gofka.streams.state.StoredState;
+import io.gofka.streams.state.Store;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,25 +15,33 @@ final class LocalPages {
   /** Also bounds the pages in memory that are on their way to other instances. */
   private static final int MAX_READS = 32;
 
-  private final LocalState state;
   private final Threads threads;
   private final Slots slots;
+  private final Map<TopicPartition, Opened> readable = new HashMap<>();
 
-  /** Each with a number that changes when its task is opened again. */
-  private final Map<TopicPartition, Long> readable = new HashMap<>();
+  /** A state from one opening until it is closed. Afterwards it may be dropped or fall behind. */
+  private static final class Opened {
+    final LocalState state;
+    boolean isClosed;
 
-  private long changes;
+    Opened(LocalState state) {
+      this.state = state;
+    }
+  }
 
-  LocalPages(LocalState state, Threads threads) {
-    this.state = state;
+  LocalPages(Threads threads) {
     this.threads = threads;
     this.slots = new Slots(threads, MAX_READS);
   }
 
-  void onReadable(Set<TopicPartition> states) {
-    changes++;
-    readable.keySet().retainAll(states);
-    states.forEach(each -> readable.putIfAbsent(each, changes));
+  /** Returns what closes them. */
+  Runnable open(Set<TopicPartition> states, LocalState state) {
+    Opened opened = new Opened(state);
+    states.forEach(each -> readable.put(each, opened));
+    return () -> {
+      opened.isClosed = true;
+      states.forEach(each -> readable.remove(each, opened));
+    };
   }
 
   boolean isReadable(TopicPartition changelog) {
@@ -44,27 +52,28 @@ final class LocalPages {
    * Of state that {@link #isReadable}.
    *
    * @param use gets the page, or the failure of the store; the read counts until it has ended
-   * @return empty when the task was closed meanwhile, since its state may have been dropped
+   * @return empty when the state was closed meanwhile
    */
   <T> Future<Optional<T>> read(Question question, Function<Future<Page>, Future<T>> use) {
-    Long opened = readable.get(question.changelog());
-    return state
+    Opened opened = readable.get(question.changelog());
+    return opened
+        .state
         .committed(question)
-        .compose(
-            stored -> slots.run(() -> read(question, stored, opened, use)),
-            closed -> Future.succeededFuture(Optional.empty()));
+        .compose(store -> slots.run(() -> read(question, store, opened, use)), closed -> nothing());
   }
 
   private <T> Future<Optional<T>> read(
-      Question question, StoredState stored, Long opened, Function<Future<Page>, Future<T>> use) {
-    if (!opened.equals(readable.get(question.changelog()))) {
-      return Future.succeededFuture(Optional.empty());
+      Question question, Store store, Opened opened, Function<Future<Page>, Future<T>> use) {
+    if (opened.isClosed) {
+      return nothing();
     }
-    Future<Page> page = threads.onWorker(() -> Page.of(stored, question.range()));
+    Future<Page> page =
+        threads.onWorker(() -> Page.of(store.state(question.changelog()), question.range()));
     return page.transform(
-        any ->
-            opened.equals(readable.get(question.changelog()))
-                ? use.apply(page).map(Optional::ofNullable)
-                : Future.succeededFuture(Optional.empty()));
+        any -> opened.isClosed ? nothing() : use.apply(page).map(Optional::ofNullable));
+  }
+
+  private static <T> Future<Optional<T>> nothing() {
+    return Future.succeededFuture(Optional.empty());
   }
 }

@@ -1,14 +1,13 @@
 package io.gofka.streams.query;
 
-import io.gofka.streams.state.StoredState;
+import io.gofka.streams.state.Store;
 import io.vertx.core.Future;
 
-/** The state that an instance has itself. */
+/** The state of a task that runs on this instance, or its global tables. */
 public interface LocalState {
   /**
-   * On the loop, for state that is {@linkplain QueryRouter#onReadable readable}. Completes there,
-   * when no batch that is being committed can change the answer; fails when the task is closed
-   * first.
+   * On the loop. Completes there, when no batch that is being committed can change the answer;
+   * fails when the task is closed first.
    */
-  Future<StoredState> committed(Question question);
+  Future<Store> committed(Question question);
 }

@@ -58,13 +58,13 @@ public final class QueryRouter implements StateReader {
   private volatile Throwable closedBy;
 
   /** Does nothing yet, and may be made on any thread. */
-  public QueryRouter(String application, ClusterAccess cluster, Threads threads, LocalState state) {
+  public QueryRouter(String application, ClusterAccess cluster, Threads threads) {
     this.application = application;
     this.threads = threads;
     this.self = threads.randomId();
     this.topic =
         new QueryTopic(InternalTopics.queries(application), self, cluster, threads, new Incoming());
-    this.pages = new LocalPages(state, threads);
+    this.pages = new LocalPages(threads);
     this.responder = new Responder(pages, topic, self.getLeastSignificantBits());
     this.deliveries = new Slots(threads, MAX_DELIVERIES);
   }
@@ -84,18 +84,21 @@ public final class QueryRouter implements StateReader {
   }
 
   /**
-   * @param states all that can be read: the changelog partitions of the tasks that run, and the
-   *     {@link GlobalRows#rowsOf rows} of the global tables that are loaded
+   * @param states the changelog partitions of a task that has begun to run, or the {@link
+   *     GlobalRows#rowsOf rows} of global tables that are loaded
+   * @return to be run when they can't be read any more
    */
-  public void onReadable(Set<TopicPartition> states) {
-    pages.onReadable(states);
-    pageQueries().stream().filter(PageQuery::isLocal).forEach(Query::maybeAsk);
+  public Runnable onReadable(Set<TopicPartition> states, LocalState state) {
+    Runnable close = pages.open(states, state);
+    pageQueries().stream()
+        .filter(query -> states.contains(query.question.changelog()))
+        .forEach(Query::maybeAsk);
+    return close;
   }
 
   /** All queries fail with this cause, also later ones. */
   public void close(Throwable cause) {
     closedBy = cause;
-    pages.onReadable(Set.of());
     topic.close();
     List.copyOf(open.values()).forEach(query -> query.fail(cause));
   }
@@ -251,7 +254,10 @@ public final class QueryRouter implements StateReader {
     }
 
     boolean isLocal() {
-      return question.isGlobal() || assigned == null || assigned.contains(question.changelog());
+      return question.isGlobal()
+          || assigned == null
+          || assigned.contains(question.changelog())
+          || pages.isReadable(question.changelog());
     }
 
     @Override

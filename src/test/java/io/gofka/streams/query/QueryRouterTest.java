@@ -43,9 +43,8 @@ class QueryRouterTest {
   private final class Instance {
     final HeapStore store = new HeapStore();
     Future<Void> commit = Future.succeededFuture();
-    final QueryRouter router =
-        new QueryRouter(
-            "app", cluster, cluster, asked -> commit.map(any -> store.state(asked.changelog())));
+    final QueryRouter router = new QueryRouter("app", cluster, cluster);
+    Runnable closeTask = () -> {};
 
     Instance(TopicPartition... states) {
       run(states);
@@ -54,7 +53,12 @@ class QueryRouterTest {
 
     void run(TopicPartition... states) {
       router.onAssigned(Set.of(states));
-      router.onReadable(Set.of(states));
+      open(states);
+    }
+
+    void open(TopicPartition... states) {
+      closeTask.run();
+      closeTask = router.onReadable(Set.of(states), asked -> commit.map(store));
     }
 
     void put(TopicPartition state, Bytes key, byte[] value) {
@@ -140,7 +144,7 @@ class QueryRouterTest {
     cluster.run(5000);
     assertFalse(ofFormerOwner.isDone() || ofNextOwner.isDone());
 
-    asker.router.onReadable(Set.of(STATE));
+    asker.open(STATE);
     cluster.run(10);
     assertValue(new byte[] {9}, ofNextOwner);
     cluster.run(1000);
@@ -151,9 +155,9 @@ class QueryRouterTest {
   void stateThatWasDroppedWhileItWasReadGivesNoAnswer() {
     var answer = owner.router.read(new Question(STATE, KeyRange.ALL)).subscribeAsCompletionStage();
     cluster.run(0);
-    owner.router.onReadable(Set.of());
+    owner.open();
     owner.store.drop(STATE);
-    owner.router.onReadable(Set.of(STATE));
+    owner.open(STATE);
     cluster.run(10);
     assertFalse(answer.isDone());
   }
@@ -165,7 +169,8 @@ class QueryRouterTest {
     cluster.run(29_900);
     assertFalse(answer.isDone());
     cluster.run(100);
-    assertFailure(GofkaException.Unavailable.class, "no instance runs the task with " + STATE, answer);
+    assertFailure(
+        GofkaException.Unavailable.class, "no instance runs the task with " + STATE, answer);
     assertEquals(30, questions().size());
   }
 
@@ -271,7 +276,7 @@ class QueryRouterTest {
     var answer = soon(asker.router.readGlobal("customers", KEY));
     assertFalse(answer.isDone());
     asker.put(rows, KEY, VALUE);
-    asker.router.onReadable(Set.of(rows));
+    asker.open(rows);
     cluster.run(10);
     assertArrayEquals(VALUE, answer.getNow(null));
     assertEquals(0, cluster.partitions);
@@ -279,11 +284,12 @@ class QueryRouterTest {
 
   @Test
   void tooManyOpenQueriesAreRefused() {
-    owner.router.onReadable(Set.of());
+    owner.open();
     Uni<Page> query = owner.router.read(new Question(STATE, KeyRange.only(KEY)));
-    var open = IntStream.range(0, 10_000).mapToObj(i -> query.subscribeAsCompletionStage()).toList();
+    var open =
+        IntStream.range(0, 10_000).mapToObj(i -> query.subscribeAsCompletionStage()).toList();
     assertFailure(GofkaException.Unavailable.class, "Ask fewer at a time", owner.get());
-    owner.router.onReadable(Set.of(STATE));
+    owner.open(STATE);
     cluster.run(900);
     open.forEach(answer -> assertValue(VALUE, answer));
   }

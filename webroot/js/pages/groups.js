@@ -68,7 +68,7 @@ export function open(main, place) {
   }
 
   const page = () => html`<section class="hero">${!list.groups && !chosen ? health(undefined, 'Nobody reads here yet.', 'Consumers that share their work are a group.')
-      : group?.group ? health(group.unread && 'warn', ...sentence(group)) : health(undefined, `There is no group ${chosen}.`, 'It was deleted, or has never committed anything.')}</section>
+      : group?.group ? application.health() ?? health(group.unread && 'warn', ...sentence(group)) : health(undefined, `There is no group ${chosen}.`, 'It was deleted, or has never committed anything.')}</section>
     ${list.groups > 10 || query.q || query.show ? html`<div class="bar"><label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter}></label>
       <span class="seg" role="group" aria-label="Which groups">${filters.map(([show, name]) => html`<button type="button" aria-pressed=${(query.show ?? '') === show} @click=${() => go(address({ show }))}>${name}</button>`)}</span></div>` : nothing}
     <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '' })}>Show all groups</a>`)

@@ -2,7 +2,7 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { watch } from '../feed.js';
 import { ago, count, span } from '../format.js';
-import { meter, note, sentences, state } from '../parts.js';
+import { health, meter, note, sentences, state } from '../parts.js';
 import { rights } from '../rights.js';
 import { graph } from './graph.js';
 
@@ -53,6 +53,13 @@ export class StreamsApp {
     });
   }
 
+  /** The page's first sentence while a task stands still: lag alone doesn't show that no results come. */
+  health() {
+    const holder = this.#app?.holdsTimeBack;
+    if (holderLevels[holder?.cause] !== 'bad') return undefined;
+    return health('bad', `Time stands still in ${this.#app.name}.`, `Its task ${holder.task} is ${holder.phase}.`);
+  }
+
   /** `width` is that of a panel; `pages(app, rows)` draws the links between the pages of tasks. */
   panels(width, pages) {
     const app = this.#app;
@@ -91,6 +98,6 @@ function time(task) {
   return task.behindMs === undefined ? 'none yet' : `${span(task.behindMs / 1000)} ago`;
 }
 
-const row = (task, holds) => html`<tr class="${holds ? 'holds' : ''} ${task.phase === 'standby' ? 'standby' : ''}"><td>${task.task}</td><td class="wide">${task.instance ?? 'nobody'}</td><td>${state(levels[task.phase], task.phase)}</td>
+const row = (task, holds) => html`<tr class="${holds ? 'holds' : ''} ${task.phase === 'standby' ? 'standby' : ''}"><td>${task.task}</td><td class="wide instance" title=${task.instance ?? nothing}>${task.instance ?? 'nobody'}</td><td>${state(levels[task.phase], task.phase)}</td>
     <td class="num wide">${task.instance ? count(task.lag) : '–'}</td><td class="num wider">${task.late ? count(task.late) : '–'}</td><td class="time">${time(task)}</td></tr>
   ${task.problem ? html`<tr class="problem ${holds ? 'holds' : ''}"><td colspan="6">${task.problem}</td></tr>` : nothing}`;

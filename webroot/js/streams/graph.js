@@ -2,7 +2,7 @@
 import { html, nothing, svg } from '/lib/lit-html/lit-html.js';
 import { plural, short } from '../format.js';
 import { css, state } from '../parts.js';
-import { BETWEEN, HEADER, OPERATOR_HEIGHT, shelves } from './layout.js';
+import { BETWEEN, HEADER, lines, OPERATOR_HEIGHT, shelves } from './layout.js';
 
 const px = values => css(Object.fromEntries(Object.entries(values).map(([name, value]) => [`--${name}`, `${value}px`])));
 
@@ -20,10 +20,11 @@ const rate = perSecond => `${perSecond > 0 && perSecond < 1 ? Math.max(0.1, perS
 function operator(place) {
   const one = place.operator;
   const topic = one.reads ?? one.writes;
+  const [what, rest] = lines(one);
   const about = [one.label, one.reads && `reads ${one.reads}, ${plural(one.partitions, 'partition')}`, one.writes && `writes ${one.writes}`,
     one.changelog && `keeps its state in ${one.changelog}`, one.records !== undefined && `has got ${plural(one.records, 'record')}`];
   return html`<li class=${topic ? 'topic' : one.changelog ? 'stores' : ''} title=${about.filter(Boolean).join('\n')} ${px({ x: place.x, y: place.y, ow: place.width })}>
-    ${place.in ? html`<span class="no in">${place.in}</span>` : nothing}<b>${one.label}</b>${one.perSecond === undefined ? nothing : html`<span class="rate">${rate(one.perSecond)}</span>`}${lateRecords(one.late)}
+    ${place.in ? html`<span class="no in">${place.in}</span>` : nothing}<b>${what}</b>${rest ? html`<span>${rest}</span>` : nothing}${one.perSecond === undefined ? nothing : html`<span class="rate">${rate(one.perSecond)}</span>`}${lateRecords(one.late)}
     ${place.out ? html`<span class="no out">${place.out}</span>` : nothing}</li>`;
 }
 
@@ -32,7 +33,7 @@ function box(one, holding) {
   const linksHeight = HEADER + Math.max(one.height, one.left?.height ?? 0);
   return html`${one.left ? html`<svg class="edges" width=${BETWEEN} height=${linksHeight} aria-hidden="true">${one.links.map(topicLine)}</svg>` : nothing}
     <section class="subtopology ${name === holding ? 'holds' : ''}" ${px({ w: one.width, h: one.height, oh: OPERATOR_HEIGHT })}>
-      <header><h3 title=${name}>${name}</h3><span class="quiet small">${plural(tasks, 'task')}</span>${name === holding ? state('warn', 'holds time back') : nothing}
+      <header><h3 title=${name}>${name}</h3><span class="quiet small wide">${plural(tasks, 'task')}</span>${name === holding ? html`<span class="wide">${state('warn', 'holds time back')}</span>` : nothing}
         ${lateRecords(operators.reduce((sum, each) => sum + (each.late ?? 0), 0))}</header>
       <div class="operators"><svg class="edges" width=${one.width} height=${one.height} aria-hidden="true">${one.edges.map(edge)}${one.stubs.map(topicLine)}</svg><ol>${one.places.map(operator)}</ol></div></section>`;
 }

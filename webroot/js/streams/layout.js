@@ -1,16 +1,29 @@
-// Where the boxes of subtopologies stand, and the operators in them. Numbers only, in pixels.
+// Where the boxes of subtopologies stand, and the operators in them. All numbers are pixels.
 
-export const OPERATOR_HEIGHT = 60;
+export const OPERATOR_HEIGHT = 62;
 export const HEADER = 36;
 export const BETWEEN = 32;
 
-const WIDEST = 150;
-const NARROWEST = 104;
-const GAP_X = 28;
+const WIDEST = 200;
+const NARROWEST = 76;
+const AROUND_TEXT = 22;
+const GAP_X = 26;
 const GAP_Y = 20;
 const PAD_X = 18;
 const PAD_TOP = 14;
 const PAD_BOTTOM = 16;
+
+/** The two lines of a label: what the operator does, and the rest. A topic that is read has only its name. */
+export const lines = ({ label }) => (label.includes(' ') ? [label.slice(0, label.indexOf(' ')), label.slice(label.indexOf(' ') + 1)] : [label]);
+
+const ruler = document.createElement('canvas').getContext('2d');
+
+function textWidth(text, weight) {
+  ruler.font = `${weight} .8125rem ${getComputedStyle(document.body).fontFamily}`;
+  return Math.ceil(ruler.measureText(text).width);
+}
+
+const widthOf = operator => Math.min(WIDEST, Math.max(NARROWEST, ...lines(operator).map((line, i) => textWidth(line, i ? 400 : 600) + AROUND_TEXT)));
 
 /**
  * Gives each operator a column, one behind its last input, and a row. A row is one chain: an operator goes on in the
@@ -46,13 +59,15 @@ function route(from, to) {
   return [start, [start[0] + GAP_X, y], [to.x - GAP_X, y], end];
 }
 
-function box(subtopology, room) {
+function box(subtopology) {
   const places = grid(subtopology.operators);
-  const columns = Math.max(...places.map(place => place.column)) + 1;
-  const width = Math.max(NARROWEST, Math.min(WIDEST, Math.floor((room - 2 * PAD_X + GAP_X) / columns) - GAP_X));
+  const widths = [];
+  places.forEach(({ column, operator }) => { widths[column] = Math.max(widths[column] ?? 0, widthOf(operator)); });
+  const lefts = [PAD_X];
+  widths.forEach(width => lefts.push(lefts.at(-1) + width + GAP_X));
   for (const place of places) {
     const y = PAD_TOP + place.row * (OPERATOR_HEIGHT + GAP_Y);
-    Object.assign(place, { x: PAD_X + place.column * (width + GAP_X), y, middle: y + OPERATOR_HEIGHT / 2, width });
+    Object.assign(place, { x: lefts[place.column], y, middle: y + OPERATOR_HEIGHT / 2, width: widths[place.column] });
   }
   return {
     subtopology,
@@ -61,7 +76,7 @@ function box(subtopology, room) {
     /** The parts, within the box, of lines to the boxes beside it; and those lines from the box on its left. */
     stubs: [],
     links: [],
-    width: 2 * PAD_X + columns * (width + GAP_X) - GAP_X,
+    width: lefts.at(-1) - GAP_X + PAD_X,
     height: Math.max(...places.map(place => place.y)) + OPERATOR_HEIGHT + PAD_BOTTOM,
   };
 }
@@ -73,7 +88,7 @@ function box(subtopology, room) {
 export function shelves(subtopologies, room) {
   const all = [];
   let used = Infinity;
-  for (const one of subtopologies.map(subtopology => box(subtopology, room))) {
+  for (const one of subtopologies.map(box)) {
     used += BETWEEN + one.width;
     if (used > room) {
       all.push([]);

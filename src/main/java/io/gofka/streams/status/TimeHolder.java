@@ -44,9 +44,13 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
       this.text = text;
     }
 
-    /** Whether the time stands still whatever records come. */
-    public boolean stopsTask() {
-      return this == UNASSIGNED || this == STUCK || this == RESTORING;
+    /** First what stands still, then what ends by itself, then what only follows its input. */
+    private int rank() {
+      return switch (this) {
+        case UNASSIGNED, STUCK -> 0;
+        case RESTORING -> 1;
+        case LAG, NO_RECORD, QUIET -> 2;
+      };
     }
   }
 
@@ -76,7 +80,7 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
         + cause.text;
   }
 
-  /** A task that stands still comes first; then the oldest time; then the first in the graph. */
+  /** By the rank of the cause, then by the oldest time, then the first in the graph. */
   static Optional<TimeHolder> find(
       AppVersion version, List<TaskRow> tasks, Map<Integer, InstanceReport.Operator> operators) {
     Map<String, Part> parts = timedParts(version, operators);
@@ -101,7 +105,7 @@ public record TimeHolder(TaskRow task, Cause cause, List<String> alsoFor) {
     }
     return candidates.stream()
         .sorted(
-            Comparator.<TimeHolder, Boolean>comparing(each -> !each.cause.stopsTask())
+            Comparator.<TimeHolder>comparingInt(each -> each.cause.rank())
                 .thenComparingLong(each -> -behindMs(each.task)))
         .findFirst()
         .map(

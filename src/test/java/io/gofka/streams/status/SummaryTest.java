@@ -38,6 +38,7 @@ class SummaryTest {
           RUNNING 0 0   | STANDBY 0 -1     | RUNNING 0 60      | RUNNING 0 60    | orders-1 UNASSIGNED [by-customer]
           RUNNING 0 600 | STUCK 9 1        | RUNNING 0 605     | RUNNING 0 605   | orders-1 STUCK [by-customer]
           RUNNING 0 0   | RUNNING 0 0      | RESTORING 800 -1  | RUNNING 0 5     | by-customer-0 RESTORING []
+          RUNNING 0 0   | RUNNING 0 0      | RESTORING 800 -1  | STUCK 9 5       | by-customer-1 STUCK []
           """)
   void holderIsTheCauseAndNotWhatWaitsForIt(
       String orders0, String orders1, String customer0, String customer1, String expected) {

@@ -38,9 +38,10 @@ class StreamsPageIT {
       RunningStreams running = app.on(kafka).start();
       BROWSER.open(Browser.pageOf(NODE.broker()) + "/groups/shop");
       BROWSER.see("orders-0 holds time back, also for by-customer: it is stuck.", LIMIT);
-      BROWSER.see("<b>7</b>");
+      BROWSER.see("Time stands still in shop.");
+BROWSER.see("<b>7</b>");
       assertEquals(
-          "orders, grace 0s, keyBy by-customer, by-customer, aggregate hourly, tumbling 1h",
+          "orders, grace, keyBy, by-customer, aggregate",
           BROWSER.run(
               """
               const left = one => one.getBoundingClientRect().left;

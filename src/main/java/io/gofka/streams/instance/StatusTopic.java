@@ -114,7 +114,7 @@ final class StatusTopic {
     scope.ask(() -> access.send(List.of(version)), sent -> {});
   }
 
-  /** Reports now, and then every 5 seconds. One that fails isn't repeated. */
+  /** Reports now, and then whenever that is due. One that fails isn't repeated. */
   void report(String instance, Graph graph, Supplier<List<TaskStatus>> tasks, Warnings warnings) {
     reportsAs = instance;
     Reporter reporter = new Reporter(instance, AppVersion.hashOf(graph), scope.now().nowMs());
@@ -134,7 +134,13 @@ final class StatusTopic {
           }
         };
     report.run();
-    scope.every(Reporter.REPORT_EVERY_MS, report);
+    scope.every(
+        Reporter.CHECK_EVERY_MS,
+        () -> {
+          if (reporter.isDue(tasks.get(), scope.now().nowMs())) {
+            report.run();
+          }
+        });
   }
 
   /** Deletes the report. Call it when the scope has ended. */

@@ -19,7 +19,10 @@ import java.util.TreeMap;
  * earlier reports, so that a reader needs only the last one. For one thread.
  */
 public final class Reporter {
-  public static final long REPORT_EVERY_MS = 5_000;
+  /** How often to ask whether a report {@link #isDue}. */
+  public static final long CHECK_EVERY_MS = 1_000;
+
+  static final long REPORT_EVERY_MS = 5_000;
 
   /** How far a restore was behind when it was first seen. */
   private record Beginning(long lag, long atMs) {}
@@ -38,6 +41,17 @@ public final class Reporter {
     this.instance = instance;
     this.version = version;
     this.beforeMs = nowMs;
+  }
+
+  /** Every 5 seconds, and when a task has come, gone, or changed its phase. */
+  public boolean isDue(Collection<TaskStatus> tasks, long nowMs) {
+    return nowMs - beforeMs > REPORT_EVERY_MS - CHECK_EVERY_MS / 2
+        || tasks.size() != before.size()
+        || tasks.stream()
+            .anyMatch(
+                task ->
+                    !before.containsKey(task.id())
+                        || before.get(task.id()).phase() != task.phase());
   }
 
   /**

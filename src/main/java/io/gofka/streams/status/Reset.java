@@ -11,6 +11,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.streams.topology.InternalTopics;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,9 +20,10 @@ import java.util.stream.Stream;
 /**
  * Deletes the offsets and the internal topics of an application.
  *
- * <p>The group goes first: the broker refuses that while an instance runs, and an instance that
- * finds state without offsets stops. {@code APP.streams} goes last, because it names the others. So
- * a reset that fails halfway can be repeated.
+ * <p>The group goes first: the broker refuses that while an instance runs. Changelogs go late,
+ * because an instance that finds state without offsets stops, and so reads no records that are left
+ * in a repartition topic. {@code APP.streams} goes last, because it names the others. So a reset
+ * that fails halfway can be repeated.
  */
 public final class Reset implements Plan {
 
@@ -77,14 +79,18 @@ public final class Reset implements Plan {
 
   /** In the order of deletion. All begin with {@code APP.}, whatever the records say. */
   static List<String> topicsOf(Application app) {
+    Stream<String> named =
+        app.names().stream()
+            .filter(name -> Applications.NAME.matcher(name.name()).matches())
+            .flatMap(name -> InternalTopics.of(app.name(), name).stream());
     return Stream.concat(
-            app.names().stream()
-                .filter(name -> Applications.NAME.matcher(name.name()).matches())
-                .flatMap(name -> InternalTopics.of(app.name(), name).stream())
+            Stream.concat(named, Stream.of(InternalTopics.queries(app.name())))
                 .filter(topic -> topic.length() <= TopicNames.MAX_LENGTH)
                 .distinct()
-                .sorted(),
-            Stream.of(InternalTopics.queries(app.name()), InternalTopics.streams(app.name())))
+                .sorted(
+                    Comparator.comparing(InternalTopics::isChangelog)
+                        .thenComparing(topic -> topic)),
+            Stream.of(InternalTopics.streams(app.name())))
         .toList();
   }
 

@@ -36,6 +36,11 @@ public final class InternalTopics {
     return application + "." + name + ".subscriptions";
   }
 
+  /** Whether an internal topic has state. */
+  public static boolean isChangelog(String topic) {
+    return topic.endsWith(".changelog") || topic.endsWith(".subscriptions");
+  }
+
   /** All that belong to a name. */
   public static List<String> of(String application, Graph.Name name) {
     List<String> topics = new ArrayList<>();

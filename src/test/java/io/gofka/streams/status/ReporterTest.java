@@ -1,6 +1,8 @@
 package io.gofka.streams.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.status.InstanceReport.Operator;
@@ -43,6 +45,16 @@ class ReporterTest {
     assertEquals(
         List.of(new Operator(4, 1_550, 2, 110)),
         at(10_000, task(0, Phase.RUNNING, 0, 1_500), task(1, Phase.RUNNING, 0, 50)).operators());
+  }
+
+  @Test
+  void reportIsDueEarlyOnlyWhenTasksOrPhasesHaveChanged() {
+    at(0, task(0, Phase.RESTORING, 9, 0));
+    assertFalse(reporter.isDue(List.of(task(0, Phase.RESTORING, 1, 0)), 4_000));
+    assertTrue(reporter.isDue(List.of(task(0, Phase.RESTORING, 1, 0)), 4_999));
+    assertTrue(reporter.isDue(List.of(task(0, Phase.RUNNING, 0, 0)), 1_000));
+    assertTrue(reporter.isDue(List.of(task(1, Phase.RESTORING, 9, 0)), 1_000));
+    assertTrue(reporter.isDue(List.of(), 1_000));
   }
 
   @Test

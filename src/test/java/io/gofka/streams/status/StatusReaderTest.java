@@ -140,9 +140,9 @@ class StatusReaderTest {
     assertEquals(
         List.of(
             "shop.by-customer.repartition",
+            "shop.queries",
             "shop.hourly.changelog",
             "shop.old.changelog",
-            "shop.queries",
             "shop.streams"),
         Reset.topicsOf(
             with(List.of(new Graph.Vertex(0, 0, "v", List.of(), "a", "shop.out", "b")), names)));

@@ -39,7 +39,7 @@ class StreamsPageIT {
       BROWSER.open(Browser.pageOf(NODE.broker()) + "/groups/shop");
       BROWSER.see("orders-0 holds time back, also for by-customer: it is stuck.", LIMIT);
       BROWSER.see("Time stands still in shop.");
-BROWSER.see("<b>7</b>");
+      BROWSER.see("<b>7</b>");
       assertEquals(
           "orders, grace, keyBy, by-customer, aggregate",
           BROWSER.run(

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.SmallDisk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -21,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
@@ -29,14 +29,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIf;
 
-/**
- * All that a node has lies on one small disk that is full to the last block. It needs a tmpfs,
- * which only root can mount; otherwise it is skipped with a visible line.
- */
+/** All that a node has lies on one small disk that is full to the last block. */
 @DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
 class FullDiskIT {
   private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -50,13 +46,13 @@ class FullDiskIT {
   @Test
   void nodeStartsReadsAndDeletesUntilItTakesRecordsAgain() throws Exception {
     Broker broker = broker();
-    Path disk = mount(broker);
+    SmallDisk disk = SmallDisk.mount(broker.dataDir(), DISK_BYTES);
     try {
       broker.start();
       try (Admin admin = KafkaClients.admin(broker.bootstrap())) {
         TopicPartition partition = createTopic(admin, "full");
         fill(broker, partition);
-        takeTheRestOf(disk);
+        takeTheRestOf(disk.root());
         broker.kill();
         broker.start();
         assertEquals(acknowledged, valuesInGroup(broker, partition));
@@ -79,7 +75,7 @@ class FullDiskIT {
   @Test
   void topicLeavesADiskAtOnceThatOnlyProducersHaveFilled() throws Exception {
     Broker broker = broker();
-    Path disk = mount(broker);
+    SmallDisk disk = SmallDisk.mount(broker.dataDir(), DISK_BYTES);
     try {
       broker.start();
       try (Admin admin = KafkaClients.admin(broker.bootstrap())) {
@@ -88,7 +84,7 @@ class FullDiskIT {
         Await.until(
             "its room is free",
             Duration.ofSeconds(30),
-            () -> Files.getFileStore(disk).getUsableSpace() > DISK_BYTES / 2);
+            () -> Files.getFileStore(disk.root()).getUsableSpace() > DISK_BYTES / 2);
       }
     } finally {
       unmount(broker, disk);
@@ -103,24 +99,10 @@ class FullDiskIT {
             .allowingInLog("GofkaNode"));
   }
 
-  private static Path mount(Broker broker) throws IOException, InterruptedException {
-    Path disk = Files.createDirectories(broker.dataDir());
-    Assumptions.assumeTrue(
-        run("mount", "-t", "tmpfs", "-o", "size=" + DISK_BYTES, "tmpfs", disk.toString()),
-        "SKIPPED: no tmpfs can be mounted here");
-    return disk;
-  }
-
-  private static void unmount(Broker broker, Path disk) throws IOException, InterruptedException {
+  private static void unmount(Broker broker, SmallDisk disk) {
     broker.kill();
-    assertTrue(run("umount", disk.toString()));
+    disk.close();
     broker.close();
-  }
-
-  private static boolean run(String... command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-    process.getInputStream().readAllBytes();
-    return process.waitFor(60, TimeUnit.SECONDS) && process.exitValue() == 0;
   }
 
   /** Each record is a batch, and is sent once. */

@@ -22,12 +22,21 @@ public final class ProcessStats {
 
   /** Resident memory in bytes. */
   public static long residentBytes(long pid) {
+    return bytes(pid, "VmRSS");
+  }
+
+  /** The most resident memory that it has had. */
+  public static long peakResidentBytes(long pid) {
+    return bytes(pid, "VmHWM");
+  }
+
+  private static long bytes(long pid, String field) {
     for (String line : read(pid, "status").split("\n")) {
-      if (line.startsWith("VmRSS:")) {
+      if (line.startsWith(field + ":")) {
         return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
       }
     }
-    throw new IllegalStateException("no VmRSS for process " + pid);
+    throw new IllegalStateException("no " + field + " for process " + pid);
   }
 
   /** The number of file descriptors the process holds. */

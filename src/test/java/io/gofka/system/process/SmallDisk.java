@@ -1,0 +1,43 @@
+package io.gofka.system.process;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * A file system that a test can fill. It is a tmpfs, which only root can mount; otherwise the test
+ * is skipped with a visible line.
+ */
+public record SmallDisk(Path root) implements AutoCloseable {
+  public static SmallDisk mount(Path root, long sizeBytes) throws IOException {
+    Files.createDirectories(root);
+    assumeTrue(
+        run("mount", "-t", "tmpfs", "-o", "size=" + sizeBytes, "tmpfs", root.toString()),
+        "SKIPPED: no tmpfs can be mounted here");
+    return new SmallDisk(root);
+  }
+
+  public void resize(long sizeBytes) {
+    require("mount", "-o", "remount,size=" + sizeBytes, root.toString());
+  }
+
+  /** Fails while a file on it is open. */
+  @Override
+  public void close() {
+    require("umount", root.toString());
+  }
+
+  private static void require(String... command) {
+    if (!run(command)) {
+      throw new AssertionError("failed: " + List.of(command));
+    }
+  }
+
+  private static boolean run(String... command) {
+    return ForkedProcess.run(List.of(command), Duration.ofSeconds(60)).exitCode() == 0;
+  }
+}

@@ -23,11 +23,14 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * Compares Gofka Streams with Kafka Streams, both against the same Gofka broker. A time counts only
- * if the output is that of plain loops. {@code -Dgofka.bench.only=REGEX} chooses among the names,
- * such as {@code COUNT-heap}.
+ * if the output is that of plain loops. The environment variable {@code BENCH_ONLY} is a regular
+ * expression that chooses among names such as {@code COUNT-heap}; {@code BENCH_PERCENT} makes the
+ * backlogs smaller or larger.
  */
 final class StreamsRound {
-  private static final String ONLY = System.getProperty("gofka.bench.only", ".*");
+  private static final String ONLY = System.getenv().getOrDefault("BENCH_ONLY", ".*");
+  private static final int PERCENT =
+      Integer.parseInt(System.getenv().getOrDefault("BENCH_PERCENT", "100"));
   private static final String HEAP = "1g";
   private static final int STATE_KEYS = 1_000_000;
   private static final int LATENCY_RECORDS = 30_000;
@@ -124,7 +127,9 @@ final class StreamsRound {
   private void throughput(Pass pass, String store) throws Exception {
     Workload workload = pass.workload();
     int events =
-        workload == Workload.CALLS && library.equals("kafka") ? BLOCKING_CALLS : pass.events();
+        (workload == Workload.CALLS && library.equals("kafka") ? BLOCKING_CALLS : pass.events())
+            / 100
+            * PERCENT;
     String input = name + "-in";
     String[] names = {name + "-warm", name + "-measured"};
     Results.Sum expected = testbed.fill(workload, events, input);

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** An instance of Gofka Streams whose state is larger than its memory, or than its disk. */
+@InLongRuns
 class LargeStateIT {
   private static final long MAX_RESIDENT_BYTES = 800_000_000;
 
@@ -38,7 +39,6 @@ class LargeStateIT {
   }
 
   @Test
-  @InLongRuns
   void twoGigabytesAreWrittenAndRestoredInLittleMemory() throws Exception {
     try (var testbed = new Testbed(BROKER.broker())) {
       Path folder = testbed.folder().resolve("large");

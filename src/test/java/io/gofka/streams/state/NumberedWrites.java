@@ -28,13 +28,14 @@ final class NumberedWrites {
 
   /** Writes to the folder that is named, until it is killed. */
   public static void main(String[] args) {
-    Store store =
-        StateFolder.open(Path.of(args[0]), "shop", UUID.randomUUID()).store(IDENTITY, MEMORY_BYTES);
-    long first = next(store);
-    for (long number = first; ; number++) {
-      store.write(write(number));
-      if (number == first + 500) { // 10 MB: more than the write buffers take.
-        System.out.println("flushed");
+    try (var folder = StateFolder.open(Path.of(args[0]), "shop", UUID.randomUUID())) {
+      Store store = folder.store(IDENTITY, MEMORY_BYTES);
+      long first = next(store);
+      for (long number = first; ; number++) {
+        store.write(write(number));
+        if (number == first + 500) { // 10 MB: more than the write buffers take.
+          System.out.println("flushed");
+        }
       }
     }
   }

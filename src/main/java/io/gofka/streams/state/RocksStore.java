@@ -40,7 +40,8 @@ import org.slf4j.Logger;
  * offset (8) and timestamp (8) as the value. That entry is part of each write.
  */
 final class RocksStore implements Store {
-  static final long FLUSH_INTERVAL_MS = 60_000;
+  static final long FIRST_FLUSH_MS = 1_000;
+  private static final long FLUSH_INTERVAL_MS = 60_000;
 
   private static final Logger LOG = Loggers.of(RocksStore.class);
   private static final int LIST = 0;
@@ -78,8 +79,7 @@ final class RocksStore implements Store {
     this.db = db;
   }
 
-  @SuppressWarnings("FutureReturnValueIgnored") // After a failed flush, the next write fails.
-  static Store open(Path path, long memoryBytes, long flushIntervalMs) {
+  static Store open(Path path, long memoryBytes, long firstFlushMs) {
     loadLibrary();
     var options = new RocksOptions(memoryBytes, !Files.exists(path));
     RocksStore store;
@@ -97,9 +97,20 @@ final class RocksStore implements Store {
       store.close();
       throw failure;
     }
-    store.background.scheduleWithFixedDelay(
-        () -> store.guarded(store::flush), flushIntervalMs, flushIntervalMs, MILLISECONDS);
+    store.flushAfter(firstFlushMs);
     return store;
+  }
+
+  /** Sooner at first, so that a process that keeps dying doesn't lose all that it has restored. */
+  @SuppressWarnings("FutureReturnValueIgnored") // After a failed flush, the next write fails.
+  private void flushAfter(long delayMs) {
+    background.schedule(
+        () -> {
+          guarded(this::flush);
+          flushAfter(Math.min(FLUSH_INTERVAL_MS, delayMs + delayMs / 2));
+        },
+        delayMs,
+        MILLISECONDS);
   }
 
   private static void loadLibrary() {

@@ -222,7 +222,7 @@ public final class StateFolder implements AutoCloseable {
     if (damage.isPresent()) {
       empty("it is damaged (" + damage.get() + ")");
     }
-    return RocksStore.open(path.resolve(STORE), memoryBytes, RocksStore.FLUSH_INTERVAL_MS);
+    return RocksStore.open(path.resolve(STORE), memoryBytes, RocksStore.FIRST_FLUSH_MS);
   }
 
   /** Renames first, so that a crash can't leave half of a store to be opened. */

@@ -1,6 +1,7 @@
 package io.gofka.streams.instance;
 
 import io.gofka.client.value.StoredRecord;
+import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.Checkpoint;
@@ -13,9 +14,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.event.Level;
 
 /** Brings the state of one task up to date, and keeps it so until its scope ends. */
 final class Restore {
+  private static final Logger LOG = Loggers.of(Restore.class);
+
+  /** A restore of fewer is over before anybody wonders. */
+  private static final long NOTABLE_OFFSETS = 10_000;
+
   private final Map<TopicPartition, StateSpec> changelogs;
   private final Scope scope;
   private final Parts parts;
@@ -75,6 +83,9 @@ final class Restore {
   }
 
   private void follow(TopicPartition changelog, Checkpoint from) {
+    long end = logs.get(changelog).highWatermark();
+    LOG.atLevel(end - from.offset() >= NOTABLE_OFFSETS ? Level.INFO : Level.DEBUG)
+        .log("Restoring {} from offset {} to {}", changelog, from.offset(), end);
     StateFormat format = changelogs.get(changelog).format();
     Follower.Target target =
         new Follower.Target() {

@@ -1,0 +1,262 @@
+package io.gofka.system;
+
+import static io.gofka.system.KafkaClients.get;
+import static io.gofka.system.NumbersApplication.NAME;
+import static org.apache.kafka.common.acl.AclOperation.CREATE;
+import static org.apache.kafka.common.acl.AclOperation.DELETE;
+import static org.apache.kafka.common.acl.AclOperation.READ;
+import static org.apache.kafka.common.acl.AclOperation.WRITE;
+import static org.apache.kafka.common.resource.PatternType.LITERAL;
+import static org.apache.kafka.common.resource.PatternType.PREFIXED;
+import static org.apache.kafka.common.resource.ResourceType.GROUP;
+import static org.apache.kafka.common.resource.ResourceType.TOPIC;
+import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.GofkaProcess;
+import io.gofka.system.process.Ports;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/**
+ * Instances of Gofka Streams with RocksDB, each in a process of its own, while they and a broker
+ * fail. {@link NumbersLoad} checks that the output is exact, and {@link NumbersInstance} that no
+ * restore begins before what its folder had.
+ */
+class StreamsFaultsIT {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  private final List<NumbersInstance> instances = new ArrayList<>();
+  private final Random random = new Random(Long.getLong("gofka.sim.seed", 1));
+  private NumbersLoad load;
+
+  private static BrokerSettings brokers(int replicas) {
+    return BrokerSettings.ofCluster("streams-faults", "400m")
+        .with("default.replication.factor", "" + replicas)
+        .with("min.insync.replicas", "" + Math.min(2, replicas))
+        .with("group.initial.rebalance.delay.ms", "0")
+        .with("offsets.topic.num.partitions", "3")
+        .with("transaction.state.log.num.partitions", "3");
+  }
+
+  @AfterEach
+  void stop() {
+    instances.forEach(NumbersInstance::close);
+    if (load != null) {
+      load.close();
+    }
+  }
+
+  @Test
+  void outputIsExactAfterAKillAndADeletedFolder() throws Exception {
+    try (Broker broker = Broker.create(brokers(1))) {
+      broker.start();
+      load = new NumbersLoad(broker.bootstrap(), 1);
+      start(broker.bootstrap(), 2, 1, List.of());
+      NumbersInstance one = instances.get(0);
+      NumbersInstance other = instances.get(1);
+      load.send(10_000);
+      await("the first numbers are through", () -> load.lag() == 0);
+      one.stop();
+      one.start();
+
+      sendUntilBusy(10_000);
+      one.kill();
+      one.start();
+      sendUntilBusy(10_000);
+      other.kill();
+      other.deleteFolder();
+      other.start();
+
+      finish();
+      assertTrue(one.restoresFromFolder() > 0);
+    }
+  }
+
+  @Test
+  @InLongRuns
+  @Timeout(3_600)
+  void millionRecordsAreExactAfterKillsAPauseADeletedFolderAndALostBroker() throws Exception {
+    try (Cluster cluster = Cluster.combined(3, brokers(3), Broker::create)) {
+      cluster.start();
+      Broker broker = cluster.node(1 + random.nextInt(3));
+      runAllFaults(cluster.bootstrap(), broker::kill, broker::start);
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void applicationNeedsOnlyTheRightsThatTheGuideNames() throws Exception {
+    String open = "127.0.0.1:" + Ports.free();
+    String guarded = "127.0.0.1:" + Ports.free();
+    BrokerSettings settings =
+        brokers(1)
+            .with("listeners", "PLAINTEXT://" + open + ",SASL_PLAINTEXT://" + guarded)
+            .with("sasl.enabled.mechanisms", "SCRAM-SHA-256")
+            .with(
+                "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+            .with("super.users", "User:ANONYMOUS");
+    try (Broker broker = new GofkaProcess(settings)) {
+      broker.start();
+      load = new NumbersLoad(open, 1);
+      try (Admin admin = KafkaClients.admin(open)) {
+        var password =
+            new UserScramCredentialUpsertion(
+                NAME, new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4_096), "secret");
+        get(admin.alterUserScramCredentials(List.of(password)).all());
+        get(admin.createAcls(rightsOfTheGuide()).all());
+        start(guarded, 2, 1, List.of(NAME, "secret"));
+        sendUntilBusy(20_000);
+        instances.get(0).kill();
+        instances.get(0).start();
+
+        var repartition = new TopicPartition(NAME + ".by-account.repartition", 0);
+        Await.until(
+            "committed records are deleted",
+            LIMIT,
+            () ->
+                get(admin
+                            .listOffsets(Map.of(repartition, OffsetSpec.earliest()))
+                            .partitionResult(repartition))
+                        .offset()
+                    > 0);
+        finish();
+      }
+    }
+  }
+
+  private static List<AclBinding> rightsOfTheGuide() {
+    return Stream.of(
+            allow(GROUP, LITERAL, NAME, READ),
+            allow(TRANSACTIONAL_ID, PREFIXED, NAME + ".", WRITE),
+            allow(TOPIC, PREFIXED, NAME + ".", CREATE, READ, WRITE, DELETE),
+            allow(TOPIC, LITERAL, NumbersApplication.NUMBERS, READ),
+            allow(TOPIC, LITERAL, NumbersApplication.RATES, READ),
+            allow(TOPIC, LITERAL, NumbersApplication.ECHOES, WRITE),
+            allow(TOPIC, LITERAL, NumbersApplication.WINDOWS, WRITE),
+            allow(TOPIC, LITERAL, NumbersApplication.RATED, WRITE))
+        .flatMap(rights -> rights)
+        .toList();
+  }
+
+  private static Stream<AclBinding> allow(
+      ResourceType type, PatternType pattern, String name, AclOperation... operations) {
+    return Stream.of(operations)
+        .map(
+            operation ->
+                new AclBinding(
+                    new ResourcePattern(type, name, pattern),
+                    new AccessControlEntry(
+                        "User:" + NAME, "*", operation, AclPermissionType.ALLOW)));
+  }
+
+  /** 25 rounds of 40,000 records, each with a fault while they are processed. */
+  void runAllFaults(String bootstrap, Runnable killBroker, Runnable startBroker) throws Exception {
+    load = new NumbersLoad(bootstrap, 3);
+    start(bootstrap, 3, Integer.getInteger("gofka.streams.standbys", 0), List.of());
+    for (int round = 1; round <= 25; round++) {
+      sendUntilBusy(40_000);
+      NumbersInstance victim = instances.get((round + round / 3) % 3);
+      System.out.println("Round " + round + ": " + load);
+      switch (round) {
+        case 5 -> {
+          victim.pause();
+          awaitTakeover();
+          victim.resume();
+        }
+        case 9 -> killBroker.run();
+        case 12 -> startBroker.run();
+        default -> kill(victim, round);
+      }
+    }
+    finish();
+    for (NumbersInstance instance : instances) {
+      assertTrue(instance.restoresFromFolder() > 0);
+    }
+  }
+
+  private void kill(NumbersInstance victim, int round) throws IOException {
+    victim.kill();
+    if (round == 15) {
+      victim.deleteFolder();
+    } else if (round == 19) {
+      awaitTakeover();
+    }
+    victim.start();
+    if (round % 4 == 0) {
+      await("it restores", victim::hasBegunToRestore);
+      victim.kill();
+      victim.start();
+    }
+  }
+
+  private void start(String bootstrap, int count, int standbys, List<String> login)
+      throws IOException {
+    for (int i = 0; i < count; i++) {
+      instances.add(new NumbersInstance(bootstrap, "instance-" + i, standbys, login));
+      instances.get(i).start();
+    }
+    await("all are ready", () -> instances.stream().allMatch(NumbersInstance::isReady));
+  }
+
+  /**
+   * Returns when a part of them is through, so that transactions are open and state is changing.
+   */
+  private void sendUntilBusy(int count) {
+    load.send(count);
+    int left = count / 10 + random.nextInt(count / 2);
+    await("at most " + left + " numbers are left", () -> load.lag() <= left);
+  }
+
+  /** New rates reach every partition of the join, so this needs all tasks. */
+  private void awaitTakeover() {
+    load.send(0);
+    await("the others have taken over", () -> load.lag() == 0 && load.isJoinUpToDate());
+  }
+
+  private void finish() {
+    load.sendEnd();
+    await("the output is complete", load::isComplete);
+    await("all are ready", () -> instances.stream().allMatch(NumbersInstance::isReady));
+    instances.forEach(NumbersInstance::stop);
+    await("nothing more has been written", () -> load.isAtEnd() && load.isComplete());
+  }
+
+  private void await(String what, BooleanSupplier condition) {
+    Await.until(
+        () -> what + "; " + load,
+        LIMIT,
+        () -> {
+          instances.forEach(NumbersInstance::requireAlive);
+          load.read();
+          return condition.getAsBoolean();
+        });
+  }
+}

@@ -12,17 +12,14 @@ import io.gofka.streams.query.QueryRouter;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.UnknownFormatException;
 import io.gofka.streams.task.TaskStatus;
-import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.Topology;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /**
@@ -80,9 +77,9 @@ public final class Instance {
     this.threads = threads;
     this.opener = opener;
     this.startedAtMs = threads.now().timestampMs();
-    this.life = new Scope(threads, this::fail);
-    this.working = life.inner();
     this.warnings = new Warnings(topology.name(), threads);
+    this.life = new Scope(threads, warnings, this::fail);
+    this.working = life.inner();
     this.workers = new Workers(threads, options.parallelism());
     this.statusTopic = new StatusTopic(topology.name(), working, access, threads);
     this.topics = new Topics(topology, working, access, statusTopic);
@@ -133,13 +130,7 @@ public final class Instance {
         queries.onReadable(globals.rows(), asked -> Future.succeededFuture(states.store())));
     Membership membership = new Membership(options.parallelism(), options.standbys(), startedAtMs);
     tasks = new LocalTasks(working, membership, topics, states);
-    member =
-        access.join(
-            topology.sources().stream()
-                .map(Source::topicName)
-                .collect(Collectors.toCollection(TreeSet::new)),
-            options.instanceId(),
-            tasks);
+    member = access.join(topics.inputs(), options.instanceId(), tasks);
     Commits commits = access.commits(topology.name() + "." + id, member);
     Parts parts =
         new Parts(
@@ -217,12 +208,11 @@ public final class Instance {
           cause instanceof GofkaException
               || cause instanceof StoreException
               || cause instanceof UnknownFormatException;
-      LOG.atError()
-          .setCause(explainsItself ? null : cause)
-          .log(
-              "{} stops: {}",
-              topology.name(),
-              explainsItself ? cause.getMessage() : cause.toString());
+      if (explainsItself) {
+        LOG.error("{} stops: {}", topology.name(), cause.getMessage());
+      } else {
+        LOG.error("{} stops", topology.name(), cause);
+      }
     }
   }
 

@@ -29,6 +29,9 @@ final class LocalTask implements Opening.Listener {
   /** A standby that lacks no more offsets than these can take over without a noticeable pause. */
   private static final long CAUGHT_UP_LAG = 10_000;
 
+  /** Each large transaction puts it behind for a moment, which must not delay its taking over. */
+  private static final long CAUGHT_UP_FOR_MS = 5_000;
+
   private static final long FIRST_PAUSE_MS = 10;
   private static final long LONGEST_PAUSE_MS = 2_000;
 
@@ -50,6 +53,7 @@ final class LocalTask implements Opening.Listener {
   private Restore standby;
   private RunningTask running;
   private boolean hasCaughtUp;
+  private long caughtUpAtMs;
   private long brokeAtMs;
   private Promise<Void> released;
 
@@ -140,10 +144,12 @@ final class LocalTask implements Opening.Listener {
 
   private void onStandbyProgress() {
     onRestoring(standby.lag());
-    boolean wasBehind = !hasCaughtUp;
-    hasCaughtUp = standby.lag() <= CAUGHT_UP_LAG;
-    if (hasCaughtUp && wasBehind) {
-      onCaughtUp.run();
+    long nowMs = scope.now().nowMs();
+    if (standby.lag() <= CAUGHT_UP_LAG) {
+      caughtUpAtMs = nowMs;
+      becomeCaughtUp();
+    } else if (nowMs - caughtUpAtMs > CAUGHT_UP_FOR_MS) {
+      hasCaughtUp = false;
     }
   }
 
@@ -173,6 +179,10 @@ final class LocalTask implements Opening.Listener {
   @Override
   public void onStatus(TaskStatus latest) {
     status = latest;
+    becomeCaughtUp();
+  }
+
+  private void becomeCaughtUp() {
     if (!hasCaughtUp) {
       hasCaughtUp = true;
       onCaughtUp.run();

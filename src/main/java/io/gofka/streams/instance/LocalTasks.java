@@ -152,10 +152,13 @@ final class LocalTasks implements Member.Listener {
 
   @Override
   public void onLost(Set<TopicPartition> partitions) {
-    LOG.warn(
-        "{}: this instance has lost its place in the group, and drops what it hasn't committed",
-        layout.topology().name());
-    scope.run(() -> giveUp(partitions).forEach(task -> task.become(LocalTask.Role.NONE)));
+    scope.run(
+        () -> {
+          LOG.warn(
+              "{}: this instance has lost its tasks, and drops what it hasn't committed",
+              layout.topology().name());
+          giveUp(partitions).forEach(task -> task.become(LocalTask.Role.NONE));
+        });
   }
 
   /** Returns the tasks that read them. Until the next round, none of these is opened again. */

@@ -2,28 +2,29 @@ package io.gofka.streams.instance;
 
 import io.gofka.client.GofkaException;
 import io.gofka.common.Backoff;
-import io.gofka.common.Loggers;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.task.Now;
 import io.vertx.core.Future;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /**
  * Something that goes on for a while on the loop, such as one opening of a task. Once it has ended,
  * nothing that it has waited for is run. A failure in it stops the instance.
  */
 final class Scope {
-  private static final Logger LOG = Loggers.of(Scope.class);
   private static final long FIRST_PAUSE_MS = 50;
   private static final long LONGEST_PAUSE_MS = 2_000;
 
+  /** A topic that has just been created needs a moment, which is worth no warning. */
+  private static final int QUIET_TRIES = 2;
+
   private final Threads threads;
+  private final Warnings warnings;
   private final Scope outer;
   private final Consumer<Throwable> stopInstance;
 
@@ -32,19 +33,20 @@ final class Scope {
 
   private boolean hasEnded;
 
-  Scope(Threads threads, Consumer<Throwable> stopInstance) {
-    this(threads, null, stopInstance);
+  Scope(Threads threads, Warnings warnings, Consumer<Throwable> stopInstance) {
+    this(threads, warnings, null, stopInstance);
   }
 
-  private Scope(Threads threads, Scope outer, Consumer<Throwable> stopInstance) {
+  private Scope(Threads threads, Warnings warnings, Scope outer, Consumer<Throwable> stopInstance) {
     this.threads = threads;
+    this.warnings = warnings;
     this.outer = outer;
     this.stopInstance = stopInstance;
   }
 
   /** A scope that ends with this one, if not before. */
   Scope inner() {
-    Scope inner = new Scope(threads, this, stopInstance);
+    Scope inner = new Scope(threads, warnings, this, stopInstance);
     Runnable end = inner::end;
     inner.atEnd(() -> parts.remove(end));
     atEnd(end);
@@ -108,8 +110,12 @@ final class Scope {
         next,
         cause -> {
           if (cause instanceof GofkaException.Unavailable) {
-            LOG.atLevel(pauses.tries() == 1 ? Level.WARN : Level.DEBUG)
-                .log("Streams waits, and tries again: {}", cause.getMessage());
+            if (pauses.tries() >= QUIET_TRIES) {
+              warnings.warn(
+                  Scope.class,
+                  "Waiting, and trying again: " + cause.getMessage(),
+                  Optional.empty());
+            }
             later(pauses.nextMs(), () -> ask(call, next, pauses));
           } else {
             stopInstance(cause);

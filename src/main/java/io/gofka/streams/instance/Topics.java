@@ -8,14 +8,13 @@ import io.gofka.streams.task.TopicShape;
 import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.InternalTopics;
 import io.gofka.streams.topology.Layout;
-import io.gofka.streams.topology.Source;
 import io.gofka.streams.topology.Topology;
 import io.gofka.streams.topology.Upgrades;
-import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,11 +25,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /**
  * Waits for the user's topics, creates the internal ones, and notices when partitions are added.
@@ -62,6 +59,7 @@ final class Topics {
   private final Scope scope;
   private final ClusterAccess access;
   private final StatusTopic status;
+  private final Set<String> inputs = new TreeSet<>();
 
   /** Read by tasks, on workers. */
   private final Map<String, TopicShape> shapes = new ConcurrentHashMap<>();
@@ -78,51 +76,25 @@ final class Topics {
     this.scope = scope;
     this.access = access;
     this.status = status;
+    topology.sources().forEach(source -> inputs.add(source.topicName()));
   }
 
   /**
    * @param next gets the identity of the application, when all topics are there
    */
   void prepare(Consumer<UUID> next) {
-    await(
+    awaitOfUser(
         topology.userTopics(),
-        Level.INFO,
         () -> {
           layOut(); // Topics that don't fit are refused before anything is created.
-          status.open(
-              application -> {
-                Set<String> internal = new TreeSet<>(topology.graph().internalTopics());
-                application.names().forEach(name -> internal.addAll(topicsOf(name)));
-                describe(
-                    internal,
-                    () ->
-                        create(
-                            application, () -> next.accept(application.identity().orElseThrow())));
-              });
+          status.open(found -> prepare(found, () -> next.accept(found.identity().orElseThrow())));
         });
   }
 
-  private List<String> topicsOf(Graph.Name name) {
-    return InternalTopics.of(topology.name(), name);
-  }
-
-  private void create(Application application, Runnable next) {
-    checkUpgrade(application);
-    Layout planned = layOut();
-    Map<String, Map<String, String>> settings = new TreeMap<>();
-    topology.states().forEach(state -> settings.put(state.changelog(), CHANGELOG));
-    topology.sources().stream()
-        .filter(Source::isInternal)
-        .forEach(source -> settings.put(source.topicName(), REPARTITION));
-    Supplier<Future<CompositeFuture>> createMissing =
-        () ->
-            Future.all(
-                settings.keySet().stream()
-                    .filter(topic -> !shapes.containsKey(topic))
-                    .map(
-                        topic ->
-                            access.create(topic, planned.partitions(topic), settings.get(topic)))
-                    .toList());
+  private void prepare(Application application, Runnable next) {
+    List<String> own = topology.graph().internalTopics();
+    Set<String> ofAllVersions = new TreeSet<>(own);
+    application.names().forEach(name -> ofAllVersions.addAll(topicsOf(name)));
     Runnable onAllThere =
         () -> {
           layout = layOut(); // Another instance may have been first, with other numbers.
@@ -130,12 +102,37 @@ final class Topics {
           scope.every(LOOK_FOR_GROWTH_MS, this::refresh);
           next.run();
         };
-    // The version comes first, since a reset deletes only the topics that a version names.
-    status.addVersion(
-        planned,
-        application,
-        () ->
-            scope.ask(createMissing, created -> await(settings.keySet(), Level.DEBUG, onAllThere)));
+    describe(
+        ofAllVersions,
+        () -> {
+          checkUpgrade(application);
+          Layout planned = layOut();
+          // The version comes first, since a reset deletes only the topics that a version names.
+          status.addVersion(
+              planned,
+              application,
+              () -> create(missingOf(own), planned, () -> await(own, onAllThere)));
+        });
+  }
+
+  private List<String> topicsOf(Graph.Name name) {
+    return InternalTopics.of(topology.name(), name);
+  }
+
+  /**
+   * One after the other, from the last. A table that is there before the join that follows it would
+   * look like an old one, to another instance and after a crash, and the join would be refused.
+   */
+  private void create(List<String> topics, Layout planned, Runnable next) {
+    if (topics.isEmpty()) {
+      next.run();
+      return;
+    }
+    String last = topics.get(topics.size() - 1);
+    Map<String, String> settings = planned.hasState(last) ? CHANGELOG : REPARTITION;
+    scope.ask(
+        () -> access.create(last, planned.partitions(last), settings),
+        created -> create(topics.subList(0, topics.size() - 1), planned, next));
   }
 
   /** Of each name, the last version counts: its topics may have been deleted and made again. */
@@ -170,35 +167,49 @@ final class Topics {
     scope.ask(
         () -> access.describe(topics),
         found -> {
-          // A broker that is behind may tell of fewer partitions than another one has.
-          found.forEach(
-              (topic, shape) ->
-                  shapes.merge(
-                      topic, shape, (old, now) -> now.partitions() < old.partitions() ? old : now));
+          found.forEach(this::note);
           next.run();
         });
   }
 
-  /**
-   * @param level of the line that tells which topics are missing
-   */
-  private void await(Collection<String> topics, Level level, Runnable next) {
+  /** Tasks never get fewer: a broker that is behind may not know of the latest partitions. */
+  private void note(String topic, TopicShape shape) {
+    TopicShape known = shapes.get(topic);
+    if (known == null || shape.partitions() >= known.partitions() || !inputs.contains(topic)) {
+      shapes.put(topic, shape);
+    }
+  }
+
+  private List<String> missingOf(Collection<String> topics) {
+    return topics.stream().filter(topic -> !shapes.containsKey(topic)).toList();
+  }
+
+  private void await(Collection<String> topics, Runnable next) {
+    describe(topics, () -> awaitMissing(missingOf(topics), next));
+  }
+
+  private void awaitOfUser(Collection<String> topics, Runnable next) {
     describe(
         topics,
         () -> {
-          List<String> missing = topics.stream().filter(each -> !shapes.containsKey(each)).toList();
-          if (missing.isEmpty()) {
-            next.run();
-            return;
+          List<String> missing = missingOf(topics);
+          if (!missing.isEmpty()) {
+            LOG.warn(
+                "{} waits for topics that don't exist: {}. Create them, for instance by: gofka topics create {}",
+                topology.name(),
+                String.join(", ", missing),
+                missing.get(0));
           }
-          LOG.atLevel(level)
-              .log(
-                  "{} waits for topics that don't exist: {}. Create them, for instance by: gofka topics create {}",
-                  topology.name(),
-                  String.join(", ", missing),
-                  missing.get(0));
-          scope.later(LOOK_FOR_MISSING_MS, () -> await(missing, Level.TRACE, next));
+          awaitMissing(missing, next);
         });
+  }
+
+  private void awaitMissing(List<String> missing, Runnable next) {
+    if (missing.isEmpty()) {
+      next.run();
+    } else {
+      scope.later(LOOK_FOR_MISSING_MS, () -> await(missing, next));
+    }
   }
 
   /** Completes when a topic that {@code send} has named exists. */
@@ -206,7 +217,7 @@ final class Topics {
     if (!named.containsKey(topic)) {
       Promise<Void> known = Promise.promise();
       named.put(topic, known.future());
-      await(List.of(topic), Level.INFO, known::complete);
+      awaitOfUser(List.of(topic), known::complete);
     }
     return named.get(topic);
   }
@@ -225,14 +236,18 @@ final class Topics {
     describe(
         topics,
         () -> {
-          if (topology.sources().stream()
-              .map(Source::topicName)
+          if (inputs.stream()
               .anyMatch(topic -> shapes.get(topic).partitions() != layout.partitions(topic))) {
             layout = layOut();
             status.onLayoutChanged(layout);
           }
           onChanged.forEach(Runnable::run);
         });
+  }
+
+  /** Of all subtopologies. */
+  Set<String> inputs() {
+    return Collections.unmodifiableSet(inputs);
   }
 
   Layout layout() {

@@ -29,7 +29,7 @@ final class Warnings {
     Long lastMs = warnedAtMs.get(subject);
     if (lastMs == null || nowMs - lastMs >= EVERY_MS) {
       warnedAtMs.put(subject, nowMs);
-      LOG.atWarn().setCause(cause.orElse(null)).log("{}: {}", application, text);
+      LOG.warn(application + ": " + text, cause.orElse(null));
     }
   }
 }

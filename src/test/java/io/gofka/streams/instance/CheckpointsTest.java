@@ -1,5 +1,8 @@
 package io.gofka.streams.instance;
 
+import static io.gofka.streams.instance.Checkpoints.TOMBSTONES_KEPT_MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.Checkpoint;
@@ -8,8 +11,6 @@ import io.gofka.streams.task.Now;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import static io.gofka.streams.instance.Checkpoints.TOMBSTONES_KEPT_MS;
-import static org.junit.jupiter.api.Assertions.assertEquals;
 
 class CheckpointsTest {
   private static final LogEnds LOG = new LogEnds(10, 15, 20);
@@ -40,6 +41,7 @@ class CheckpointsTest {
   }
 
   private static Fetched answerUpTo(long position) {
-    return new Fetched(new TopicPartition("log", 0), List.of(), position, 15, 20, new Now(0, 5_000));
+    return new Fetched(
+        new TopicPartition("log", 0), List.of(), position, 15, 20, new Now(0, 5_000));
   }
 }

@@ -1,12 +1,5 @@
 package io.gofka.streams.instance;
 
-import io.gofka.streams.task.SealedBatch;
-import io.gofka.streams.topology.TaskId;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 import static io.gofka.streams.instance.CommitCycle.ALL_BYTES;
 import static io.gofka.streams.instance.CommitCycle.HALVED_FOR_MS;
 import static io.gofka.streams.instance.CommitCycle.SEAL_WAIT_MS;
@@ -19,6 +12,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.streams.instance.CommitCycle.Commit;
 import io.gofka.streams.instance.CommitCycle.Initialize;
 import io.gofka.streams.instance.CommitCycle.Seal;
+import io.gofka.streams.task.SealedBatch;
+import io.gofka.streams.topology.TaskId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 class CommitCycleTest {
   private static final long EVERY_MS = 100;

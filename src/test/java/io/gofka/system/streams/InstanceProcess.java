@@ -1,5 +1,8 @@
 package io.gofka.system.streams;
 
+import static io.gofka.streams.Aggregate.count;
+import static io.gofka.streams.Windows.tumbling;
+
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
@@ -9,6 +12,9 @@ import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
 import io.gofka.streams.task.TaskStatus;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.Java;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,15 +23,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import static io.gofka.streams.Aggregate.count;
-import static io.gofka.streams.Windows.tumbling;
-
-import io.gofka.system.process.Await;
-import io.gofka.system.process.ForkedProcess;
-import io.gofka.system.process.Java;
-import java.util.concurrent.locks.LockSupport;
 
 /**
  * An instance in a process of its own. It prints its tasks whenever they change, and closes at
@@ -175,7 +175,8 @@ final class InstanceProcess implements AutoCloseable {
             .withCodec(Codec.string());
     countBy(words.keyBy("words", word -> word, Codec.string()), "counts", name);
     if (program == Program.WORDS_AND_LETTERS) {
-      countBy(words.keyBy("letters", word -> word.substring(0, 1), Codec.string()), "initials", name);
+      countBy(
+          words.keyBy("letters", word -> word.substring(0, 1), Codec.string()), "initials", name);
     }
     return app;
   }

@@ -1,19 +1,5 @@
 package io.gofka.system.streams;
 
-import io.gofka.client.Gofka;
-import io.gofka.client.KafkaRecord;
-import io.gofka.client.NewRecord;
-import io.gofka.streams.StreamsStatus;
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
 import static io.gofka.streams.StreamsStatus.Phase.RUNNING;
@@ -28,13 +14,26 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.Gofka;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.NewRecord;
+import io.gofka.streams.StreamsStatus;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.TestFolders;
 import io.smallrye.mutiny.Multi;
-import java.util.function.IntFunction;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Instances in processes of their own, which come, go and are killed. */
@@ -160,7 +159,9 @@ class InstancesIT {
         () ->
             newA.await(
                 "it runs the new part",
-                () -> newA.tasks(RUNNING).containsAll(List.of("letters-0", "letters-1", "letters-2"))));
+                () ->
+                    newA.tasks(RUNNING)
+                        .containsAll(List.of("letters-0", "letters-1", "letters-2"))));
     whileLinesCome(oldB::kill);
     InstanceProcess newB = start(WORDS_AND_LETTERS, b);
     whileLinesCome(() -> newB.await("it has its share", () -> newB.tasks(RUNNING).size() >= 4));
@@ -256,7 +257,8 @@ class InstancesIT {
       Instant at = lastMonth.plus(hour, HOURS);
       for (int partition : partitions) {
         KINDS.forEach(
-            kind -> events.add(topic(app, "events").record(kind).partition(partition).timestamp(at)));
+            kind ->
+                events.add(topic(app, "events").record(kind).partition(partition).timestamp(at)));
       }
     }
     send(events.stream());
@@ -267,7 +269,9 @@ class InstancesIT {
         "all windows have closed",
         () -> values("hours").values().stream().mapToInt(List::size).sum() >= hours * KINDS.size());
     List<String> expected =
-        IntStream.range(0, hours).mapToObj(i -> lastMonth.plus(i, HOURS) + " " + PARTITIONS).toList();
+        IntStream.range(0, hours)
+            .mapToObj(i -> lastMonth.plus(i, HOURS) + " " + PARTITIONS)
+            .toList();
     Map<String, List<String>> results = values("hours");
     KINDS.forEach(kind -> assertEquals(expected, results.get(kind), kind));
   }

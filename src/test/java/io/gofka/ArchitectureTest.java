@@ -6,12 +6,12 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEn
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameStartingWith;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noCodeUnits;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMember;
+import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -27,7 +27,9 @@ import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Random;
+import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
@@ -70,6 +72,25 @@ class ArchitectureTest {
       DescribedPredicate.describe(
           "bus addresses", javaClass -> javaClass.getName().matches(".*Addresses(\\$.*)?"));
 
+  /** The classes behind {@code stateIn}. */
+  private static final DescribedPredicate<JavaClass> FOLDER_STORE =
+      DescribedPredicate.describe(
+          "the store in a folder",
+          javaClass ->
+              javaClass.getName().matches("io\\.gofka\\.streams\\.state\\..*(Rocks|Folder).*"));
+
+  /** Classes without I/O, clock and threads, which simulations run as they are. */
+  private static final DescribedPredicate<JavaClass> CORE =
+      resideInAnyPackage(FEATURES)
+          .or(
+              resideInAnyPackage(
+                  "io.gofka.streams.state..",
+                  "io.gofka.streams.operator..",
+                  "io.gofka.streams.topology..",
+                  "io.gofka.streams.task..",
+                  "io.gofka.streams.assign.."))
+          .and(DescribedPredicate.not(SHELL.or(FOLDER_STORE)));
+
   private static ArchRule only(String aPackage, String... allowed) {
     return noClasses()
         .that()
@@ -95,6 +116,36 @@ class ArchitectureTest {
       rule = rule == null ? CompositeArchRule.of(next) : rule.and(next);
     }
     return rule.as("imports point from " + String.join(" ← ", packages));
+  }
+
+  /**
+   * The public types of a package name only types of the packages that match, also as type
+   * arguments.
+   */
+  private static ArchRule showOnly(String aPackage, String allowedPackages) {
+    return classes()
+        .that()
+        .resideInAPackage(aPackage)
+        .and()
+        .arePublic()
+        .should(
+            new ArchCondition<JavaClass>("show only types of " + allowedPackages) {
+              @Override
+              public void check(JavaClass type, ConditionEvents events) {
+                Stream<JavaClass> ofMembers =
+                    type.getMembers().stream()
+                        .filter(member -> member.getModifiers().contains(JavaModifier.PUBLIC))
+                        .map(JavaMember::getAllInvolvedRawTypes)
+                        .flatMap(Set::stream);
+                Stream.concat(ofMembers, type.getAllClassesSelfIsAssignableTo().stream())
+                    .filter(shown -> !shown.getPackageName().matches(allowedPackages))
+                    .forEach(
+                        shown ->
+                            events.add(
+                                SimpleConditionEvent.violated(
+                                    type, type.getName() + " shows " + shown.getName())));
+              }
+            });
   }
 
   /** The top-level packages, and last the classes beside them. */
@@ -255,6 +306,23 @@ class ArchitectureTest {
               "io.gofka.cluster.rpc.proto..", "io.vertx.grpc..", "com.google.protobuf..");
 
   /** Who depends on the client gets these libraries; all others are optional in the POM. */
+  private static final DescribedPredicate<JavaClass> OPTIONAL_LIBRARY =
+      DescribedPredicate.not(
+          resideInAnyPackage(
+              "io.gofka..",
+              "java..",
+              "javax.crypto..",
+              "javax.net.ssl..",
+              "io.vertx.core..",
+              "io.netty..",
+              "io.smallrye..",
+              "org.slf4j..",
+              "net.jpountz..",
+              "org.xerial.snappy..",
+              "com.github.luben.zstd..",
+              "com.google.errorprone.annotations..",
+              ""));
+
   @ArchTest
   static final ArchRule CLIENT_NEEDS_FEW_LIBRARIES =
       noClasses()
@@ -265,23 +333,66 @@ class ArchitectureTest {
           .and()
           .doNotHaveSimpleName("JsonCodec")
           .should()
-          .dependOnClassesThat(
-              DescribedPredicate.not(
-                  resideInAnyPackage(
-                      "io.gofka..",
-                      "java..",
-                      "javax.crypto..",
-                      "javax.net.ssl..",
-                      "io.vertx.core..",
-                      "io.netty..",
-                      "io.smallrye..",
-                      "org.slf4j..",
-                      "net.jpountz..",
-                      "org.xerial.snappy..",
-                      "com.github.luben.zstd..",
-                      "com.google.errorprone.annotations..",
-                      "")))
+          .dependOnClassesThat(OPTIONAL_LIBRARY)
           .as("the client needs no library that is optional in the POM");
+
+  @ArchTest
+  static final ArchRule STREAMS_NEEDS_NO_MORE_LIBRARIES_BUT_ROCKSDB =
+      noClasses()
+          .that()
+          .resideInAPackage("io.gofka.streams..")
+          .should()
+          .dependOnClassesThat(
+              OPTIONAL_LIBRARY.and(DescribedPredicate.not(resideInAnyPackage("org.rocksdb.."))));
+
+  /** They are loaded only for state in a folder. */
+  @ArchTest
+  static final ArchRule ONLY_ITS_STORE_KNOWS_ROCKSDB =
+      noClasses()
+          .that(DescribedPredicate.not(FOLDER_STORE))
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.rocksdb..");
+
+  @ArchTest
+  static final ArchRule STREAMS_KNOWS_NO_NODE =
+      only(
+          "io.gofka.streams..",
+          "io.gofka.streams..",
+          "io.gofka.client..",
+          "io.gofka.protocol..",
+          "io.gofka.common..");
+
+  private static final String[] FOLDERS_OF_STREAMS =
+      Stream.of(
+              "state",
+              "operator",
+              "topology",
+              "task",
+              "access",
+              "query",
+              "assign",
+              "status",
+              "instance",
+              "driver")
+          .map(name -> "io.gofka.streams." + name + "..")
+          .toArray(String[]::new);
+
+  @ArchTest static final ArchRule STREAMS_FOLDERS = inOrder(FOLDERS_OF_STREAMS);
+
+  @ArchTest
+  static final ArchRule EVERY_FOLDER_OF_STREAMS_HAS_ITS_PLACE_IN_THE_ORDER =
+      classes()
+          .that()
+          .resideInAPackage("io.gofka.streams.*..")
+          .should()
+          .resideInAnyPackage(FOLDERS_OF_STREAMS);
+
+  /** The folders below the public packages may change with each release. */
+  @ArchTest
+  static final ArchRule USERS_OF_STREAMS_SEE_ONLY_PUBLIC_TYPES =
+      showOnly(
+          "io.gofka.streams", "java\\..*|io\\.smallrye\\.mutiny|io\\.gofka\\.(client|streams)");
 
   /** The controller takes and answers them as they are: they travel to it from other nodes. */
   @ArchTest
@@ -320,9 +431,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule CORES_DO_NO_IO =
       noClasses()
-          .that()
-          .resideInAnyPackage(FEATURES)
-          .and(DescribedPredicate.not(SHELL))
+          .that(CORE)
           .should()
           .dependOnClassesThat(
               resideInAnyPackage(
@@ -339,9 +448,7 @@ class ArchitectureTest {
   @ArchTest
   static final ArchRule CORES_READ_NO_CLOCK_AND_DRAW_NO_RANDOM_NUMBERS =
       noClasses()
-          .that()
-          .resideInAnyPackage(FEATURES)
-          .and(DescribedPredicate.not(SHELL))
+          .that(CORE)
           .should()
           .callMethod(System.class, "currentTimeMillis")
           .orShould()
@@ -356,6 +463,20 @@ class ArchitectureTest {
           .orShould()
           .dependOnClassesThat()
           .areAssignableTo(Thread.class);
+
+  /** A task gets the time with each event, and its owner chooses the thread. */
+  @ArchTest
+  static final ArchRule CORES_OF_STREAMS_HAVE_NO_CLOCK_AND_NO_EXECUTOR =
+      noClasses()
+          .that(CORE)
+          .and()
+          .resideInAPackage("io.gofka.streams..")
+          .and()
+          .doNotHaveSimpleName("Now") // The owner of a task reads the clock by it.
+          .should()
+          .dependOnClassesThat(
+              JavaClass.Predicates.assignableTo(Clock.class)
+                  .or(JavaClass.Predicates.assignableTo(Executor.class)));
 
   /** The others here measure how many nanoseconds something takes. */
   @ArchTest
@@ -378,35 +499,7 @@ class ArchitectureTest {
   /** All others of ours, and the libraries, have other names in the jar for tests. */
   @ArchTest
   static final ArchRule TESTS_SEE_ONLY_TYPES_THAT_KEEP_THEIR_NAMES =
-      noCodeUnits()
-          .that()
-          .arePublic()
-          .and()
-          .areDeclaredInClassesThat()
-          .resideInAPackage("io.gofka.testing")
-          .and()
-          .areDeclaredInClassesThat()
-          .arePublic()
-          .should(
-              new ArchCondition<JavaCodeUnit>("show other types") {
-                @Override
-                public void check(JavaCodeUnit method, ConditionEvents events) {
-                  Stream.concat(
-                          method.getRawParameterTypes().stream(),
-                          Stream.of(method.getRawReturnType()))
-                      .map(JavaClass::getBaseComponentType)
-                      .filter(
-                          type ->
-                              !type.isPrimitive()
-                                  && !type.getPackageName()
-                                      .matches("java\\..*|io\\.gofka\\.testing"))
-                      .forEach(
-                          type ->
-                              events.add(
-                                  SimpleConditionEvent.satisfied(
-                                      method, method.getFullName() + " shows " + type.getName())));
-                }
-              });
+      showOnly("io.gofka.testing", "java\\..*|io\\.gofka\\.testing");
 
   /** A logger with the name of its class would get another name when the class moves. */
   @ArchTest

@@ -17,7 +17,7 @@ import java.util.Map;
  * A user's shell, which has loaded the function {@code gofka} as the documentation says. Its
  * commands ask the cluster of the test, and its folder belongs to it alone.
  */
-final class Shell {
+public final class Shell {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   /** Several JVMs run at the same time, because commands are joined by pipes. */
@@ -27,7 +27,7 @@ final class Shell {
   private final Map<String, String> environment;
   private final String bootstrap;
 
-  Shell(String bootstrap) {
+  public Shell(String bootstrap) {
     this.bootstrap = bootstrap;
     var script = new ArrayList<>(List.of("-jar", GofkaProcess.jar().toString()));
     script.addAll(List.of("completion", "bash"));
@@ -85,7 +85,7 @@ final class Shell {
   }
 
   /** Runs a script that has to succeed, and tells what it has printed. */
-  String out(String script) {
+  public String out(String script) {
     var result = run(script);
     if (result.exitCode() != 0) {
       throw new AssertionError(script + " ended with " + result.exitCode() + ":\n" + result.all());

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +53,11 @@ class ChaosIT {
         .map(nodes::getJsonObject)
         .filter(node -> node.getString("role").equals("broker") && node.getBoolean("allowed"))
         .count();
+  }
+
+  @AfterEach
+  void shopGoesOn() throws Exception {
+    DemoShop.awaitProgress(demo.bootstrap());
   }
 
   @AfterAll

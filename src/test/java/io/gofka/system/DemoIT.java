@@ -63,6 +63,7 @@ class DemoIT {
       String bootstrap = demo.bootstrap();
       long before = records(bootstrap);
       Await.until("orders come in", LIMIT, () -> records(bootstrap) > before);
+      DemoShop.awaitProgress(bootstrap);
       List<ProcessHandle> nodes = demo.nodes();
       assertEquals(3, nodes.size());
       demo.process().terminate();

@@ -13,7 +13,7 @@ final class Orders {
 
   private static final int CUSTOMERS = 1_000;
 
-  private static final List<String> ARTICLES =
+  static final List<String> ARTICLES =
       List.of("kettle", "lamp", "rope", "spoon", "chair", "clock", "bowl", "brush", "tent", "sled");
 
   private static final String ITEM = "{\"article\":\"%s\",\"count\":%s,\"cents\":%s}";

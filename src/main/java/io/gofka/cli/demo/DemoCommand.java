@@ -135,6 +135,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
     if (!empty) {
       new DemoTraffic(visualizer).start();
+      demo.startShop(plan);
     }
     out.println(DemoText.started(plan, data, !empty));
     new CountDownLatch(1).await();

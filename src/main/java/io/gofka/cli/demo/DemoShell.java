@@ -4,6 +4,7 @@ import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.chaos.demo.FileDemoFolder;
 import io.gofka.chaos.demo.FreePorts;
 import io.gofka.chaos.demo.ProcessesShell;
+import io.gofka.chaos.traffic.ShopShell;
 import io.gofka.cli.ServerRunner;
 import io.gofka.common.Loggers;
 import io.gofka.node.GofkaNode;
@@ -25,7 +26,7 @@ import org.slf4j.Logger;
 
 /**
  * Everything that a demo needs: its folder, the processes of its nodes, and in this process the
- * visualizer. {@link #close} leaves nothing.
+ * visualizer and the clients of the shop. {@link #close} leaves nothing.
  */
 final class DemoShell implements AutoCloseable {
   private static final Logger LOG = Loggers.of(DemoShell.class);
@@ -37,6 +38,7 @@ final class DemoShell implements AutoCloseable {
   private FileDemoFolder folder;
   private ProcessesShell processes;
   private Future<GofkaNode> visualizer = Future.failedFuture("not started");
+  private Optional<ShopShell> shop = Optional.empty();
   private volatile boolean ending;
   private boolean ended;
 
@@ -103,6 +105,12 @@ final class DemoShell implements AutoCloseable {
     processes.awaitReady();
   }
 
+  synchronized void startShop(DemoPlan plan) {
+    if (!ending) {
+      shop = Optional.of(ShopShell.start(plan.bootstrap()));
+    }
+  }
+
   @Override
   public void close() {
     ending = true;
@@ -129,15 +137,17 @@ final class DemoShell implements AutoCloseable {
     }
   }
 
-  /** Its producers and consumers come to an end; without them, the brokers stop sooner. */
+  /**
+   * Its producers and consumers and the shop's come to an end; without them, the brokers stop
+   * sooner.
+   */
   void stopVisualizer() {
     if (!visualizer.succeeded()) {
       return;
     }
+    Future<?> clients = shop.map(ShopShell::close).orElseGet(Future::succeededFuture);
     try {
-      visualizer
-          .result()
-          .stop()
+      Future.join(clients, visualizer.result().stop())
           .toCompletionStage()
           .toCompletableFuture()
           .get(CLEAN_END_SECONDS, TimeUnit.SECONDS);

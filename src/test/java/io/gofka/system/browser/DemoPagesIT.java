@@ -27,7 +27,7 @@ class DemoPagesIT {
           "/", "Every broker answers.",
           "/flow", "records a second.",
           "/events", "Drag the line back",
-          "/topics", "3 topics take",
+          "/topics", "10 topics take",
           "/topics/orders", "Configuration",
           "/topics/orders/messages", "newest first",
           "/groups", "partition by partition",
@@ -66,6 +66,17 @@ class DemoPagesIT {
           BROWSER.open(page + path);
           BROWSER.see(text, RECOVERY);
         });
+  }
+
+  @Test
+  void transactionShareGroupAndStreamsApplicationAreShown() {
+    BROWSER.open(page + "/transactions");
+    BROWSER.see("warehouse", RECOVERY);
+    BROWSER.open(page + "/groups/couriers");
+    BROWSER.see("share group", RECOVERY);
+    BROWSER.see("courier-2", RECOVERY);
+    BROWSER.open(page + "/groups/sales-report");
+    BROWSER.see("tumbling 5s", RECOVERY);
   }
 
   @Test

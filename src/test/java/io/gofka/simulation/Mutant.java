@@ -14,7 +14,7 @@ import java.nio.file.Path;
  * @param snippet stands there exactly once
  * @param replacement what stands there instead
  */
-record Mutant(String bug, String file, String snippet, String replacement) {
+public record Mutant(String bug, String file, String snippet, String replacement) {
   private static final Path SOURCES = Path.of("src", "main", "java", "io", "gofka");
 
   String className() {

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * program it does that for all mutants whose description contains a word, and says which seed found
  * which.
  */
-final class MutationProof {
+public final class MutationProof {
   /** Within so many seeds each mutant must be found. */
   static final int SEEDS = 500;
 
@@ -26,8 +26,8 @@ final class MutationProof {
    *
    * @param finding of the first seed that failed, which stands in front; empty when none did
    */
-  record Outcome(Mutant mutant, String finding, double seconds) {
-    boolean found() {
+  public record Outcome(Mutant mutant, String finding, double seconds) {
+    public boolean found() {
       return !finding.isEmpty();
     }
 
@@ -57,15 +57,22 @@ final class MutationProof {
   }
 
   static Outcome hunt(Mutant mutant) {
-    long began = System.nanoTime();
     boolean replication = ofClusters().contains(mutant);
+    return hunt(
+        mutant,
+        "io.gofka.simulation." + program(mutant, replication),
+        replication ? CLUSTERS : CONTROLLERS);
+  }
+
+  /**
+   * @param program a class with a static {@code String firstFailure(long from, long count)}
+   * @param packages all that could hold on to the mutated class, the program's too
+   */
+  public static Outcome hunt(Mutant mutant, String program, Set<String> packages) {
+    long began = System.nanoTime();
     String finding;
     try {
-      Class<?> simulate =
-          Class.forName(
-              "io.gofka.simulation." + program(mutant, replication),
-              true,
-              new MutantLoader(mutant, replication ? CLUSTERS : CONTROLLERS));
+      Class<?> simulate = Class.forName(program, true, new MutantLoader(mutant, packages));
       finding =
           (String)
               simulate

@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  * Thousands of clusters are in trouble all the time: their logs say so, and nobody reads it. Nor
  * are buffers watched meanwhile, since processes that die give nothing back.
  */
-final class QuietLogs implements BeforeAllCallback, AfterAllCallback {
+public final class QuietLogs implements BeforeAllCallback, AfterAllCallback {
   private final Logger logger = (Logger) LoggerFactory.getLogger("io.gofka");
   private Level before;
   private ResourceLeakDetector.Level leaksBefore;

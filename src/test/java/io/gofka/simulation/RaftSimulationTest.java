@@ -4,10 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Amount;
-import java.io.BufferedReader;
-import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
+import io.gofka.support.Seeds;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -34,8 +31,8 @@ class RaftSimulationTest {
 
   @Test
   @Order(1)
-  void seedsThatFailedOnceDoSoNoMore() throws IOException {
-    List<Long> seeds = regressions();
+  void seedsThatFailedOnceDoSoNoMore() {
+    List<Long> seeds = Seeds.kept("raft-seeds.txt").boxed().toList();
     assertTrue(!seeds.isEmpty());
     for (long seed : seeds) {
       RaftSimulation.Result result = RaftSimulation.run(seed, false);
@@ -82,19 +79,5 @@ class RaftSimulationTest {
             found -> {
               throw found;
             });
-  }
-
-  private static List<Long> regressions() throws IOException {
-    try (BufferedReader lines =
-        new BufferedReader(
-            new InputStreamReader(
-                RaftSimulationTest.class.getResourceAsStream("/simulation/raft-seeds.txt"),
-                StandardCharsets.UTF_8))) {
-      return lines
-          .lines()
-          .filter(line -> !line.startsWith("#"))
-          .map(line -> Long.valueOf(line.substring(0, line.indexOf(' '))))
-          .toList();
-    }
   }
 }

@@ -4,7 +4,7 @@ package io.gofka.simulation;
  * Something that must never happen has happened in a simulated cluster. It comes to light whatever
  * the code does with exceptions from within which it was found: see {@link #rethrow}.
  */
-final class Violation extends RuntimeException {
+public final class Violation extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /** A run is confined to one thread. */
@@ -12,11 +12,11 @@ final class Violation extends RuntimeException {
 
   private final String invariant;
 
-  Violation(String invariant, String what) {
+  public Violation(String invariant, String what) {
     this(invariant, what, null);
   }
 
-  Violation(String invariant, String what, Throwable cause) {
+  public Violation(String invariant, String what, Throwable cause) {
     super(invariant + ": " + what, cause);
     this.invariant = invariant;
     if (FIRST.get() == null) {

@@ -1,0 +1,147 @@
+package io.gofka.streams.simulation;
+
+import static io.gofka.simulation.World.MILLIS;
+
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.common.TopicPartition;
+import io.gofka.simulation.Violation;
+import io.gofka.simulation.World;
+import io.gofka.streams.task.TopicShape;
+import io.vertx.core.Future;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** The brokers: topics, their cleaner, one group, and the transactional ids. */
+final class SimulatedCluster {
+  static final long DEFAULT_DELETE_RETENTION_MS = Duration.ofDays(1).toMillis();
+
+  private static final long DEFAULT_RETENTION_MS = Duration.ofDays(7).toMillis();
+  private static final long START_MS = Instant.parse("2026-01-01T09:00:00Z").toEpochMilli();
+  private static final int MAX_RECORD_BYTES = 1_000_000;
+
+  private record Created(List<SimulatedLog> logs, Map<String, String> settings) {
+    long micros(String setting, long defaultMs) {
+      return Long.parseLong(settings.getOrDefault(setting, Long.toString(defaultMs))) * MILLIS;
+    }
+  }
+
+  private final World world;
+  private final Faults faults;
+  private final Consumer<StoredRecord> committed;
+  private final Map<String, Created> topics = new TreeMap<>();
+  private final Map<String, TransactionalId> transactionalIds = new HashMap<>();
+  private final GroupOffsets offsets = new GroupOffsets();
+  private final Changelogs changelogs = new Changelogs(this);
+  private final SimulatedGroup group;
+
+  /**
+   * @param committed is told each record of each topic when it is decided that it counts
+   */
+  SimulatedCluster(World world, Faults faults, Consumer<StoredRecord> committed) {
+    this.world = world;
+    this.faults = faults;
+    this.committed = committed;
+    this.group = new SimulatedGroup(world);
+  }
+
+  /** The true wall clock at a time of the world. */
+  static long timestampMs(long micros) {
+    return START_MS + micros / MILLIS;
+  }
+
+  World world() {
+    return world;
+  }
+
+  Faults faults() {
+    return faults;
+  }
+
+  SimulatedGroup group() {
+    return group;
+  }
+
+  Changelogs changelogs() {
+    return changelogs;
+  }
+
+  GroupOffsets offsets() {
+    return offsets;
+  }
+
+  TransactionalId transactionalId(String id) {
+    return transactionalIds.computeIfAbsent(id, any -> new TransactionalId(this));
+  }
+
+  Future<Void> markerDelay() {
+    return Future.future(sent -> world.after(faults.markerMicros(), sent::complete));
+  }
+
+  void create(String topic, int partitions, Map<String, String> settings) {
+    if (topics.putIfAbsent(topic, new Created(new ArrayList<>(), Map.copyOf(settings))) == null) {
+      IntStream.range(0, partitions).forEach(any -> addPartition(topic));
+    }
+  }
+
+  SimulatedLog addPartition(String topic) {
+    List<SimulatedLog> logs = topics.get(topic).logs();
+    logs.add(new SimulatedLog(new TopicPartition(topic, logs.size()), world, committed));
+    return logs.get(logs.size() - 1);
+  }
+
+  /** Of those that exist. */
+  Map<String, TopicShape> shapes(Collection<String> names) {
+    Map<String, TopicShape> shapes = new TreeMap<>();
+    for (String name : names) {
+      if (topics.containsKey(name)) {
+        shapes.put(name, new TopicShape(topics.get(name).logs().size(), MAX_RECORD_BYTES));
+      }
+    }
+    return shapes;
+  }
+
+  SimulatedLog log(TopicPartition partition) {
+    Created topic = topics.get(partition.topic());
+    if (topic == null
+        || partition.partition() < 0
+        || partition.partition() >= topic.logs().size()) {
+      throw new Violation("only partitions that exist are used", partition.toString());
+    }
+    return topic.logs().get(partition.partition());
+  }
+
+  SimulatedLog logOf(EncodedRecord record) {
+    return log(new TopicPartition(record.topic(), record.partition()));
+  }
+
+  List<SimulatedLog> logs() {
+    return topics.values().stream().flatMap(topic -> topic.logs().stream()).toList();
+  }
+
+  /** Removes all that the settings of each topic allow. */
+  void clean() {
+    world.trace("the logs are cleaned");
+    for (Created topic : topics.values()) {
+      String policy = topic.settings().getOrDefault("cleanup.policy", "delete");
+      long retention = topic.micros("retention.ms", DEFAULT_RETENTION_MS);
+      long deleteRetention = topic.micros("delete.retention.ms", DEFAULT_DELETE_RETENTION_MS);
+      for (SimulatedLog log : topic.logs()) {
+        if (policy.contains("compact")) {
+          log.compact(world.nowMicros() - deleteRetention);
+        }
+        if (policy.contains("delete") && retention >= 0) {
+          log.deleteOlderThan(world.nowMicros() - retention);
+        }
+      }
+    }
+  }
+}

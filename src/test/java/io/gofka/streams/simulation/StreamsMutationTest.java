@@ -1,0 +1,68 @@
+package io.gofka.streams.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.simulation.Mutant;
+import io.gofka.simulation.MutationProof;
+import io.gofka.simulation.QuietLogs;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** The simulation would find bugs: it finds each of these, put into the real source. */
+@ExtendWith(QuietLogs.class)
+class StreamsMutationTest {
+  private static final List<Mutant> MUTANTS =
+      List.of(
+          new Mutant(
+              "the store is written before the commit",
+              "streams/task/Task.java",
+              "task.journal.onSealed();",
+              """
+              task.journal.onSealed();
+              sealedEntries.forEach((changelog, entries) -> task.setup.store().write(List.of(
+                  new StateWrite(changelog, entries,
+                      task.setup.store().state(changelog).checkpoint().orElseThrow()))));
+              """),
+          new Mutant(
+              "a commit lacks the offsets that haven't moved",
+              "streams/task/Task.java",
+              "sealedOffsets = Collections.unmodifiableMap(offsets);",
+              """
+              var before = sealedOffsets;
+              sealedOffsets = offsets;
+              if (!before.isEmpty() && offsets.keySet().stream()
+                  .allMatch(input -> offsets.get(input).offset() == before.get(input).offset())) {
+                return new SealedBatch(task.id, records, marks, Map.of());
+              }
+              """),
+          new Mutant(
+              "a restore ends at the last stable offset",
+              "streams/instance/Restore.java",
+              ".highWatermark()",
+              ".lastStableOffset()"),
+          new Mutant(
+              "a mark comes before its records",
+              "streams/task/SealedBatch.java",
+              "records.add(",
+              "records.add(0, "),
+          new Mutant(
+              "the highest mark counts in place of the least",
+              "streams/task/Input.java",
+              "Collections.min(",
+              "Collections.max("));
+
+  @Test
+  void deliberateBugsAreFound() {
+    List<MutationProof.Outcome> outcomes =
+        MUTANTS.parallelStream()
+            .map(
+                mutant ->
+                    MutationProof.hunt(
+                        mutant, StreamsSimulation.class.getName(), Set.of("io.gofka.streams")))
+            .toList();
+    outcomes.forEach(System.out::println);
+    assertEquals(List.of(), outcomes.stream().filter(outcome -> !outcome.found()).toList());
+  }
+}

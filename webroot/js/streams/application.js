@@ -99,5 +99,5 @@ function time(task) {
 }
 
 const row = (task, holds) => html`<tr class="${holds ? 'holds' : ''} ${task.phase === 'standby' ? 'standby' : ''}"><td>${task.task}</td><td class="wide instance" title=${task.instance ?? nothing}>${task.instance ?? 'nobody'}</td><td>${state(levels[task.phase], task.phase)}</td>
-    <td class="num wide">${task.instance ? count(task.lag) : '–'}</td><td class="num wider">${task.late ? count(task.late) : '–'}</td><td class="time">${time(task)}</td></tr>
+    <td class="num wide">${task.instance ? count(task.lag) : '–'}</td><td class="num wider">${task.late ? count(task.late) : '–'}</td><td class="behind">${time(task)}</td></tr>
   ${task.problem ? html`<tr class="problem ${holds ? 'holds' : ''}"><td colspan="6">${task.problem}</td></tr>` : nothing}`;

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * that fails halfway can be repeated.
  */
 public final class Reset implements Plan {
-
   private record Deletion(String topic, long records, Plan plan) {}
 
   private final Applications applications;

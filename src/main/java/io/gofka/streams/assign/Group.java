@@ -115,8 +115,8 @@ final class Group {
   final List<Instance> instances;
   private final Map<Shape, Part> parts = new LinkedHashMap<>();
 
-  /** By input and by changelog. */
-  private final Map<String, Part> partsByTopic = new HashMap<>();
+  private final Map<String, Part> partsByInput = new HashMap<>();
+  private final Map<String, Part> partsByChangelog = new HashMap<>();
 
   /**
    * @param members all, since also one that isn't understood may own partitions
@@ -152,17 +152,17 @@ final class Group {
   }
 
   private void maybeRun(Shape shape, Map<String, Integer> partitions) {
-    List<String> topics =
-        Stream.concat(shape.inputs().stream(), shape.changelogs().stream()).toList();
     if (shape.inputs().isEmpty()
         || !partitions.keySet().containsAll(shape.inputs())
-        || topics.stream().anyMatch(partsByTopic::containsKey)) {
+        || shape.inputs().stream().anyMatch(partsByInput::containsKey)
+|| shape.changelogs().stream().anyMatch(partsByChangelog::containsKey)) {
       return;
     }
     Part part = new Part(shape);
     parts.put(shape, part);
-    topics.forEach(topic -> partsByTopic.put(topic, part));
+    shape.changelogs().forEach(changelog -> partsByChangelog.put(changelog, part));
     for (String input : shape.inputs()) {
+      partsByInput.put(input, part);
       for (int partition = 0; partition < partitions.get(input); partition++) {
         if (partition == part.tasks.size()) {
           part.tasks.add(new Task(part, partition));
@@ -212,7 +212,7 @@ final class Group {
       for (TopicPartition owned : member.owned()) {
         if (latest.get(owned) == member.generation()) {
           Stream.concat(
-                  Stream.ofNullable(partsByTopic.get(owned.topic())),
+                  Stream.ofNullable(partsByInput.get(owned.topic())),
                   sharingState.getOrDefault(owned.topic(), Set.of()).stream())
               .flatMap(part -> part.task(owned.partition()).stream())
               .forEach(task -> task.owners.add(member.memberId()));
@@ -232,7 +232,7 @@ final class Group {
     Map<String, Set<Part>> byInput = new HashMap<>();
     for (Shape shape : instance.told.subtopologies()) {
       Set<Part> sharing = new HashSet<>();
-      shape.changelogs().forEach(changelog -> sharing.add(partsByTopic.get(changelog)));
+      shape.changelogs().forEach(changelog -> sharing.add(partsByChangelog.get(changelog)));
       sharing.remove(null);
       shape.inputs().forEach(input -> byInput.put(input, sharing));
     }

@@ -12,11 +12,7 @@ import java.util.function.Function;
 
 /** Reads pages of this instance's state, on workers. Confined to the loop. */
 final class LocalPages {
-  /** Also bounds the pages in memory that are on their way to other instances. */
-  private static final int MAX_READS = 32;
-
   private final Threads threads;
-  private final Slots slots;
   private final Map<TopicPartition, Opened> readable = new HashMap<>();
 
   /** A state from one opening until it is closed. Afterwards it may be dropped or fall behind. */
@@ -31,7 +27,6 @@ final class LocalPages {
 
   LocalPages(Threads threads) {
     this.threads = threads;
-    this.slots = new Slots(threads, MAX_READS);
   }
 
   /** Returns what closes them. */
@@ -51,10 +46,10 @@ final class LocalPages {
   /**
    * Of state that {@link #isReadable}.
    *
-   * @param use gets the page, or the failure of the store; the read counts until it has ended
+   * @param use gets the page, or the failure of the store; the read keeps its slot until that has ended
    * @return empty when the state was closed meanwhile
    */
-  <T> Future<Optional<T>> read(Question question, Function<Future<Page>, Future<T>> use) {
+  <T> Future<Optional<T>> read(Question question, Slots slots, Function<Future<Page>, Future<T>> use) {
     Opened opened = readable.get(question.changelog());
     return opened
         .state

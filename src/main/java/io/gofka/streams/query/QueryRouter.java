@@ -36,6 +36,7 @@ public final class QueryRouter implements StateReader {
   private static final long ASK_AGAIN_MS = 1000;
   private static final long TIMEOUT_MS = 30_000;
   private static final int MAX_OPEN_QUERIES = 10_000;
+  private static final int MAX_LOCAL_READS = 16;
 
   /** Workers on which subscribers get their answers. */
   private static final int MAX_DELIVERIES = 64;
@@ -46,6 +47,7 @@ public final class QueryRouter implements StateReader {
   private final QueryTopic topic;
   private final LocalPages pages;
   private final Responder responder;
+  private final Slots localReads;
   private final Slots deliveries;
   private final Pieces pieces = new Pieces();
   private final Map<Long, Query<?>> open = new LinkedHashMap<>();
@@ -65,7 +67,8 @@ public final class QueryRouter implements StateReader {
     this.topic =
         new QueryTopic(InternalTopics.queries(application), self, cluster, threads, new Incoming());
     this.pages = new LocalPages(threads);
-    this.responder = new Responder(pages, topic, self.getLeastSignificantBits());
+    this.responder = new Responder(pages, topic, threads);
+    this.localReads = new Slots(threads, MAX_LOCAL_READS);
     this.deliveries = new Slots(threads, MAX_DELIVERIES);
   }
 
@@ -267,7 +270,7 @@ public final class QueryRouter implements StateReader {
       } else if (pages.isReadable(question.changelog())) {
         isBusy = true;
         pages
-            .read(question, page -> page)
+            .read(question, localReads, page -> page)
             .andThen(any -> isBusy = false)
             .onComplete(page -> page.ifPresent(this::answer), this::fail);
       }

@@ -1,6 +1,7 @@
 package io.gofka.streams.query;
 
 import io.gofka.client.GofkaException;
+import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.QueryRecords.Asked;
 import io.gofka.streams.query.QueryRecords.QuestionId;
 import io.gofka.streams.query.QueryRecords.Refusal;
@@ -19,22 +20,26 @@ final class Responder {
   /** Of a key with its value, which is a page by itself. */
   static final int MAX_ENTRY_BYTES = 16 << 20;
 
+  /** Pages that are being read or sent. Local queries don't wait for these, nor for the broker. */
+  private static final int MAX_ANSWERS = 32;
+
   private static final int MAX_WAITING_BYTES = 8 << 20;
   private static final int QUESTION_OVERHEAD_BYTES = 500;
 
   private final LocalPages pages;
   private final QueryTopic topic;
+  private final Slots answers;
   private final Set<QuestionId> open = new HashSet<>();
   private long waitingBytes;
+
+  /** Begins at random, so that the answers of two instances have different numbers. */
   private long nextAnswer;
 
-  /**
-   * @param firstAnswer random, so that the answers of two instances have different numbers
-   */
-  Responder(LocalPages pages, QueryTopic topic, long firstAnswer) {
+  Responder(LocalPages pages, QueryTopic topic, Threads threads) {
     this.pages = pages;
     this.topic = topic;
-    this.nextAnswer = firstAnswer;
+    this.answers = new Slots(threads, MAX_ANSWERS);
+    this.nextAnswer = threads.randomId().getLeastSignificantBits();
   }
 
   void onAsked(Asked asked) {
@@ -54,6 +59,7 @@ final class Responder {
     pages
         .read(
             question,
+            answers,
             read ->
                 read.compose(page -> send(asked, page), cause -> refuse(asked, cause.getMessage())))
         .onComplete(

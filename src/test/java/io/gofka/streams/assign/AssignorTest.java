@@ -180,6 +180,14 @@ class AssignorTest {
   }
 
   @Test
+  void changelogMayBeTheInputOfAnotherSubtopology() {
+    group.partitions.put("app.sums.changelog", 1);
+    group.start(group.version("x:sums", "app.sums.changelog"));
+    group.settle();
+    assertEquals(List.of(2), group.activeCounts());
+  }
+
+  @Test
   void oldInstanceThatRestartsDoesNotTurnAnUpgradeBack() {
     Layout old = group.version("a:sums");
     group.start(old);

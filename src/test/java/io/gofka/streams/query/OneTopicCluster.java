@@ -47,6 +47,7 @@ final class OneTopicCluster implements ClusterAccess, Threads {
   int partitions;
   boolean isOnWorker;
   boolean deniesCreation;
+  boolean takesRecords = true;
   Predicate<byte[]> loses = value -> false;
 
   void run(long forMs) {
@@ -119,6 +120,9 @@ final class OneTopicCluster implements ClusterAccess, Threads {
 
   @Override
   public Future<Void> send(List<EncodedRecord> records) {
+    if (!takesRecords) {
+      return Promise.<Void>promise().future();
+    }
     return soon(
         () -> {
           for (EncodedRecord record : records) {

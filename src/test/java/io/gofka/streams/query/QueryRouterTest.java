@@ -240,6 +240,18 @@ class QueryRouterTest {
   }
 
   @Test
+  void localQuestionDoesNotWaitForAnswersThatTheBrokerDoesNotTake() {
+    connect();
+    Promise<Void> commit = Promise.promise();
+    owner.commit = commit.future();
+    var remote = IntStream.range(0, 40).mapToObj(i -> asker.get()).toList();
+    cluster.takesRecords = false;
+    commit.complete();
+    assertValue(VALUE, owner.get());
+    assertTrue(remote.stream().noneMatch(CompletableFuture::isDone));
+  }
+
+  @Test
   void damagedRecordsStopNobody() {
     connect();
     Random random = new Random(1);

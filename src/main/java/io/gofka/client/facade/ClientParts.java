@@ -4,7 +4,6 @@ import io.gofka.client.Gofka;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.fetch.FetchSettings;
 import io.gofka.client.group.GroupSettings;
-import io.gofka.client.send.Producer;
 import io.gofka.client.send.SendSettings;
 import io.gofka.client.transaction.TransactionSettings;
 import io.gofka.client.value.OwnTypes;
@@ -19,7 +18,6 @@ import java.util.Set;
  */
 public record ClientParts(
     Cluster cluster,
-    Producer producer,
     Dependents dependents,
     SendSettings sending,
     FetchSettings fetching,

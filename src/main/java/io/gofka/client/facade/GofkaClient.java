@@ -73,7 +73,6 @@ final class GofkaClient implements Gofka {
     this.parts =
         new ClientParts(
             cluster,
-            producer,
             new Dependents(loop),
             config.sending(),
             config.consuming(),

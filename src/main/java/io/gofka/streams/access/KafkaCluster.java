@@ -14,6 +14,7 @@ import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.group.Membership;
 import io.gofka.client.group.StableOffsets;
 import io.gofka.client.group.Subscription;
+import io.gofka.client.send.Producer;
 import io.gofka.client.transaction.Transactions;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
@@ -49,6 +50,10 @@ final class KafkaCluster implements ClusterAccess {
   private final Threads threads;
   private final Cluster cluster;
   private final InstanceSettings settings;
+
+  /** Not the user's: a query must not wait for its linger, or behind its records. */
+  private final Producer producer;
+
   private final StableOffsets offsets;
   private final OffsetLookup committed;
   private final OffsetLookup uncommitted;
@@ -65,6 +70,8 @@ final class KafkaCluster implements ClusterAccess {
     NodeConnections lookups = cluster.connections();
     this.committed = new OffsetLookup(cluster, true, Optional.of(lookups));
     this.uncommitted = new OffsetLookup(cluster, false, Optional.of(lookups));
+    this.producer = new Producer(cluster, settings.sending());
+    toClose.add(() -> producer.close(0));
     toClose.add(offsets::close);
     toClose.add(lookups::close);
   }
@@ -172,7 +179,7 @@ final class KafkaCluster implements ClusterAccess {
 
   @Override
   public Future<Void> send(List<EncodedRecord> records) {
-    return client.producer().sendList(records).mapEmpty();
+    return producer.sendList(records).mapEmpty();
   }
 
   @Override

@@ -155,7 +155,7 @@ final class Group {
     if (shape.inputs().isEmpty()
         || !partitions.keySet().containsAll(shape.inputs())
         || shape.inputs().stream().anyMatch(partsByInput::containsKey)
-|| shape.changelogs().stream().anyMatch(partsByChangelog::containsKey)) {
+        || shape.changelogs().stream().anyMatch(partsByChangelog::containsKey)) {
       return;
     }
     Part part = new Part(shape);

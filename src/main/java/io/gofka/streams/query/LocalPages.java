@@ -46,10 +46,12 @@ final class LocalPages {
   /**
    * Of state that {@link #isReadable}.
    *
-   * @param use gets the page, or the failure of the store; the read keeps its slot until that has ended
+   * @param use gets the page, or the failure of the store; the read keeps its slot until that has
+   *     ended
    * @return empty when the state was closed meanwhile
    */
-  <T> Future<Optional<T>> read(Question question, Slots slots, Function<Future<Page>, Future<T>> use) {
+  <T> Future<Optional<T>> read(
+      Question question, Slots slots, Function<Future<Page>, Future<T>> use) {
     Opened opened = readable.get(question.changelog());
     return opened
         .state

@@ -53,7 +53,8 @@ class QueriesIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =
       new BrokerFixture(
-          BrokerSettings.named("streams-queries").with("transaction.state.log.num.partitions", "3"));
+          BrokerSettings.named("streams-queries")
+              .with("transaction.state.log.num.partitions", "3"));
 
   private final Gofka kafka = Gofka.connect(FIXTURE.bootstrap());
   private final List<Gofka> clients = new ArrayList<>(List.of(kafka));

@@ -16,7 +16,7 @@ import java.util.function.Function;
  *
  * <p>A topic is read once, as a stream or as a table; use that object as often as you like. Names
  * have letters, digits, dashes and underscores. Those of state and of repartitionings are unique in
- * an application.
+ * an application, and no repartitioning has that of a topic that is read.
  */
 public interface Streams {
   /**
@@ -61,7 +61,8 @@ public interface Streams {
 
   /**
    * The number of partitions with which the topic of a repartitioning is created. Default: that of
-   * the topics that it is joined with; without any, the largest of those that it comes from.
+   * the topics that it is joined with; without any, that of the state behind it, if that exists, or
+   * the largest of those that it comes from.
    */
   Streams partitions(String name, int partitions);
 

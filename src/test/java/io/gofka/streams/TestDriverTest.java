@@ -1,6 +1,7 @@
 package io.gofka.streams;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
@@ -8,11 +9,13 @@ import io.gofka.client.Topic;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 class TestDriverTest {
   private static final Instant NINE = Instant.parse("2026-01-01T09:00:00Z");
@@ -119,5 +122,68 @@ class TestDriverTest {
     driver.send(IN.record("k", "1 x 3"));
 
     assertEquals(List.of("k=1", "k=3"), take(driver));
+  }
+
+  @Test
+  void withoutAPolicyTheFailureIsThrownUntilAVersionGetsPastTheRecord() {
+    app.stream(IN).map(value -> "" + Integer.parseInt(value)).to(OUT);
+    var driver = TestDriver.start(app, NINE);
+    assertThrows(NumberFormatException.class, () -> driver.send(IN.record("k", "x")));
+    assertThrows(NumberFormatException.class, () -> driver.send(IN.record("k", "1")));
+
+    Streams mended = Streams.named("app");
+    mended.stream(IN).to(OUT);
+    driver.restart(mended);
+
+    assertEquals(List.of("k=x", "k=1"), take(driver));
+  }
+
+  @Test
+  void policyAppliesWithoutItsPauses() {
+    List<String> tries = new ArrayList<>();
+    app.onFailure(FailurePolicy.deadLetter("out").retries(2));
+    app.stream(IN).peek((key, value) -> tries.add(value)).map(Integer::parseInt);
+    var driver = TestDriver.start(app, NINE);
+
+    driver.send(IN.record("k", "x"));
+
+    assertEquals(List.of("x", "x", "x"), tries);
+    assertEquals(List.of("k=x"), take(driver));
+  }
+
+  @Test
+  void statusPrintsAsATable() {
+    app.stream(IN).to(OUT);
+    var driver = TestDriver.start(app, NINE, 2);
+
+    driver.send(IN.tombstone("k").partition(1));
+
+    assertEquals(
+        """
+        TASK  PHASE             LAG   PROCESSED      LATE   SKIPPED  TIME
+        in-0  running             0           0         0         0  none
+        in-1  running             0           1         0         1  2026-01-01T09:00:00Z
+        """,
+        driver.status().toString());
+  }
+
+  @Test
+  void mistakesWithTheDriverAreRefusedAndLeaveItUsable() {
+    app.stream(IN).to(OUT);
+    Streams other = Streams.named("other");
+    other.stream(IN);
+    var driver = TestDriver.start(app, NINE);
+
+    for (Executable mistake :
+        List.<Executable>of(
+            () -> TestDriver.start(app, NINE, 0),
+            () -> driver.restart(other),
+            () -> driver.advance(Duration.ofMillis(-1)),
+            () -> driver.send(IN.record("k", "v").partition(3)))) {
+      assertThrows(IllegalArgumentException.class, mistake);
+    }
+
+    driver.send(IN.record("k", "v"));
+    assertEquals(List.of("k=v"), take(driver));
   }
 }

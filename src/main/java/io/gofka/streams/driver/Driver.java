@@ -24,6 +24,7 @@ import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.state.HeapStore;
 import io.gofka.streams.state.StateWrite;
+import io.gofka.streams.state.StoredState;
 import io.gofka.streams.task.Fetched;
 import io.gofka.streams.task.GlobalRows;
 import io.gofka.streams.task.InputOffset;
@@ -36,6 +37,7 @@ import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Graph;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Partitioning;
+import io.gofka.streams.topology.StateSpec;
 import io.gofka.streams.topology.TaskId;
 import io.gofka.streams.topology.Topology;
 import io.gofka.streams.topology.Upgrades;
@@ -45,7 +47,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,12 +59,12 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
   private static final Logger LOG = Loggers.of(Driver.class);
 
   private final MemoryTopics topics;
-  private final Set<Graph.Name> earlierNames = new LinkedHashSet<>();
+  private final List<Graph> versions = new ArrayList<>();
   private final Map<TopicPartition, Long> fetched = new HashMap<>();
   private final List<Task> tasks = new ArrayList<>();
   private final Map<TaskId, Set<TopicPartition>> inputs = new HashMap<>();
   private TaskSetup setup;
-  private WaitedCalls calls;
+  private BlockingCalls calls;
   private Now now;
   private int keylessTurn;
 
@@ -87,7 +88,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
           "this driver runs %s, and %s is another application: start a driver for it"
               .formatted(setup.layout().topology().name(), topology.name()));
     }
-    Upgrades.check(earlierNames, topology.graph());
+    Upgrades.check(Upgrades.namesAfter(versions), topology.graph());
     HandlerPolicy policy =
         topology.policy().end() == HandlerPolicy.End.NONE
             ? HandlerPolicy.of(FailurePolicy.stop().retries(0))
@@ -99,38 +100,27 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
             topic -> Optional.of(topics.shape(topic)),
             policy,
             false);
-    earlierNames.addAll(topology.graph().names());
-    for (TaskId id : setup.layout().tasks()) {
-      setup
-          .layout()
-          .changelogs(id)
-          .forEach(
-              (changelog, state) -> {
-                List<StoredRecord> records = topics.from(changelog, 0);
-                setup
-                    .store()
-                    .write(
-                        List.of(
-                            new StateWrite(
-                                changelog,
-                                state.format().restore(records),
-                                new Checkpoint(records.size(), now.timestampMs()))));
-              });
-    }
+    versions.remove(topology.graph());
+    versions.add(topology.graph());
+    setup.layout().tasks().forEach(id -> setup.layout().changelogs(id).forEach(this::restore));
     openTasks();
     settle();
   }
 
+  private void restore(TopicPartition changelog, StateSpec state) {
+    List<StoredRecord> records = topics.from(changelog, 0);
+    var end = new Checkpoint(records.size(), now.timestampMs());
+    setup.store().write(List.of(new StateWrite(changelog, state.format().restore(records), end)));
+  }
+
   private void openTasks() {
     tasks.clear();
-    calls = new WaitedCalls();
+    calls = new BlockingCalls();
     for (TaskId id : setup.layout().tasks()) {
       Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
-      setup
-          .layout()
-          .inputs(id)
-          .keySet()
-          .forEach(input -> offsets.put(input, topics.committed(input)));
+      for (TopicPartition input : setup.layout().inputs(id).keySet()) {
+        offsets.put(input, topics.committed(input));
+      }
       offsets.forEach((input, offset) -> fetched.put(input, offset.offset()));
       inputs.put(id, offsets.keySet());
       tasks.add(new Task(id, setup, offsets, now));
@@ -185,22 +175,11 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
     for (TypedTopic<?, ?> topic : setup.layout().topology().globalTables()) {
       for (int number = 0; number < topics.shape(topic.name()).partitions(); number++) {
         TopicPartition partition = new TopicPartition(topic.name(), number);
-        long offset =
-            setup
-                .store()
-                .state(GlobalRows.checkpointOf(partition))
-                .checkpoint()
-                .map(Checkpoint::offset)
-                .orElse(0L);
+        StoredState loaded = setup.store().state(GlobalRows.checkpointOf(partition));
+        long offset = loaded.checkpoint().map(Checkpoint::offset).orElse(0L);
         List<StoredRecord> records = topics.from(partition, offset);
-        setup
-            .store()
-            .write(
-                GlobalRows.writes(
-                    topic,
-                    number,
-                    records,
-                    new Checkpoint(offset + records.size(), now.timestampMs())));
+        var end = new Checkpoint(offset + records.size(), now.timestampMs());
+        setup.store().write(GlobalRows.writes(topic, number, records, end));
       }
     }
   }
@@ -223,7 +202,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
         task.onCommitted(topics.commit(task.seal(now), now.timestampMs()), now);
         hasCommitted = true;
       }
-      goesOn = goesOn || task.wakeAtMs() <= now.nowMs() || calls.awaitOne(now);
+      goesOn = goesOn || calls.awaitOne(now) || task.wakeAtMs() <= now.nowMs();
     }
     return hasCommitted;
   }

@@ -138,8 +138,8 @@ final class Topics {
   /** Of each name, the last version counts: its topics may have been deleted and made again. */
   private void checkUpgrade(Application application) {
     Map<String, Graph.Name> earlier = new TreeMap<>();
-    application.versions().stream()
-        .flatMap(version -> version.graph().names().stream())
+    Upgrades.namesAfter(application.versions().stream().map(version -> version.graph()).toList())
+        .stream()
         .filter(name -> topicsOf(name).stream().anyMatch(shapes::containsKey))
         .forEach(name -> earlier.put(name.name(), name));
     Graph graph = topology.graph();

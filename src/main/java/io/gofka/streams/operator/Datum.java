@@ -28,10 +28,10 @@ public final class Datum<T> {
   }
 
   /**
-   * A key that somebody else has written, whose bytes may not be those that the codec writes: JSON
-   * with spaces, for instance. State must find it by both.
+   * A key of a user's topic. Its producer may write other bytes than the codec does, such as JSON
+   * with spaces, so it is encoded again: state must find a key however it was written.
    */
-  public static <T> Datum<T> foreignKey(byte[] bytes, Codec<T> codec) {
+  public static <T> Datum<T> inputKey(byte[] bytes, Codec<T> codec) {
     return bytes == null
         ? null
         : new Datum<>(codec, decode(bytes, codec), isPlain(codec) ? bytes : null);
@@ -73,7 +73,7 @@ public final class Datum<T> {
     try {
       return Objects.requireNonNull(
           codec.decode(isPlain(codec) ? bytes : bytes.clone()), "the codec has returned null");
-    } catch (RuntimeException failure) {
+    } catch (Exception | AssertionError | LinkageError | StackOverflowError failure) {
       throw CodecFailures.toUser("a key or value can't be decoded", failure);
     }
   }
@@ -81,7 +81,7 @@ public final class Datum<T> {
   public static <T> byte[] encode(T value, Codec<T> codec) {
     try {
       return Objects.requireNonNull(codec.encode(value), "the codec has returned null");
-    } catch (RuntimeException failure) {
+    } catch (Exception | AssertionError | LinkageError | StackOverflowError failure) {
       throw CodecFailures.toUser("a key or value can't be encoded", failure);
     }
   }

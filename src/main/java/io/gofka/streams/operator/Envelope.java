@@ -25,7 +25,7 @@ public sealed interface Envelope {
     public byte[] encode() {
       byte[] rest =
           before != null
-              ? new Frames.Writer().bytes(before).bytes(after).done()
+              ? new Fields.Writer().bytes(before).bytes(after).done()
               : after != null ? after : new byte[0];
       byte kind = (byte) (before != null ? 2 : after != null ? 0 : 1);
       return ByteBuffer.allocate(1 + Long.BYTES + rest.length)
@@ -81,9 +81,9 @@ public sealed interface Envelope {
     try {
       byte kind = in.get();
       return switch (kind) {
-        case 0 -> new Data(in.getLong(), null, Frames.rest(in));
+        case 0 -> new Data(in.getLong(), null, Fields.rest(in));
         case 1 -> new Data(in.getLong(), null, null);
-        case 2 -> new Data(in.getLong(), Frames.bytes(in), Frames.bytes(in));
+        case 2 -> new Data(in.getLong(), Fields.bytes(in), Fields.bytes(in));
         case 3 -> Mark.read(in);
         default -> throw unknown(record, "of kind " + kind);
       };

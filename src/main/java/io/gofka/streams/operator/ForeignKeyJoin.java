@@ -51,7 +51,7 @@ public record ForeignKeyJoin<K, V, F, T, R>(
   }
 
   private byte[] request(byte what, Datum<K> key) {
-    return new Frames.Writer().rest(new byte[] {what}).rest(key.bytes(left.keyCodec())).done();
+    return new Fields.Writer().rest(new byte[] {what}).rest(key.bytes(left.keyCodec())).done();
   }
 
   /** Beside the right table, which is its second input. */
@@ -84,7 +84,7 @@ public record ForeignKeyJoin<K, V, F, T, R>(
 
       private void answer(Element<F, ?> cause, TimedKey subscription, Datum<T> row) {
         byte[] answer =
-            new Frames.Writer().bytes(subscription.key()).bytes(Datum.bytesOf(row)).done();
+            new Fields.Writer().bytes(subscription.key()).bytes(Datum.bytesOf(row)).done();
         context.emit(cause.with(Datum.stored(subscription.rest(), left.keyCodec()), answer));
       }
     };
@@ -98,8 +98,8 @@ public record ForeignKeyJoin<K, V, F, T, R>(
       public void onRecord(Element<K, byte[]> answer) {
         ByteBuffer in = ByteBuffer.wrap(answer.value());
         V row = left.row(context, answer.key());
-        if (Arrays.equals(Frames.bytes(in), Datum.bytesOf(foreignKeyOf(row)))) {
-          T partner = Datum.valueOf(Datum.stored(Frames.bytes(in), rightCodec));
+        if (Arrays.equals(Fields.bytes(in), Datum.bytesOf(foreignKeyOf(row)))) {
+          T partner = Datum.valueOf(Datum.stored(Fields.bytes(in), rightCodec));
           rows.row(answer.key()).set(joiner.apply(row, partner), answer);
         }
       }

@@ -15,7 +15,9 @@ public interface Operator<K, V> {
     return timeMs;
   }
 
-  /** The entries of its state that become due. At one time, those of the first come first. */
+  /**
+   * The entries of its state that become due. Of one time and key, those of the first come first.
+   */
   default List<Expiry> expiries() {
     return List.of();
   }

@@ -17,7 +17,7 @@ public final class OwnCodecs {
     return of(
         in -> new Window<>(read(in, key), time(in), time(in), read(in, value)),
         window ->
-            new Frames.Writer()
+            new Fields.Writer()
                 .bytes(bytes(window.key(), key))
                 .number(window.start().toEpochMilli())
                 .number(window.end().toEpochMilli())
@@ -28,7 +28,7 @@ public final class OwnCodecs {
     return of(
         in -> new Change<>(read(in, key), read(in, value), read(in, value)),
         change ->
-            new Frames.Writer()
+            new Fields.Writer()
                 .bytes(bytes(change.key(), key))
                 .bytes(bytes(change.before(), value))
                 .bytes(bytes(change.after(), value)));
@@ -36,16 +36,16 @@ public final class OwnCodecs {
 
   public static <K, V> Codec<StreamRecord<K, V>> record(Codec<K> key, Codec<V> value) {
     return of(
-        in -> new StreamRecord<>(read(in, key), read(in, value), time(in), Frames.headers(in)),
+        in -> new StreamRecord<>(read(in, key), read(in, value), time(in), Fields.headers(in)),
         whole ->
-            new Frames.Writer()
+            new Fields.Writer()
                 .bytes(bytes(whole.key(), key))
                 .bytes(bytes(whole.value(), value))
                 .number(whole.timestamp().toEpochMilli())
                 .headers(whole.headers()));
   }
 
-  private static <T> Codec<T> of(Function<ByteBuffer, T> read, Function<T, Frames.Writer> write) {
+  private static <T> Codec<T> of(Function<ByteBuffer, T> read, Function<T, Fields.Writer> write) {
     return Codecs.of(bytes -> read.apply(ByteBuffer.wrap(bytes)), item -> write.apply(item).done());
   }
 
@@ -54,7 +54,7 @@ public final class OwnCodecs {
   }
 
   private static <T> T read(ByteBuffer in, Codec<T> codec) {
-    byte[] bytes = Frames.bytes(in);
+    byte[] bytes = Fields.bytes(in);
     return bytes == null ? null : codec.decode(bytes);
   }
 

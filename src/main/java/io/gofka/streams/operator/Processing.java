@@ -125,7 +125,7 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
 
     @Override
     public <M, T> StateMap<M, T> map(String name, Codec<M> keyCodec, Codec<T> valueCodec) {
-      return new MapOfKey<>(
+      return new StoredMap<>(
           () -> {
             requireRunning();
             return state;

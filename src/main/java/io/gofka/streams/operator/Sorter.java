@@ -28,7 +28,7 @@ public record Sorter<K, V>(OperatorContext context, Codec<K> keyCodec, Codec<V> 
             record.key().bytes(keyCodec),
             record.timestampMs(),
             state.nextSequence()),
-        new Frames.Writer()
+        new Fields.Writer()
             .bytes(Datum.encode(record.value(), codec))
             .headers(record.headers())
             .done(),
@@ -42,12 +42,12 @@ public record Sorter<K, V>(OperatorContext context, Codec<K> keyCodec, Codec<V> 
 
   private void release(TimedEntry held) {
     ByteBuffer in = ByteBuffer.wrap(held.value());
-    V value = Datum.decode(Frames.bytes(in), codec);
+    V value = Datum.decode(Fields.bytes(in), codec);
     context.emit(
         new Element<>(
             Datum.stored(held.key().key(), keyCodec),
             value,
             held.key().timeMs(),
-            Frames.headers(in)));
+            Fields.headers(in)));
   }
 }

@@ -93,7 +93,7 @@ public final class StreamJoin<K, V, T, R> implements Operator.WithSecond<K, V, T
       }
     }
     byte[] value =
-        new Frames.Writer()
+        new Fields.Writer()
             .rest(new byte[] {mark})
             .rest(Datum.encode(record.value(), own.codec()))
             .done();

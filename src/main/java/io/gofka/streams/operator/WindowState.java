@@ -24,11 +24,11 @@ public record WindowState<K, V, A>(
         key, Instant.ofEpochMilli(entry.number()), Instant.ofEpochMilli(endMs), value);
   }
 
-  /** The value of a sliding window; {@code null} when it has none. */
-  public A merged(Iterable<TimedEntry> slices) {
+  /** Merges slices or sessions, the oldest first; {@code null} for none. */
+  public A merged(Iterable<TimedEntry> parts) {
     A value = null;
-    for (TimedEntry slice : slices) {
-      value = aggregator.merged(value, aggregator.decode(slice.value()));
+    for (TimedEntry part : parts) {
+      value = aggregator.merged(value, aggregator.decode(part.value()));
     }
     return value;
   }

@@ -18,8 +18,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The windows of a key that overlap a range. Open ones are read before closed ones, so that one
- * which closes in between isn't missed.
+ * The windows of a key that overlap a range. Commits may come between its reads. So slices are read
+ * first, of which a window that is open afterwards has lost none; and open windows before closed
+ * ones, so that one which closes in between isn't missed.
  */
 record WindowQuery<K, A>(
     Ranges ranges, WindowState<K, ?, A> state, Datum<K> key, long fromMs, long toMs) {
@@ -31,13 +32,14 @@ record WindowQuery<K, A>(
         state.shape().type() == WindowShape.Type.SLIDING
             ? read(EntryKind.SLICE, fromMs - sizeMs, lastEndMs)
             : Uni.createFrom().item(List.of());
-    return read(EntryKind.OPEN_WINDOW, fromMs, lastEndMs)
+    return slices
         .chain(
-            open ->
-                slices.chain(
-                    parts ->
-                        read(EntryKind.CLOSED_WINDOW, fromMs, lastEndMs)
-                            .map(closed -> combine(open, parts, closed))))
+            parts ->
+                read(EntryKind.OPEN_WINDOW, fromMs, lastEndMs)
+                    .chain(
+                        open ->
+                            read(EntryKind.CLOSED_WINDOW, fromMs, lastEndMs)
+                                .map(closed -> combine(open, parts, closed))))
         .onItem()
         .transformToMulti(windows -> Multi.createFrom().iterable(windows));
   }
@@ -61,6 +63,9 @@ record WindowQuery<K, A>(
       boolean isSliced =
           state.shape().type() == WindowShape.Type.SLIDING
               && window.kind() == EntryKind.OPEN_WINDOW;
+      if (isSliced && !byTime.containsKey(window.timeMs())) {
+        continue; // It has been opened since the slices were read.
+      }
       A value =
           isSliced
               ? state.merged(byTime.subMap(window.number(), true, window.timeMs(), true).values())

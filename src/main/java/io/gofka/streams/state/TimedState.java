@@ -14,6 +14,9 @@ public final class TimedState {
   private static final int PAGE = 256;
   private static final int MAX_UPCOMING = 4 * PAGE;
 
+  /** So many due entries make a batch of some megabytes. */
+  private static final int MANY = 32 * PAGE;
+
   private final BatchedState state;
   private final Map<EntryKind, Upcoming> upcoming = new EnumMap<>(EntryKind.class);
   private final OptionalLong storedTimeMs;
@@ -110,6 +113,20 @@ public final class TimedState {
     return null;
   }
 
+  /** Whether thousands of entries of a kind have times below a limit. Only between steps. */
+  public boolean hasManyBefore(EntryKind kind, long timeMs) {
+    Upcoming keys = upcoming(kind);
+    while (keys.known.isEmpty() || TimedKey.timeOf(keys.known.last()) < timeMs) {
+      if (keys.known.size() >= MANY) {
+        return true;
+      }
+      if (!keys.readPage()) {
+        break;
+      }
+    }
+    return false;
+  }
+
   private Upcoming upcoming(EntryKind kind) {
     Upcoming keys = upcoming.get(kind);
     if (keys == null) {
@@ -139,18 +156,26 @@ public final class TimedState {
       }
     }
 
+    /** {@code null} when there is none. */
     Bytes first() {
-      if (known.isEmpty() && !unread.endsBefore(unread.from())) {
-        Iterator<StateEntry> entries = state.scan(unread).iterator();
-        while (known.size() < PAGE && entries.hasNext()) {
-          known.add(entries.next().key());
-        }
-        unread =
-            known.size() == PAGE
-                ? unread.after(known.last())
-                : new KeyRange(unread.to().orElseThrow(), unread.to());
+      return known.isEmpty() && !readPage() ? null : known.first();
+    }
+
+    /** Returns whether there was anything left. */
+    boolean readPage() {
+      if (unread.endsBefore(unread.from())) {
+        return false;
       }
-      return known.isEmpty() ? null : known.first();
+      Iterator<StateEntry> entries = state.scan(unread).iterator();
+      int count = 0;
+      for (; count < PAGE && entries.hasNext(); count++) {
+        known.add(entries.next().key());
+      }
+      unread =
+          count == PAGE
+              ? unread.after(known.last())
+              : new KeyRange(unread.to().orElseThrow(), unread.to());
+      return count > 0;
     }
   }
 }

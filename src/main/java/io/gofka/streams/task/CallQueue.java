@@ -23,7 +23,7 @@ final class CallQueue {
   private static final long STUCK_AFTER_MS = 60_000;
 
   private final Stage stage;
-  private final Workplace task;
+  private final TaskContext task;
   private final Deque<Entry> queue = new ArrayDeque<>();
 
   /** Those that the current step has added. No call is made before it has succeeded. */
@@ -34,7 +34,7 @@ final class CallQueue {
 
   private final List<Entry> pausing = new ArrayList<>();
 
-  CallQueue(Stage stage, Workplace task) {
+  CallQueue(Stage stage, TaskContext task) {
     this.stage = stage;
     this.task = task;
   }
@@ -84,8 +84,8 @@ final class CallQueue {
     return queue.isEmpty() ? timeMs : queue.peekFirst().timeMs;
   }
 
-  /** The first record, if its call has ended for good; else {@code null}. */
-  Step ready() {
+  /** The first record, if its call has succeeded or is given up; else {@code null}. */
+  Step firstIfEnded() {
     Entry first = queue.peekFirst();
     return first != null && first.hasEnded ? first : null;
   }
@@ -96,13 +96,13 @@ final class CallQueue {
       return Optional.empty();
     }
     if (first.failure != null) {
-      return Optional.of(Failures.problem(stage, first.origin, first.failure));
+      return Optional.of(StepRunner.problem(stage, first.origin, first.failure));
     }
     return nowMs - first.startedAtMs < STUCK_AFTER_MS
         ? Optional.empty()
         : Optional.of(
             "%s has had no answer for %s for a minute"
-                .formatted(stage.node, Failures.place(first.origin)));
+                .formatted(stage.node, StepRunner.place(first.origin)));
   }
 
   final class Entry implements Step {
@@ -118,6 +118,7 @@ final class CallQueue {
     private boolean hasEnded;
     private Object result;
     private Throwable failure;
+    private Optional<Failure> givenUp = Optional.empty();
 
     private Entry(Element<?, ?> record, Supplier<Uni<?>> call) {
       this.record = record;
@@ -142,16 +143,20 @@ final class CallQueue {
       if (cause == null) {
         hasEnded = true;
         releaseKey();
-      } else if (tries.onFailure(task.setup, cause) == NextStep.TRY_AGAIN) {
-        againAtMs = task.now().nowMs() + tries.pauseMs(task.setup);
-        pausing.add(this);
-        task.warn(
-            TaskEffect.Subject.TRIED_AGAIN,
-            cause,
-            () -> Failures.triedAgain(task.id, Failures.problem(stage, origin, cause)));
-      } else {
-        hasEnded = true;
+        return;
       }
+      NextStep next = tries.onFailure(task.setup, cause);
+      if (next != NextStep.TRY_AGAIN) {
+        hasEnded = true;
+        givenUp = Optional.of(new Failure(cause, next));
+        return;
+      }
+      againAtMs = task.now().nowMs() + tries.pauseMs(task.setup);
+      pausing.add(this);
+      task.warn(
+          TaskEffect.Subject.TRIED_AGAIN,
+          cause,
+          () -> StepRunner.triedAgain(task.id, StepRunner.problem(stage, origin, cause)));
     }
 
     private void releaseKey() {
@@ -173,8 +178,8 @@ final class CallQueue {
     }
 
     @Override
-    public Optional<Throwable> failedForGood() {
-      return Optional.ofNullable(failure);
+    public Optional<Failure> failedCall() {
+      return givenUp;
     }
 
     @Override
@@ -185,7 +190,7 @@ final class CallQueue {
     @Override
     public void finish() {
       queue.removeFirst();
-      if (failure != null) {
+      if (givenUp.isPresent()) { // Not earlier: after stop(), no later call of the key is made.
         releaseKey();
       }
     }

@@ -20,6 +20,7 @@ import java.util.Deque;
 /** One partition that a task reads: the records that wait, its offset, and its time. */
 final class Input<K, V> {
   private static final long MAX_AHEAD_MS = 3_600_000;
+  private static final int RECORD_OVERHEAD_BYTES = 64;
   private static final long NOT_QUIET = Long.MAX_VALUE;
 
   /** Keys are checked for their partition: the first ones, and then one of so many. */
@@ -28,9 +29,10 @@ final class Input<K, V> {
   private final TopicPartition partition;
   private final Source<K, V> source;
   private final Stage stage;
-  private final Workplace task;
+  private final TaskContext task;
   private final boolean needsTime;
   private final boolean checksKeys;
+  private final int knownSenders;
   private final Deque<StoredRecord> waiting = new ArrayDeque<>();
   private long waitingBytes;
   private Head head;
@@ -56,13 +58,14 @@ final class Input<K, V> {
       Source<K, V> source,
       Stage stage,
       InputOffset start,
-      Workplace task) {
+      TaskContext task) {
     this.partition = partition;
     this.source = source;
     this.stage = stage;
     this.task = task;
     this.needsTime = task.layout().topology().needsTime(stage.node);
     this.checksKeys = !source.isInternal() && task.layout().reachesState(source);
+    this.knownSenders = source.isInternal() ? task.layout().senders(source) : 0;
     this.offset = start.offset();
     this.fetchedOffset = start.offset();
     this.timeMs = start.timeMs();
@@ -101,7 +104,7 @@ final class Input<K, V> {
   }
 
   private static int sizeOf(StoredRecord record) {
-    return 64
+    return RECORD_OVERHEAD_BYTES
         + (record.key() == null ? 0 : record.key().length)
         + (record.value() == null ? 0 : record.value().length);
   }
@@ -116,14 +119,17 @@ final class Input<K, V> {
     return true;
   }
 
-  /** Whether there may be committed records that haven't been fetched yet, and none waits. */
+  /** Whether none waits, but there may be committed records that haven't been fetched yet. */
   boolean isAwaited() {
     return waiting.isEmpty() && fetchedOffset < lastStableOffset;
   }
 
-  /** The next record; {@code null} when none waits. */
-  Head head() {
-    if (head == null && !waiting.isEmpty()) {
+  /**
+   * The next record; {@code null} when none waits. It is decoded again for each try: a codec may
+   * work by then, and the clock has moved.
+   */
+  Head head(StepRunner steps) {
+    if (head == null ? !waiting.isEmpty() : head.hasRun && !steps.isWaiting(stage)) {
       head = new Head(waiting.peekFirst());
     }
     return head;
@@ -153,11 +159,14 @@ final class Input<K, V> {
     return processed;
   }
 
+  /** Writer and reader may differ in their versions, or in the partitions that they know of. */
   private void onMark(Envelope.Mark mark) {
-    if (mark.senders() > senders.length) {
-      int known = senders.length;
-      senders = Arrays.copyOf(senders, mark.senders());
-      Arrays.fill(senders, known, senders.length, new Envelope.SenderTime(0, timeMs, byClock));
+    int count = Math.max(mark.senders(), knownSenders);
+    int before = senders.length;
+    if (count != before) {
+      senders = Arrays.copyOf(senders, count);
+      Arrays.fill(
+          senders, Math.min(before, count), count, new Envelope.SenderTime(0, timeMs, byClock));
     }
     for (Envelope.SenderTime time : mark.times()) {
       if (time.timeMs() > senders[time.sender()].timeMs()) {
@@ -178,7 +187,8 @@ final class Input<K, V> {
     private final Envelope envelope;
     private long timestampMs = Times.NONE;
     private Element<K, ?> element;
-    private RuntimeException unreadable;
+    private Throwable unreadable;
+    private boolean hasRun;
 
     Head(StoredRecord record) {
       this.record = record;
@@ -190,11 +200,8 @@ final class Input<K, V> {
                   ? data
                   : new Envelope.Data(record.timestampMs(), null, record.value()));
         }
-      } catch (RuntimeException failure) {
+      } catch (Throwable failure) { // The step throws it, and so the policy applies.
         unreadable = failure;
-      } catch (AssertionError | LinkageError | StackOverflowError failure) {
-        unreadable =
-            new GofkaException.BadData("a key or value can't be decoded: " + failure, failure);
       }
     }
 
@@ -203,7 +210,7 @@ final class Input<K, V> {
       Datum<K> key =
           source.isInternal()
               ? Datum.stored(record.key(), keyCodec)
-              : Datum.foreignKey(record.key(), keyCodec);
+              : Datum.inputKey(record.key(), keyCodec);
       Datum<V> after = Datum.stored(data.after(), source.topic().value());
       V value = Datum.valueOf(after);
       long atMs =
@@ -246,14 +253,13 @@ final class Input<K, V> {
 
     /** Whether it is to be processed before the head of another input. */
     boolean isBefore(Input<?, ?>.Head other) {
-      int lookup =
-          Boolean.compare(
-              other.kind() == Source.Kind.LOOKUP_TABLE, kind() == Source.Kind.LOOKUP_TABLE);
-      return lookup != 0
-          ? lookup < 0
-          : timestampMs != other.timestampMs
-              ? timestampMs < other.timestampMs
-              : kind().compareTo(other.kind()) < 0;
+      boolean isLookup = kind() == Source.Kind.LOOKUP_TABLE;
+      if (isLookup != (other.kind() == Source.Kind.LOOKUP_TABLE)) {
+        return isLookup;
+      }
+      return timestampMs == other.timestampMs
+          ? kind().compareTo(other.kind()) < 0
+          : timestampMs < other.timestampMs;
     }
 
     private Source.Kind kind() {
@@ -276,8 +282,8 @@ final class Input<K, V> {
     }
 
     @Override
-    public void run() {
-      head = null; // The next try decodes again: a codec may work then, and the clock has moved.
+    public void run() throws Throwable {
+      hasRun = true;
       if (unreadable != null) {
         throw unreadable;
       }

@@ -19,47 +19,47 @@ final class Marks {
   private final int sender;
   private final int senders;
   private final long toAllMs;
-  private final long[] toldMs;
+  private final long[] sentMs;
   private final BitSet written = new BitSet();
-  private long toldAllMs = Times.NONE;
-  private long toldAllAtMs;
+  private long sentToAllMs = Times.NONE;
+  private long sentToAllAtMs;
 
-  Marks(String topic, int partitions, int sender, int senders, boolean isPatient) {
+  Marks(String topic, int partitions, int sender, int senders, boolean hasPauses) {
     this.topic = topic;
     this.sender = sender;
     this.senders = senders;
-    this.toAllMs = isPatient ? TO_ALL_MS : 0;
-    this.toldMs = new long[partitions];
-    Arrays.fill(toldMs, Times.NONE);
+    this.toAllMs = hasPauses ? TO_ALL_MS : 0;
+    this.sentMs = new long[partitions];
+    Arrays.fill(sentMs, Times.NONE);
   }
 
   void onWritten(int partition) {
     written.set(partition);
   }
 
-  /** When all partitions are to be told this time; {@link Long#MAX_VALUE} for never. */
+  /** When this time is to be sent to all partitions; {@link Long#MAX_VALUE} for never. */
   long dueAtMs(long timeMs) {
     if (timeMs == Times.NONE) {
       return Long.MAX_VALUE;
     }
-    return toldAllMs == Times.NONE
+    return sentToAllMs == Times.NONE
         ? Long.MIN_VALUE
-        : toldAllAtMs + (timeMs > toldAllMs ? toAllMs : REPEAT_MS);
+        : sentToAllAtMs + (timeMs > sentToAllMs ? toAllMs : REPEAT_MS);
   }
 
   Optional<SealedBatch.Mark> seal(long timeMs, boolean byClock, long nowMs) {
     boolean toAll = nowMs >= dueAtMs(timeMs);
     BitSet partitions = new BitSet();
-    for (int partition = 0; partition < toldMs.length; partition++) {
-      if (toAll || (written.get(partition) && timeMs > toldMs[partition])) {
+    for (int partition = 0; partition < sentMs.length; partition++) {
+      if (toAll || (written.get(partition) && timeMs > sentMs[partition])) {
         partitions.set(partition);
-        toldMs[partition] = timeMs;
+        sentMs[partition] = timeMs;
       }
     }
     written.clear();
     if (toAll) {
-      toldAllMs = timeMs;
-      toldAllAtMs = nowMs;
+      sentToAllMs = timeMs;
+      sentToAllAtMs = nowMs;
     }
     return partitions.isEmpty()
         ? Optional.empty()

@@ -44,7 +44,7 @@ final class Stage implements OperatorContext {
   /** Only where a repartition topic is written behind which time counts. */
   final Marks marks;
 
-  private final Workplace task;
+  private final TaskContext task;
   private final TimedState timedState;
   private final Operator<Object, Object> operator;
   private final List<Operator.Expiry> expiries;
@@ -54,12 +54,18 @@ final class Stage implements OperatorContext {
 
   private long timeMs = Times.NONE;
   private long passedOnMs = Times.NONE;
+
+  /** What it would pass on by {@link #lookAhead}. */
+  private long aheadMs;
+
+  /** Its time comes from the wall clock, and not from a record. */
   private boolean byClock;
+
   private long records;
   private long late;
 
   @SuppressWarnings("unchecked") // The description has checked the types.
-  Stage(Node node, Workplace task) {
+  Stage(Node node, TaskContext task) {
     this.node = node;
     this.task = task;
     this.calls = node.concurrency() > 0 ? new CallQueue(this, task) : null;
@@ -89,7 +95,7 @@ final class Stage implements OperatorContext {
         task.layout().partitions(topic),
         task.id.partition(),
         task.layout().tasksWith(node),
-        task.setup.isPatient());
+        task.setup.hasPauses());
   }
 
   void connect(int output, Stage to, int port) {
@@ -98,7 +104,7 @@ final class Stage implements OperatorContext {
     to.inputs.add(this);
   }
 
-  /** To be called for the last stage first. */
+  /** Fills {@link #reaches}. To be called for the last stage first. */
   void findReach() {
     for (Edge edge : edges) {
       reaches.set(edge.to().node.id());
@@ -138,18 +144,42 @@ final class Stage implements OperatorContext {
       }
     }
     targetMs = Math.max(targetMs, timeMs);
-    Step due = null;
-    for (int i = 0; i < expiries.size() && targetMs != Times.NONE; i++) {
-      Operator.Expiry expiry = expiries.get(i);
-      TimedEntry entry = timedState.firstBefore(expiry.kind(), targetMs - expiry.delayMs());
-      if (entry != null) {
-        targetMs = entry.key().timeMs() + expiry.delayMs();
-        due = new Due(expiry, entry);
-      }
-    }
-    timeMs = Math.max(timeMs, targetMs);
+    Due due = firstDue(targetMs);
+    timeMs = Math.max(timeMs, due == null ? targetMs : due.lastMs);
     passedOnMs = calls == null ? operator.timePassedOn(timeMs) : calls.timePassedOn(timeMs);
     return due;
+  }
+
+  /** By the last millisecond, then by the key, then by the order of the expiries. */
+  private Due firstDue(long atMs) {
+    Due first = null;
+    for (int i = 0; i < expiries.size() && atMs != Times.NONE; i++) {
+      Operator.Expiry expiry = expiries.get(i);
+      TimedEntry entry = timedState.firstBefore(expiry.kind(), atMs - expiry.delayMs());
+      Due due = entry == null ? null : new Due(expiry, entry);
+      if (due != null && (first == null || due.isBefore(first))) {
+        first = due;
+      }
+    }
+    return first;
+  }
+
+  /**
+   * Works out how far time would go by {@link #advance} if all open calls had ended, as the inputs
+   * have done, and returns whether many entries behind those calls would be due then.
+   */
+  boolean lookAhead(boolean isBehindCalls) {
+    long targetMs = inputs.isEmpty() ? timeMs : Long.MAX_VALUE;
+    for (Stage input : inputs) {
+      targetMs = Math.min(targetMs, input.aheadMs);
+    }
+    Due due = isBehindCalls ? null : firstDue(targetMs);
+    long reachedMs = Math.max(timeMs, due == null ? targetMs : due.lastMs);
+    aheadMs = operator.timePassedOn(reachedMs);
+    return isBehindCalls
+        && reachedMs != Times.NONE
+        && expiries.stream()
+            .anyMatch(each -> timedState.hasManyBefore(each.kind(), reachedMs - each.delayMs()));
   }
 
   /** Adds its time to the open batch, which is about to be sealed. */
@@ -266,13 +296,22 @@ final class Stage implements OperatorContext {
     calls.add(record, () -> function.apply(record.value()));
   }
 
+  /** The step of an entry that is due. */
   private final class Due implements Step {
     private final Operator.Expiry expiry;
     private final TimedEntry entry;
+    private final long lastMs;
 
     Due(Operator.Expiry expiry, TimedEntry entry) {
       this.expiry = expiry;
       this.entry = entry;
+      this.lastMs = entry.key().timeMs() + expiry.delayMs();
+    }
+
+    boolean isBefore(Due other) {
+      return lastMs == other.lastMs
+          ? Arrays.compareUnsigned(entry.key().key(), other.entry.key().key()) < 0
+          : lastMs < other.lastMs;
     }
 
     @Override

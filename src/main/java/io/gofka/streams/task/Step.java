@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.value.StoredRecord;
 import java.util.Optional;
 
@@ -7,6 +8,9 @@ import java.util.Optional;
  * One record, one answer of a call, or one due entry, with all that follows from it in the task.
  */
 interface Step {
+  /** The last failure of something that has had its tries, and what the policy makes of it. */
+  record Failure(Throwable cause, NextStep next) {}
+
   /** Where it begins. */
   Stage stage();
 
@@ -14,7 +18,7 @@ interface Step {
   Object identity();
 
   /** What it changes is in the journal. */
-  void run();
+  void run() throws Throwable;
 
   /** Changes what must change although {@link #run} has failed for good. */
   default void giveUp() {}
@@ -25,8 +29,8 @@ interface Step {
   /** The record as it came into the task, for messages and dead letters. */
   StoredRecord origin();
 
-  /** The failure of a call that has had its tries already. */
-  default Optional<Throwable> failedForGood() {
+  /** If there is one, the step doesn't run, but is given up. */
+  default Optional<Failure> failedCall() {
     return Optional.empty();
   }
 }

@@ -8,6 +8,7 @@ import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.state.KeyRange;
 import io.gofka.streams.state.StateEntry;
+import io.gofka.streams.state.StateFormat;
 import io.gofka.streams.state.StateWrite;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.StoredState;
@@ -43,11 +44,16 @@ public final class Task {
     DRAIN
   }
 
-  private final Workplace task;
-  private final Failures failures;
+  private final TaskContext task;
+  private final StepRunner steps;
   private final List<Stage> stages;
+
+  /** Those whose time counts. */
   private final List<Stage> timed;
+
+  /** Those of {@code mapAsync}. */
   private final List<Stage> calling;
+
   private final Map<TopicPartition, Input<?, ?>> inputs = new LinkedHashMap<>();
   private final List<Input<?, ?>> allInputs;
   private boolean mayIdle;
@@ -66,8 +72,8 @@ public final class Task {
    * @param offsets for each of its {@link Layout#inputs}
    */
   public Task(TaskId id, TaskSetup setup, Map<TopicPartition, InputOffset> offsets, Now now) {
-    this.task = new Workplace(id, setup, now);
-    this.failures = new Failures(task);
+    this.task = new TaskContext(id, setup, now);
+    this.steps = new StepRunner(task);
     Map<Node, Stage> byNode = new LinkedHashMap<>();
     for (Node node : setup.layout().nodes(id)) {
       Stage stage = new Stage(node, task);
@@ -78,20 +84,16 @@ public final class Task {
           byNode.get(input.node()).connect(input.output(), stage, port);
         }
       }
-      node.source()
-          .ifPresent(
-              source -> {
-                TopicPartition partition = new TopicPartition(source.topicName(), id.partition());
-                inputs.put(
-                    partition,
-                    new Input<>(
-                        partition,
-                        source,
-                        stage,
-                        Objects.requireNonNull(offsets.get(partition), "offset"),
-                        task));
-              });
     }
+    setup
+        .layout()
+        .inputs(id)
+        .forEach(
+            (partition, source) -> {
+              InputOffset start = Objects.requireNonNull(offsets.get(partition), "offset");
+              Stage stage = byNode.get(setup.layout().topology().reader(source));
+              inputs.put(partition, new Input<>(partition, source, stage, start, task));
+            });
     this.stages = List.copyOf(byNode.values());
     for (int i = stages.size() - 1; i >= 0; i--) {
       stages.get(i).findReach();
@@ -134,10 +136,10 @@ public final class Task {
   /** Does steps. Returns false when it can do none before the next event, or {@link #wakeAtMs}. */
   public boolean run(Now now, int maxSteps, Mode mode) {
     task.setNow(now);
-    for (int steps = 0; steps < maxSteps; steps++) {
+    for (int done = 0; done < maxSteps; done++) {
       startCalls();
       Step step = nextStep(mode);
-      if (step == null || !failures.attempt(step)) {
+      if (step == null || !steps.attempt(step)) {
         return false;
       }
     }
@@ -154,29 +156,22 @@ public final class Task {
   /** What is due comes first, then answers, then input; and of each, what is furthest down. */
   private Step nextStep(Mode mode) {
     while (true) {
+      boolean drains = mode == Mode.DRAIN || mustDrain();
       Step due = null;
       boolean isAnyDue = false;
       for (int i = 0; i < timed.size(); i++) {
         Stage stage = timed.get(i);
-        Step own = stage.advance();
-        if (own == null) {
-          continue;
-        }
-        isAnyDue = true;
-        if (due == null || due.stage().reaches.get(stage.node.id())) {
-          due = mayRun(stage, mode) ? own : null;
+        Step own = drains && !isBehindCalls(stage) ? null : stage.advance();
+        isAnyDue |= own != null;
+        if (own != null && (due == null || due.stage().reaches.get(stage.node.id()))) {
+          due = isBlocked(stage) ? null : own;
         }
       }
-      if (due != null) {
-        return due;
+      Step step = due == null ? nextAnswer() : due;
+      if (step != null || drains || isAnyDue) {
+        return step;
       }
-      for (int i = calling.size() - 1; i >= 0; i--) {
-        Step answer = calling.get(i).calls.ready();
-        if (answer != null && !isBlocked(calling.get(i))) {
-          return answer;
-        }
-      }
-      Input<?, ?>.Head head = mode == Mode.ALL && !isAnyDue ? nextRecord() : null;
+      Input<?, ?>.Head head = nextRecord();
       if (head == null || isBlocked(head.stage())) {
         return null;
       }
@@ -186,11 +181,37 @@ public final class Task {
     }
   }
 
-  private boolean mayRun(Stage due, Mode mode) {
-    return !isBlocked(due)
-        && (mode == Mode.ALL
-            || calling.stream()
-                .anyMatch(before -> !before.calls.isEmpty() && before.reaches.get(due.node.id())));
+  /**
+   * Whether time is about to make many entries due behind calls that are open. No batch could end
+   * between those entries, so time waits until the calls have ended.
+   */
+  private boolean mustDrain() {
+    boolean hasMany = false;
+    for (int i = 0; !calling.isEmpty() && !hasMany && i < timed.size(); i++) {
+      hasMany = timed.get(i).lookAhead(isBehindCalls(timed.get(i)));
+    }
+    return hasMany;
+  }
+
+  /** Whether it is a {@code mapAsync} that has records, or comes after one. */
+  private boolean isBehindCalls(Stage stage) {
+    for (int i = 0; i < calling.size(); i++) {
+      Stage caller = calling.get(i);
+      if (!caller.calls.isEmpty() && (caller == stage || caller.reaches.get(stage.node.id()))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Step nextAnswer() {
+    for (int i = calling.size() - 1; i >= 0; i--) {
+      Step answer = calling.get(i).calls.firstIfEnded();
+      if (answer != null && !isBlocked(calling.get(i))) {
+        return answer;
+      }
+    }
+    return null;
   }
 
   /** Whether its records reach a {@code mapAsync} that is full. */
@@ -209,7 +230,7 @@ public final class Task {
       if (allInputs.get(i).isAwaited()) {
         return null;
       }
-      Input<?, ?>.Head head = allInputs.get(i).head();
+      Input<?, ?>.Head head = allInputs.get(i).head(steps);
       if (head != null && (first == null || head.isBefore(first))) {
         first = head;
       }
@@ -226,7 +247,7 @@ public final class Task {
   /** When something is to be tried again; {@link Long#MAX_VALUE} for never. May have passed. */
   public long wakeAtMs() {
     return Math.min(
-        failures.wakeAtMs(),
+        steps.wakeAtMs(),
         calling.stream().mapToLong(stage -> stage.calls.wakeAtMs()).min().orElse(Long.MAX_VALUE));
   }
 
@@ -244,14 +265,14 @@ public final class Task {
   public boolean hasSomething(long nowMs) {
     return batchBytes() > 0
         || task.states.values().stream().anyMatch(BatchedState::isChanged)
-        || inputs.entrySet().stream()
-            .anyMatch(
-                input ->
-                    !sealedOffsets.containsKey(input.getKey())
-                        || sealedOffsets.get(input.getKey()).offset()
-                            != input.getValue().offset().offset())
+        || inputs.keySet().stream().anyMatch(this::hasMoved)
         || timed.stream()
             .anyMatch(stage -> stage.marks != null && nowMs >= stage.marks.dueAtMs(stage.timeMs()));
+  }
+
+  private boolean hasMoved(TopicPartition input) {
+    InputOffset sealed = sealedOffsets.get(input);
+    return sealed == null || sealed.offset() != inputs.get(input).offset().offset();
   }
 
   /** Whether the batch before has been committed, and no call is open. */
@@ -272,28 +293,30 @@ public final class Task {
     sealedEntries = new LinkedHashMap<>();
     task.layout()
         .changelogs(task.id)
-        .forEach(
-            (changelog, state) -> {
-              List<StateEntry> entries = task.states.get(state.changelog()).seal();
-              sealedEntries.put(changelog, entries);
-              for (StateEntry entry : entries) {
-                if (state.format().isLogged(entry.key())) {
-                  records.add(
-                      Output.record(
-                          changelog.topic(),
-                          changelog.partition(),
-                          entry.key().array(),
-                          entry.value(),
-                          List.of(),
-                          now.timestampMs()));
-                }
-              }
-            });
+        .forEach((changelog, state) -> sealState(changelog, state.format(), records));
     task.journal.onSealed();
     Map<TopicPartition, InputOffset> offsets = new LinkedHashMap<>();
     inputs.forEach((partition, input) -> offsets.put(partition, input.offset()));
     sealedOffsets = Collections.unmodifiableMap(offsets);
     return new SealedBatch(task.id, records, marks, sealedOffsets);
+  }
+
+  private void sealState(
+      TopicPartition changelog, StateFormat format, List<EncodedRecord> records) {
+    List<StateEntry> entries = task.states.get(changelog.topic()).seal();
+    sealedEntries.put(changelog, entries);
+    for (StateEntry entry : entries) {
+      if (format.isLogged(entry.key())) {
+        records.add(
+            Output.record(
+                changelog.topic(),
+                changelog.partition(),
+                entry.key().array(),
+                entry.value(),
+                List.of(),
+                task.now().timestampMs()));
+      }
+    }
   }
 
   /**
@@ -305,14 +328,10 @@ public final class Task {
     List<StateWrite> writes = new ArrayList<>();
     sealedEntries.forEach(
         (changelog, entries) -> {
+          StoredState stored = task.states.get(changelog.topic()).stored();
           long offset =
               entries.isEmpty()
-                  ? task.states
-                      .get(changelog.topic())
-                      .stored()
-                      .checkpoint()
-                      .map(Checkpoint::offset)
-                      .orElse(0L)
+                  ? stored.checkpoint().map(Checkpoint::offset).orElse(0L)
                   : lastOffsets.get(changelog) + 1;
           writes.add(new StateWrite(changelog, entries, new Checkpoint(offset, now.timestampMs())));
         });
@@ -332,7 +351,7 @@ public final class Task {
 
   public TaskStatus status(long nowMs) {
     Optional<String> problem =
-        failures
+        steps
             .problem()
             .or(
                 () ->

@@ -12,7 +12,7 @@ import java.util.function.Function;
  *
  * @param topics tells the shape of a topic, or nothing while that isn't known. It knows the
  *     internal topics and {@link Topology#userTopics} from the beginning.
- * @param isPatient false for the test driver: no pauses before another try, and marks go to all
+ * @param hasPauses false for the test driver: another try comes at once, and marks go to all
  *     partitions at once
  */
 public record TaskSetup(
@@ -20,4 +20,4 @@ public record TaskSetup(
     Store store,
     Function<String, Optional<TopicShape>> topics,
     HandlerPolicy policy,
-    boolean isPatient) {}
+    boolean hasPauses) {}

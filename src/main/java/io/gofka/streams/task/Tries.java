@@ -14,12 +14,12 @@ final class Tries {
   NextStep onFailure(TaskSetup setup, Throwable cause) {
     failures++;
     if (CodecFailures.isOutage(cause)) {
-      return setup.isPatient() ? NextStep.TRY_AGAIN : NextStep.STOP;
+      return setup.hasPauses() ? NextStep.TRY_AGAIN : NextStep.STOP;
     }
     return new FailureRule(setup.policy()).decide(++counted, cause);
   }
 
   long pauseMs(TaskSetup setup) {
-    return setup.isPatient() ? FailureRule.pauseMs(failures) : 0;
+    return setup.hasPauses() ? FailureRule.pauseMs(failures) : 0;
   }
 }

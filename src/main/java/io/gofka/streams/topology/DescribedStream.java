@@ -78,12 +78,12 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   /** The stream behind a node that passes these values on. */
-  private KeyedStream<K, V> same(Node node) {
+  private KeyedStream<K, V> sameValues(Node node) {
     return new DescribedStream<>(app, node.output(0), keyCodec, codec, hasGrace);
   }
 
   /** The stream behind a node that makes new values. */
-  private <R> KeyedStream<K, R> made(Node node) {
+  private <R> KeyedStream<K, R> newValues(Node node) {
     return new DescribedStream<>(app, node.output(0), keyCodec, Optional.empty(), hasGrace);
   }
 
@@ -106,7 +106,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public KeyedStream<K, V> filter(Predicate<? super V> keep) {
     Objects.requireNonNull(keep, "keep");
-    return same(
+    return sameValues(
         add(
             "filter",
             context ->
@@ -120,14 +120,14 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public <R> KeyedStream<K, R> map(Function<? super V, ? extends R> function) {
     Objects.requireNonNull(function, "function");
-    return made(
+    return newValues(
         add("map", context -> record -> context.emitIfAny(record, function.apply(record.value()))));
   }
 
   @Override
   public <R> KeyedStream<K, R> mapWithKey(BiFunction<? super K, ? super V, ? extends R> function) {
     Objects.requireNonNull(function, "function");
-    return made(
+    return newValues(
         add(
             "mapWithKey",
             context ->
@@ -139,7 +139,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public <R> KeyedStream<K, R> flatMap(
       Function<? super V, ? extends Iterable<? extends R>> function) {
     Objects.requireNonNull(function, "function");
-    return made(
+    return newValues(
         add(
             "flatMap",
             context ->
@@ -154,7 +154,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public KeyedStream<K, V> peek(BiConsumer<? super K, ? super V> action) {
     Objects.requireNonNull(action, "action");
-    return same(
+    return sameValues(
         add(
             "peek",
             context ->
@@ -196,7 +196,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     }
     Node node = add("mapAsync " + concurrency, context -> record -> context.call(record, call));
     node.concurrency = concurrency;
-    return made(node);
+    return newValues(node);
   }
 
   @Override
@@ -237,7 +237,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public <N> KeyedStream<N, V> keyBy(
       String name, Function<? super V, ? extends N> key, Codec<N> newKeyCodec) {
     Objects.requireNonNull(key, "key");
-    return moved(
+    return repartitioned(
         "keyBy",
         name,
         Objects.requireNonNull(newKeyCodec, "codec"),
@@ -250,13 +250,13 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   @Override
   public KeyedStream<K, V> repartition(String name) {
-    return moved("repartition", name, keyCodec, (context, record) -> record);
+    return repartitioned("repartition", name, keyCodec, (context, record) -> record);
   }
 
   /**
    * @param rekey returns {@code null} for a record that is left out
    */
-  private <N> KeyedStream<N, V> moved(
+  private <N> KeyedStream<N, V> repartitioned(
       String method,
       String name,
       Codec<N> newKeyCodec,
@@ -285,7 +285,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Codec<V> values = codecFor("sorted " + name);
     requireGrace("sorted " + name);
     app.claim(name, NameKind.SORTED);
-    return same(
+    return sameValues(
         timed(name, add("sorted " + name, context -> new Sorter<>(context, keyCodec, values))));
   }
 
@@ -345,7 +345,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   private <T, R> KeyedStream<K, R> lookUp(Table<K, T> table, Joiner<V, T, R> joiner) {
     DescribedTable<K, T> rows = DescribedTable.of(table, app);
-    return made(
+    return newValues(
         app.add(
             joiner.type().method() + " " + rows.name(),
             List.of(output, new Node.Input(rows.output().node(), rows.output().output(), true)),
@@ -378,7 +378,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Objects.requireNonNull(key, "key");
     DescribedGlobalTable<G, T> rows = DescribedGlobalTable.of(table);
     app.requireOwn(rows.app());
-    return made(
+    return newValues(
         add(
             joiner.type().method() + " global " + rows.topic().name(),
             context ->
@@ -419,6 +419,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   private <T, R> KeyedStream<K, R> join(
       String name, DescribedStream<K, T> other, Within within, Joiner<V, T, R> joiner) {
     String call = joiner.type().method() + " " + name;
+    Objects.requireNonNull(within, "within");
     long beforeMs = Times.of(within.before(), 0, "the time before a record");
     long afterMs = Times.of(within.after(), 0, "the time after a record");
     Codec<V> left = codecFor(call);
@@ -427,7 +428,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     other.requireGrace(call);
     String distance = Times.text(beforeMs) + " before to " + Times.text(afterMs) + " after";
     app.claim(name, NameKind.STREAM_JOIN, joiner.type().method() + ", " + distance, List.of());
-    return made(
+    return newValues(
         timed(
             name,
             app.add(
@@ -482,13 +483,13 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   }
 
   private <N> void write(TypedTopic<N, ? super V> topic, Function<Element<K, V>, N> key) {
-    add(
-                "to " + topic.name(),
-                context ->
-                    record ->
-                        context.write(record.encodeFor(topic, key.apply(record), record.value())))
-            .writesTo =
-        topic.name();
+    Node node =
+        add(
+            "to " + topic.name(),
+            context ->
+                record ->
+                    context.write(record.encodeFor(topic, key.apply(record), record.value())));
+    node.writesTo = topic.name();
   }
 
   @Override

@@ -152,7 +152,7 @@ public record DescribedTable<K, V>(
   private <T, R> Table<K, R> byKey(
       String as, DescribedTable<K, T> other, Joiner<V, T, R> joiner, Codec<R> rows) {
     Objects.requireNonNull(rows, "codec");
-    app.claim(as, NameKind.TABLE_JOIN, "", List.of(name, other.name));
+    app.claim(as, NameKind.TABLE_JOIN, joiner.type().method(), List.of(name, other.name));
     return stored(
         app,
         as,
@@ -200,7 +200,7 @@ public record DescribedTable<K, V>(
             Objects.requireNonNull(foreignKey, "foreignKey"),
             joiner);
     Objects.requireNonNull(rows, "codec");
-    app.claim(as, NameKind.FOREIGN_KEY_JOIN, "", List.of(name, other.name));
+    app.claim(as, NameKind.FOREIGN_KEY_JOIN, joiner.type().method(), List.of(name, other.name));
     var requests =
         app.repartitioning(
             as + ".requests",
@@ -319,14 +319,14 @@ public record DescribedTable<K, V>(
   @Override
   public void to(Topic<K, ? super V> topic) {
     TypedTopic<K, ? super V> typed = TypedTopic.of(topic);
-    add(
-                "to " + typed.name(),
-                context ->
-                    record ->
-                        context.writeLast(
-                            record.encodeFor(
-                                typed, record.keyValue(), Datum.valueOf(record.value().after()))))
-            .writesTo =
-        typed.name();
+    Node node =
+        add(
+            "to " + typed.name(),
+            context ->
+                record -> {
+                  V row = Datum.valueOf(record.value().after());
+                  context.writeLast(record.encodeFor(typed, record.keyValue(), row));
+                });
+    node.writesTo = typed.name();
   }
 }

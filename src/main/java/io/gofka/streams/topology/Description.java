@@ -44,6 +44,7 @@ public final class Description implements Streams {
   private final Map<String, TypedTopic<?, ?>> globalTables = new LinkedHashMap<>();
   private final Map<String, Integer> partitions = new TreeMap<>();
   private final Set<String> topicsRead = new HashSet<>();
+  private final Set<String> inputNames = new HashSet<>();
   private HandlerPolicy policy = HandlerPolicy.FOREVER;
   private long idleAfterMs = DEFAULT_IDLE_AFTER_MS;
   private Topology finished;
@@ -203,6 +204,7 @@ public final class Description implements Streams {
     Node node = addPlain(source.name(), List.of());
     node.source = source;
     topicsRead.add(source.topicName());
+    inputNames.add(source.name());
     return node;
   }
 
@@ -210,14 +212,14 @@ public final class Description implements Streams {
    * Adds the two ends of a repartition topic, and returns the one that reads it.
    *
    * @param label of the end that writes
-   * @param rekey what that end does with each record before it is written
+   * @param writer that end
    */
   <K, V> Node through(
       Source<K, V> topic,
       String label,
       List<Node.Input> inputs,
-      Function<OperatorContext, Operator<?, ?>> rekey) {
-    add(label, inputs, rekey).writesTo = topic.topicName();
+      Function<OperatorContext, Operator<?, ?>> writer) {
+    add(label, inputs, writer).writesTo = topic.topicName();
     return read(topic);
   }
 
@@ -252,11 +254,27 @@ public final class Description implements Streams {
   private void claimUnchecked(Graph.Name wanted) {
     requireOpen();
     InternalTopics.of(name, wanted).forEach(TopicNames::check);
-    Graph.Name taken = names.putIfAbsent(wanted.name(), wanted);
+    Graph.Name taken = names.get(wanted.name());
     if (taken != null) {
       throw new IllegalArgumentException(
           "the name %s is taken by %s: give this one another"
               .formatted(wanted.name(), taken.describe()));
+    }
+    if (wanted.kind().isRepartitioning()) {
+      requireNoInput(wanted.name());
+    } else if (wanted.kind() == NameKind.FOREIGN_KEY_JOIN) {
+      requireNoInput(wanted.name() + ".requests");
+      requireNoInput(wanted.name() + ".answers");
+    }
+    names.put(wanted.name(), wanted);
+  }
+
+  /** Tasks are known by the names of their inputs. */
+  private void requireNoInput(String wanted) {
+    if (inputNames.contains(wanted)) {
+      throw new IllegalArgumentException(
+          wanted
+              + " would be the name of a repartitioning and of a topic that is read: give the repartitioning another");
     }
   }
 
@@ -274,6 +292,7 @@ public final class Description implements Streams {
           topic.name()
               + " is read already: use that stream or table again. The changes() of a table are a stream");
     }
+    requireNoInput(topic.name());
   }
 
   private synchronized void requireOpen() {

@@ -32,7 +32,8 @@ public record Graph(
   /**
    * State or a repartitioning.
    *
-   * @param windows or the kind and distance of a join of streams; empty for all others
+   * @param windows and all else that must stay as long as its state does: the kind and distance of
+   *     a join, and whose partitioner places its keys. May be empty.
    * @param follows the names of the tables of which it must have seen every change
    */
   public record Name(String name, NameKind kind, String windows, List<String> follows) {

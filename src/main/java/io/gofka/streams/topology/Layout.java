@@ -20,7 +20,6 @@ import java.util.stream.IntStream;
 public final class Layout {
   private final Topology topology;
   private final Map<String, Integer> existing;
-  private final Map<String, List<Source<?, ?>>> joinedWith = new HashMap<>();
 
   /** By the name of an input or a changelog. */
   private final Map<String, Partitioning<?>> partitionings = new HashMap<>();
@@ -35,31 +34,24 @@ public final class Layout {
   public Layout(Topology topology, Map<String, Integer> existing) {
     this.topology = topology;
     this.existing = Map.copyOf(existing);
-    Groups<Source<?, ?>> joined = new Groups<>(topology.sources());
+    for (Source<?, ?> source : topology.sources()) {
+      int partitions = count(topology.copartitioned(source), new HashSet<>());
+      partitionings.put(
+          source.topicName(), new Partitioning<>(partitions, topology.model(source).topic()));
+    }
     for (Node node : topology.nodes()) {
+      List<Source<?, ?>> sources = topology.sourcesBefore(node);
+      node.state().ifPresent(state -> place(state, sources.get(0)));
       if (node.needsKeysTogether()) {
-        List<Source<?, ?>> sources = topology.sourcesBefore(node);
-        sources.forEach(source -> joined.join(sources.get(0), source));
         sources.forEach(source -> reachingState.add(source.topicName()));
       }
     }
-    joined
-        .all()
-        .forEach(group -> group.forEach(source -> joinedWith.put(source.topicName(), group)));
-    for (List<Source<?, ?>> group : joined.all()) {
-      Source<?, ?> model =
-          group.stream().filter(source -> !source.isInternal()).findFirst().orElse(group.get(0));
-      var partitioning = new Partitioning<>(count(group, new HashSet<>()), model.topic());
-      group.forEach(source -> partitionings.put(source.topicName(), partitioning));
-    }
-    topology
-        .nodes()
-        .forEach(
-            node ->
-                node.state().ifPresent(state -> place(state, topology.sourcesBefore(node).get(0))));
   }
 
   /**
+   * The partitions of inputs that are copartitioned: those of one that exists or has been given a
+   * number; else those of their state; else the most of the inputs that they come from.
+   *
    * @param visited the groups that have asked; a join by a foreign key leads in a circle
    */
   private int count(List<Source<?, ?>> group, Set<String> visited) {
@@ -79,16 +71,16 @@ public final class Layout {
     if (!fixed.isEmpty()) {
       return fixedCount(fixed.get(0)).orElseThrow();
     }
+    for (Node node : topology.nodes()) {
+      Optional<Integer> stored = node.state().map(state -> existing.get(state.changelog()));
+      if (stored.isPresent() && group.contains(topology.sourcesBefore(node).get(0))) {
+        return stored.get();
+      }
+    }
     int largest = 0;
-    for (Node writer : topology.nodes()) {
-      if (topology
-          .repartitionReader(writer)
-          .flatMap(Node::source)
-          .filter(group::contains)
-          .isPresent()) {
-        for (Source<?, ?> source : topology.sourcesBefore(writer)) {
-          largest = Math.max(largest, count(joinedWith.get(source.topicName()), visited));
-        }
+    for (Source<?, ?> internal : group) {
+      for (Source<?, ?> source : topology.sourcesBefore(topology.writer(internal))) {
+        largest = Math.max(largest, count(topology.copartitioned(source), visited));
       }
     }
     return largest;
@@ -123,7 +115,7 @@ public final class Layout {
     int stored = existing.getOrDefault(state.changelog(), partitioning.partitions());
     if (stored != partitioning.partitions()) {
       throw new GofkaException.Refused(
-          "%s has %s partitions, but the state %s is stored in %s: the keys have moved. Compute everything again after: gofka streams reset %s. State behind a keyBy or repartition doesn't depend on the partitions of the input"
+          "%s has %s partitions, but the state %s is stored in %s: the keys have moved. Add .repartition(name) before the state, or compute everything again after: gofka streams reset %s"
               .formatted(
                   input.topicName(),
                   partitioning.partitions(),
@@ -163,6 +155,11 @@ public final class Layout {
         .mapToInt(source -> partitions(source.topicName()))
         .max()
         .orElseThrow();
+  }
+
+  /** So many tasks write to a repartition topic. */
+  public int senders(Source<?, ?> internal) {
+    return tasksWith(topology.writer(internal));
   }
 
   public List<TaskId> tasks() {

@@ -25,6 +25,8 @@ public final class Topology {
   private final List<Subtopology> subtopologies;
   private final Map<String, Node> readers = new HashMap<>();
   private final Map<Node, List<Source<?, ?>>> sourcesBefore = new HashMap<>();
+  private final Map<String, Node> writers = new HashMap<>();
+  private final Map<Source<?, ?>, List<Source<?, ?>>> copartitioned = new HashMap<>();
   private final Set<Node> needingTime = new HashSet<>();
 
   Topology(
@@ -42,7 +44,7 @@ public final class Topology {
     this.wantedPartitions = wantedPartitions;
     this.policy = policy;
     this.idleAfterMs = idleAfterMs;
-    Groups<Node> connected = new Groups<>(nodes);
+    DisjointSets<Node> connected = new DisjointSets<>(nodes);
     for (Node node : nodes) {
       Set<Source<?, ?>> before = new LinkedHashSet<>();
       node.source()
@@ -58,6 +60,22 @@ public final class Topology {
       sourcesBefore.put(node, List.copyOf(before));
     }
     this.subtopologies = connected.all().stream().map(Subtopology::new).toList();
+    nodes.forEach(node -> node.writesTo().ifPresent(topic -> writers.put(topic, node)));
+    findCopartitioned();
+    findNodesThatNeedTime();
+  }
+
+  private void findCopartitioned() {
+    DisjointSets<Source<?, ?>> groups = new DisjointSets<>(sources());
+    for (Node node : nodes) {
+      if (node.needsKeysTogether()) {
+        sourcesBefore(node).forEach(source -> groups.join(sourcesBefore(node).get(0), source));
+      }
+    }
+    groups.all().forEach(group -> group.forEach(source -> copartitioned.put(source, group)));
+  }
+
+  private void findNodesThatNeedTime() {
     for (int i = nodes.size() - 1; i >= 0; i--) {
       Node node = nodes.get(i);
       if (node.isTimed || repartitionReader(node).filter(needingTime::contains).isPresent()) {
@@ -114,6 +132,11 @@ public final class Topology {
     return topics;
   }
 
+  /** The node that reads an input. */
+  public Node reader(Source<?, ?> source) {
+    return readers.get(source.topicName());
+  }
+
   /** The node that reads the repartition topic which this one writes. */
   public Optional<Node> repartitionReader(Node writer) {
     return writer.writesTo().map(readers::get).filter(reader -> reader.source.isInternal());
@@ -141,6 +164,22 @@ public final class Topology {
     return sourcesBefore.get(node);
   }
 
+  /** An input, and those that must have each key in the same partition. */
+  List<Source<?, ?>> copartitioned(Source<?, ?> source) {
+    return copartitioned.get(source);
+  }
+
+  /** Of these, the one whose codec and partitioner count: a topic of the user, if there is one. */
+  Source<?, ?> model(Source<?, ?> source) {
+    List<Source<?, ?>> group = copartitioned(source);
+    return group.stream().filter(each -> !each.isInternal()).findFirst().orElse(group.get(0));
+  }
+
+  /** The node that writes a repartition topic. */
+  Node writer(Source<?, ?> internal) {
+    return writers.get(internal.topicName());
+  }
+
   List<Node> nodes() {
     return nodes;
   }
@@ -164,6 +203,28 @@ public final class Topology {
                 node.state().map(StateSpec::changelog).orElse("")));
       }
     }
-    return new Graph(name, vertices, names, globalTables.stream().map(TypedTopic::name).toList());
+    return new Graph(
+        name,
+        vertices,
+        names.stream().map(this::withPartitioner).toList(),
+        globalTables.stream().map(TypedTopic::name).toList());
+  }
+
+  /**
+   * A join with a topic that has a partitioner moves the keys of a repartition topic. State behind
+   * that notes the topic, so that no version adds or drops such a join unnoticed.
+   */
+  private Graph.Name withPartitioner(Graph.Name plain) {
+    return nodes.stream()
+        .filter(node -> node.state != null && node.state.name().equals(plain.name()))
+        .flatMap(node -> sourcesBefore(node).stream())
+        .filter(Source::isInternal)
+        .map(this::model)
+        .filter(model -> model.topic().partitioner().isPresent())
+        .map(model -> "partitioned like " + model.name())
+        .map(how -> plain.windows().isEmpty() ? how : plain.windows() + ", " + how)
+        .map(text -> new Graph.Name(plain.name(), plain.kind(), text, plain.follows()))
+        .findFirst()
+        .orElse(plain);
   }
 }

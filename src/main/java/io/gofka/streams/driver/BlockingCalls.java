@@ -12,7 +12,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Makes the calls of {@code mapAsync}, and waits for their answers on the thread of the test. */
-final class WaitedCalls {
+final class BlockingCalls {
   private static final long LIMIT_SECONDS = 10;
 
   private record Answer(Task task, TaskEffect.Call call, Object result, Throwable failure) {}

@@ -16,7 +16,7 @@ import java.util.Objects;
 import java.util.function.Supplier;
 
 /** A {@link StateMap}. The rest of an entry's key is the name of the map, and the key in it. */
-final class MapOfKey<K, V> implements StateMap<K, V> {
+final class StoredMap<K, V> implements StateMap<K, V> {
   private final Supplier<TimedState> state;
   private final byte[] owner;
   private final byte[] name;
@@ -26,7 +26,7 @@ final class MapOfKey<K, V> implements StateMap<K, V> {
   /**
    * @param state throws when the map may not be used any more
    */
-  MapOfKey(
+  StoredMap(
       Supplier<TimedState> state,
       byte[] owner,
       String name,
@@ -35,7 +35,7 @@ final class MapOfKey<K, V> implements StateMap<K, V> {
     this.state = state;
     this.owner = owner;
     this.name =
-        new Frames.Writer()
+        new Fields.Writer()
             .bytes(Objects.requireNonNull(name, "name").getBytes(StandardCharsets.UTF_8))
             .done();
     this.keyCodec = Objects.requireNonNull(keyCodec, "key");
@@ -45,7 +45,7 @@ final class MapOfKey<K, V> implements StateMap<K, V> {
   private TimedKey stored(K key) {
     byte[] bytes = Datum.encode(Objects.requireNonNull(key, "key"), keyCodec);
     return TimedKey.of(
-        EntryKind.MAP_ENTRY, owner, new Frames.Writer().rest(name).rest(bytes).done());
+        EntryKind.MAP_ENTRY, owner, new Fields.Writer().rest(name).rest(bytes).done());
   }
 
   @Override

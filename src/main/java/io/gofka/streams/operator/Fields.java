@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Several fields in one value. Numbers are big-endian; bytes have their length in front. */
-final class Frames {
-  private Frames() {}
+final class Fields {
+  private Fields() {}
 
   static final class Writer {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream(64);

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 /**
  * What the parts of one task share: its state, its open batch, its counts, and the current step.
  */
-final class Workplace {
+final class TaskContext {
   private static final long WARN_EVERY_MS = 60_000;
 
   final TaskId id;
@@ -36,7 +36,7 @@ final class Workplace {
 
   Stage stage;
 
-  Workplace(TaskId id, TaskSetup setup, Now now) {
+  TaskContext(TaskId id, TaskSetup setup, Now now) {
     this.id = id;
     this.setup = setup;
     this.now = now;

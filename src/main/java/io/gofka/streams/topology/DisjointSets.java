@@ -5,11 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Joins things into groups, two at a time. */
-final class Groups<T> {
+/** Union-find: each member begins in a group of its own, and groups are joined two at a time. */
+final class DisjointSets<T> {
   private final Map<T, List<T>> groupOf = new LinkedHashMap<>();
 
-  Groups(List<T> members) {
+  DisjointSets(List<T> members) {
     members.forEach(member -> groupOf.put(member, new ArrayList<>(List.of(member))));
   }
 

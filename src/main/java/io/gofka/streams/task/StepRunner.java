@@ -1,0 +1,171 @@
+package io.gofka.streams.task;
+
+import io.gofka.client.Codec;
+import io.gofka.client.GofkaException;
+import io.gofka.client.Topic;
+import io.gofka.client.consume.DeadLetter;
+import io.gofka.client.consume.order.NextStep;
+import io.gofka.client.value.RecordToSend;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.gofka.client.value.StoredRecord;
+import io.gofka.streams.state.StoreException;
+import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.topology.TaskId;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Runs the steps of a task, undoes those that fail, and follows the failure policy. */
+final class StepRunner {
+  private static final long NEVER = Long.MAX_VALUE;
+
+  /**
+   * A step that has been undone, and waits for its next try.
+   *
+   * @param topic if it waits for that to be known, and not for a time
+   */
+  private record Retry(
+      Object identity, Tries tries, long atMs, Optional<String> topic, String problem) {}
+
+  private final TaskContext task;
+
+  /** By the stage where the step begins. Steps that begin elsewhere may still run. */
+  private final Map<Stage, Retry> retries = new LinkedHashMap<>();
+
+  private boolean isStopped;
+
+  StepRunner(TaskContext task) {
+    this.task = task;
+  }
+
+  /** Whether the step is done or given up. If not, the task has to wait. */
+  boolean attempt(Step step) {
+    Retry retry = retries.get(step.stage());
+    boolean isRetry = retry != null && retry.identity().equals(step.identity());
+    if (isStopped || (isRetry && isWaiting(step.stage()))) {
+      return false;
+    }
+    retries.remove(step.stage());
+    task.step = step;
+    task.stage = step.stage();
+    if (step.failedCall().isPresent()) {
+      return giveUp(step, step.failedCall().get());
+    }
+    try {
+      step.run();
+    } catch (StoreException | UnknownFormatException | OutOfMemoryError fatal) {
+      throw fatal;
+    } catch (Throwable failure) { // Also failed assertions, and checked ones of other languages.
+      task.journal.undoStep();
+      return onFailure(step, failure, isRetry ? retry.tries() : new Tries());
+    }
+    return finish(step);
+  }
+
+  /** Whether a step that begins at this stage has failed, and may not be tried again yet. */
+  boolean isWaiting(Stage stage) {
+    Retry retry = retries.get(stage);
+    return retry != null
+        && (retry.topic().isPresent()
+            ? task.setup.topics().apply(retry.topic().get()).isEmpty()
+            : task.now().nowMs() < retry.atMs());
+  }
+
+  private boolean finish(Step step) {
+    task.journal.keepStep();
+    step.finish();
+    return true;
+  }
+
+  private boolean onFailure(Step step, Throwable cause, Tries tries) {
+    if (cause instanceof Output.UnknownTopicException unknown) {
+      String topic = unknown.getMessage();
+      String problem = "send waits for the topic " + topic + ", which doesn't exist";
+      retries.put(
+          step.stage(), new Retry(step.identity(), tries, NEVER, Optional.of(topic), problem));
+      task.effects.add(new TaskEffect.TopicNeeded(topic));
+      return false;
+    }
+    NextStep next = tries.onFailure(task.setup, cause);
+    if (next != NextStep.TRY_AGAIN) {
+      return giveUp(step, new Step.Failure(cause, next));
+    }
+    String problem = problem(task.stage, step.origin(), cause);
+    long atMs = task.now().nowMs() + tries.pauseMs(task.setup);
+    retries.put(step.stage(), new Retry(step.identity(), tries, atMs, Optional.empty(), problem));
+    task.warn(TaskEffect.Subject.TRIED_AGAIN, cause, () -> triedAgain(task.id, problem));
+    return false;
+  }
+
+  private boolean giveUp(Step step, Step.Failure failure) {
+    Throwable cause = failure.cause();
+    String problem = problem(task.stage, step.origin(), cause);
+    if (failure.next() == NextStep.STOP) {
+      return stop(problem, cause);
+    }
+    var letter = new DeadLetter(step.origin(), cause);
+    Optional<String> topic =
+        task.setup.policy().deadLetterTopic().filter(name -> !letter.hasBeenIn(name));
+    if (topic.isPresent() && !send(letter, topic.get())) {
+      return stop(problem + ". No dead letter is small enough for " + topic.get(), cause);
+    }
+    String how = topic.map(name -> "sent to " + name).orElse("skipped");
+    task.warn(
+        TaskEffect.Subject.GIVEN_UP,
+        cause,
+        () ->
+            "Task %s: %s. It is %s; the status counts further ones"
+                .formatted(task.id, problem, how));
+    task.skipped++;
+    step.giveUp();
+    return finish(step);
+  }
+
+  private boolean stop(String problem, Throwable cause) {
+    isStopped = true;
+    task.effects.add(
+        new TaskEffect.Stopped("Task %s stops: %s".formatted(task.id, problem), cause));
+    return false;
+  }
+
+  /** Leaves out the value, and then key and headers, until it fits. Returns whether it did. */
+  private boolean send(DeadLetter letter, String topic) {
+    Topic<byte[], byte[]> bytes = Topic.of(topic, Codec.bytes(), Codec.bytes());
+    for (int timesTooLarge = 0; timesTooLarge <= 2; timesTooLarge++) {
+      EncodedRecord record =
+          RecordToSend.of(letter.to(bytes, timesTooLarge)).encode(task.now().timestampMs());
+      if (task.output.fits(record)) {
+        task.output.write(record);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  long wakeAtMs() {
+    return retries.values().stream().mapToLong(Retry::atMs).min().orElse(NEVER);
+  }
+
+  Optional<String> problem() {
+    return retries.values().stream().map(Retry::problem).findFirst();
+  }
+
+  static String problem(Stage where, StoredRecord origin, Throwable cause) {
+    String what = where.node.source().isPresent() ? "reading" : where.node.label();
+    return "%s fails at %s: %s"
+        .formatted(
+            what, place(origin), cause instanceof GofkaException ? cause.getMessage() : cause);
+  }
+
+  static String place(StoredRecord origin) {
+    return origin.offset() < 0
+        ? "what is due at " + Instant.ofEpochMilli(origin.timestampMs())
+        : "offset %s of %s-%s".formatted(origin.offset(), origin.topic(), origin.partition());
+  }
+
+  static String triedAgain(TaskId task, String problem) {
+    return "Task %s: %s. It is tried again, and the task waits; app.onFailure(…) can give it up"
+        .formatted(task, problem);
+  }
+}

@@ -1,0 +1,208 @@
+package io.gofka.streams.topology;
+
+import static java.time.Duration.ZERO;
+import static java.time.Duration.ofDays;
+import static java.time.Duration.ofHours;
+import static java.time.Duration.ofMinutes;
+import static java.time.Duration.ofSeconds;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Codec;
+import io.gofka.client.GofkaException;
+import io.gofka.client.Topic;
+import io.gofka.streams.Aggregate;
+import io.gofka.streams.Change;
+import io.gofka.streams.StreamRecord;
+import io.gofka.streams.Streams;
+import io.gofka.streams.Table;
+import io.gofka.streams.TestDriver;
+import io.gofka.streams.Window;
+import io.gofka.streams.Windows;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** The guide's table of changes. */
+class UpgradesTest {
+  private static final Codec<String> TEXT = Codec.string();
+  private static final Topic<String, String> A = Topic.ofStrings("a");
+  private static final Topic<String, String> B = Topic.ofStrings("b");
+  private static final Topic<String, String> C = Topic.ofStrings("c");
+  private static final Topic<String, String> OUT = Topic.ofStrings("out");
+  private static final Instant NOW = Instant.ofEpochSecond(1_000);
+
+  private static Streams version(Consumer<Streams> definition) {
+    Streams app = Streams.named("app");
+    definition.accept(app);
+    return app;
+  }
+
+  private static void assertRefused(Streams before, Streams after, String text) {
+    var driver = TestDriver.start(before, NOW);
+    var refused = assertThrows(GofkaException.Refused.class, () -> driver.restart(after));
+    assertTrue(refused.getMessage().contains(text), refused.getMessage());
+    assertTrue(refused.getMessage().endsWith("gofka streams reset app"), refused.getMessage());
+    driver.restart(before);
+  }
+
+  private static List<String> values(TestDriver driver) {
+    return driver.take(OUT).stream().map(StreamRecord::value).toList();
+  }
+
+  private static Streams windows(Duration grace, Windows windows) {
+    return version(
+        app -> {
+          var table =
+              app.stream(A).grace(grace).aggregate("x", windows, Aggregate.reduce(String::concat));
+          table.results().map(Window::value).to(OUT);
+          table.late().map(value -> "late " + value).to(OUT);
+        });
+  }
+
+  @Test
+  void stateStaysWhenFunctionsChangeAndThatOfANewNameBeginsEmpty() {
+    var driver =
+        TestDriver.start(
+            version(app -> app.stream(A).aggregate("x", Aggregate.reduce(String::concat))), NOW);
+    driver.send(A.record("k", "1"));
+
+    driver.restart(
+        version(
+            app -> {
+              var stream = app.stream(A).map(value -> "+" + value).withCodec(TEXT);
+              stream
+                  .aggregate("new", Aggregate.reduce(String::concat))
+                  .changes()
+                  .map(Change::after)
+                  .to(OUT);
+              stream.aggregate("x", Aggregate.reduce(String::concat)).to(OUT);
+            }));
+    driver.send(A.record("k", "2"));
+
+    assertEquals(List.of("+2", "1+2"), values(driver));
+  }
+
+  @Test
+  void longerGraceOpensNoWindowAgain() {
+    Windows seconds = Windows.tumbling(ofSeconds(1));
+    var driver = TestDriver.start(windows(ZERO, seconds), NOW);
+    driver.send(A.record("k", "1").timestamp(Instant.ofEpochMilli(500)));
+    driver.send(A.record("k", "2").timestamp(Instant.ofEpochMilli(1_000)));
+
+    driver.restart(windows(ofMinutes(1), seconds.keep(ofDays(1))));
+    driver.send(A.record("k", "3").timestamp(Instant.ofEpochMilli(999)));
+    driver.send(A.record("k", "4").timestamp(Instant.ofEpochMilli(1_999)));
+    driver.advance(ofMinutes(1));
+
+    assertEquals(List.of("1", "late 3", "24"), values(driver));
+  }
+
+  @Test
+  void otherWindowsOrAnotherKindOfStateUnderAnOldNameAreRefused() {
+    Streams hourly = windows(ZERO, Windows.tumbling(ofHours(1)));
+    TestDriver.start(hourly, NOW)
+        .restart(windows(ZERO, Windows.hopping(ofMinutes(60), ofMinutes(60))));
+
+    assertRefused(
+        hourly,
+        windows(ZERO, Windows.session(ofHours(1))),
+        "x was windows (tumbling 1h), and is windows (session 1h) now. Give it another name");
+    assertRefused(
+        hourly,
+        version(app -> app.stream(A).aggregate("x", Aggregate.count())),
+        "is an aggregate now");
+  }
+
+  @Test
+  void nameThatWasGoneForAVersionIsStillKnown() {
+    var driver = TestDriver.start(windows(ZERO, Windows.tumbling(ofHours(1))), NOW);
+    driver.restart(version(app -> app.stream(A).to(OUT)));
+
+    assertThrows(
+        GofkaException.Refused.class,
+        () -> driver.restart(windows(ZERO, Windows.tumbling(ofHours(2)))));
+  }
+
+  @Test
+  void whatMustHaveSeenAllRowsIsRefusedOnAnOldTable() {
+    List<BiConsumer<Table<String, String>, Table<String, String>>> followers =
+        List.of(
+            (old, other) -> other.join("x", old, String::concat, TEXT),
+            (old, other) -> other.join("x", old, row -> row, String::concat, TEXT),
+            (old, other) ->
+                old.filter(row -> true).aggregateBy("x", row -> row, TEXT, Aggregate.count()),
+            (old, other) -> old.repartition("x"));
+    for (var follower : followers) {
+      assertRefused(
+          version(app -> app.table(A)),
+          version(app -> follower.accept(app.table(A), app.table(B))),
+          "x is new on the table a, and would miss the rows that are there");
+      TestDriver.start(version(app -> app.table(C)), NOW)
+          .restart(version(app -> follower.accept(app.table(A), app.table(B))));
+    }
+  }
+
+  /** It would keep what the rows of the old table have added. */
+  @Test
+  void oldNameOnAnotherTableIsRefused() {
+    assertRefused(
+        version(app -> app.table(A).aggregateBy("x", row -> row, TEXT, Aggregate.count())),
+        version(app -> app.table(B).aggregateBy("x", row -> row, TEXT, Aggregate.count())),
+        "x was made from a, and is made from b now");
+    assertRefused(
+        version(app -> app.table(A).join("x", app.table(B), String::concat, TEXT)),
+        version(app -> app.table(B).join("x", app.table(A), String::concat, TEXT)),
+        "x was made from a and b, and is made from b and a now");
+  }
+
+  @Test
+  void whatFollowsATableCannotComeBackAfterAVersionThatHasChangedTheTable() {
+    Streams with =
+        version(app -> app.table(A).aggregateBy("x", row -> row, TEXT, Aggregate.count()));
+    var driver = TestDriver.start(with, NOW);
+    driver.restart(version(app -> app.table(B)));
+    driver.restart(with);
+    driver.restart(version(app -> app.table(A)));
+
+    var refused = assertThrows(GofkaException.Refused.class, () -> driver.restart(with));
+
+    assertTrue(refused.getMessage().contains("x was gone for a version"), refused.getMessage());
+  }
+
+  @Test
+  void joinThatMovesTheKeysOfStateByAPartitionerIsRefused() {
+    Topic<String, String> byLength = B.partitionedBy((key, count) -> key.length() % count);
+    Function<Topic<String, String>, Streams> joining =
+        rows ->
+            version(
+                app -> {
+                  var moved = app.stream(A).repartition("moved");
+                  moved.aggregate("x", Aggregate.count());
+                  moved.join(app.table(rows), String::concat);
+                });
+
+    assertRefused(
+        joining.apply(C), joining.apply(byLength), "and is an aggregate (partitioned like b) now");
+    TestDriver.start(version(app -> app.table(B)), NOW)
+        .restart(version(app -> app.table(byLength)));
+  }
+
+  /** It would lack the rows without a partner, or keep them. */
+  @Test
+  void anotherKindOfJoinUnderAnOldNameIsRefused() {
+    assertRefused(
+        version(app -> app.table(A).join("x", app.table(B), String::concat, TEXT)),
+        version(app -> app.table(A).leftJoin("x", app.table(B), String::concat, TEXT)),
+        "x was a join of tables (join), and is a join of tables (leftJoin) now");
+    assertRefused(
+        version(app -> app.table(A).leftJoin("x", app.table(B), row -> row, String::concat, TEXT)),
+        version(app -> app.table(A).join("x", app.table(B), row -> row, String::concat, TEXT)),
+        "Give it another name");
+  }
+}

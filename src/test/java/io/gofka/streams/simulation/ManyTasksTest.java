@@ -14,6 +14,7 @@ import io.gofka.simulation.World;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.Streams;
 import io.gofka.streams.topology.Description;
+import io.gofka.support.InLongRuns;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** An application that counts, with 500 tasks before a {@code keyBy} and 500 behind it. */
+@InLongRuns
 @ExtendWith(QuietLogs.class)
 class ManyTasksTest {
   private static final int PARTITIONS = 500;

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 class StreamsCrashTest {
   /** A build takes one effect of so many. Odd, so that it has both kinds of members. */
-  private static final int STRIDE = Amount.of("gofka.sim.stride", 41, 1);
+  private static final int STRIDE = Amount.of("gofka.sim.stride", 61, 1);
 
   /** Half the seed is the number of the effect; with an odd one, the members are static. */
   @Test

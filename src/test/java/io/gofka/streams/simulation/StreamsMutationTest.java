@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.simulation.Mutant;
 import io.gofka.simulation.MutationProof;
 import io.gofka.simulation.QuietLogs;
+import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -40,8 +41,8 @@ class StreamsMutationTest {
           new Mutant(
               "a restore ends at the last stable offset",
               "streams/instance/Restore.java",
-              ".highWatermark()",
-              ".lastStableOffset()"),
+              "getKey()).highWatermark()",
+              "getKey()).lastStableOffset()"),
           new Mutant(
               "a mark comes before its records",
               "streams/task/SealedBatch.java",
@@ -53,10 +54,34 @@ class StreamsMutationTest {
               "Collections.min(",
               "Collections.max("));
 
+  /** These need faults that few seeds have. */
+  private static final List<Mutant> RARE =
+      List.of(
+          new Mutant(
+              "state is used although tombstones that it lacks have expired",
+              "streams/instance/Checkpoints.java",
+              "> TOMBSTONES_KEPT_MS / 2",
+              "> TOMBSTONES_KEPT_MS * 2"),
+          new Mutant(
+              "a task is opened while its own transaction may still be committed",
+              "streams/instance/Opening.java",
+              "parts.committer().settled(id)",
+              "io.vertx.core.Future.succeededFuture()"));
+
   @Test
   void deliberateBugsAreFound() {
+    hunt(MUTANTS);
+  }
+
+  @Test
+  @InLongRuns
+  void bugsOfRareFaultsAreFound() {
+    hunt(RARE);
+  }
+
+  private static void hunt(List<Mutant> mutants) {
     List<MutationProof.Outcome> outcomes =
-        MUTANTS.parallelStream()
+        mutants.parallelStream()
             .map(
                 mutant ->
                     MutationProof.hunt(

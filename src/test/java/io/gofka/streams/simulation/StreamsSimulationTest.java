@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietLogs.class)
 class StreamsSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.sim.seeds", 10, 1_000);
+  private static final int SEEDS = Amount.of("gofka.sim.seeds", 6, 1_000);
 
   @Test
   void outputIsExactWhateverFails() {

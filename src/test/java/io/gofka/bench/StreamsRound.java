@@ -32,7 +32,7 @@ final class StreamsRound {
   private static final int PERCENT =
       Integer.parseInt(System.getenv().getOrDefault("BENCH_PERCENT", "100"));
   private static final String HEAP = "1g";
-  private static final int STATE_KEYS = 1_000_000;
+  private static final int STATE_MB = 10 * PERCENT;
   private static final int LATENCY_RECORDS = 30_000;
   private static final long INTERVAL_NANOS = 1_000_000;
 
@@ -62,7 +62,8 @@ final class StreamsRound {
           new Pass(Workload.CALLS, "A call of 10 ms", 100_000, 50, 0));
 
   private static final Measure RESTART =
-      Measure.atMost("Restart after kill -9 with 1 GB of state, first output", "s", 0.2);
+      Measure.atMost(
+          "Restart after kill -9 with " + STATE_MB + " MB of state, first output", "s", 0.2);
   private static final Measure RESTORE =
       Measure.atMost("Start without that state, output of all tasks", "s", 1);
   private static final Measure LATENCY =
@@ -162,7 +163,7 @@ final class StreamsRound {
 
   /** Both times count from the start of the process. */
   private void restart() throws Exception {
-    Results.Sum expected = testbed.fill(Workload.LAST_VALUE, STATE_KEYS, name + "-in");
+    Results.Sum expected = testbed.fill(Workload.LAST_VALUE, STATE_MB * 1_000, name + "-in");
     testbed.createTopics(name);
     try (var output = testbed.read(name)) {
       try (ForkedProcess process = startWithState()) {

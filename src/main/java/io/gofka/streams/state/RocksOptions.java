@@ -47,6 +47,8 @@ final class RocksOptions implements AutoCloseable {
             .setMemtablePrefixBloomSizeRatio(0.03)
             .setLevel0SlowdownWritesTrigger(MAX_FILES_IN_LEVEL_0)
             .setLevel0StopWritesTrigger(MAX_FILES_IN_LEVEL_0)
+            // A write takes milliseconds, which is too long for another thread to spin.
+            .setEnableWriteThreadAdaptiveYield(false)
             .setCompressionType(CompressionType.LZ4_COMPRESSION)
             .setMaxOpenFiles(MAX_OPEN_FILES)
             .setAllowFAllocate(false)

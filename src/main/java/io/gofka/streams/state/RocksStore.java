@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,10 +59,10 @@ final class RocksStore implements Store {
   /** Shared by all calls, and exclusive for closing: a call after that would crash the JVM. */
   private final StampedLock use = new StampedLock();
 
-  /** Two threads, so that freeing the space of a large state doesn't delay the flushes. */
+  /** Flushes, and frees the space of dropped states. */
   private final ScheduledThreadPoolExecutor background =
       new ScheduledThreadPoolExecutor(
-          2,
+          1,
           work -> {
             var thread = new Thread(work, "gofka-streams-store");
             thread.setDaemon(true);
@@ -342,7 +343,10 @@ final class RocksStore implements Store {
     }
 
     void add(StateWrite write, WriteBatch batch) throws RocksDBException {
-      for (StateEntry entry : write.entries()) {
+      // The write buffer takes sorted keys much faster. Equal keys keep their order.
+      List<StateEntry> entries = new ArrayList<>(write.entries());
+      entries.sort(Comparator.comparing(StateEntry::key));
+      for (StateEntry entry : entries) {
         if (entry.value() == null) {
           batch.delete(local(number, entry.key()));
         } else {

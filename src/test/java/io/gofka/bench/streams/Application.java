@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a workload in a process of its own: {@code gofka|kafka WORKLOAD heap|rocksdb BOOTSTRAP
@@ -45,6 +46,11 @@ public final class Application {
       running.close();
     }
     System.exit(0);
+  }
+
+  static void fail(Throwable cause) {
+    LoggerFactory.getLogger(Application.class).error("The instance has stopped.", cause);
+    Runtime.getRuntime().halt(1);
   }
 
   void onRecord() {

@@ -54,12 +54,7 @@ final class GofkaApplication {
         .start()
         .closed()
         .subscribe()
-        .with(
-            closed -> {},
-            failure -> {
-              System.err.println(failure);
-              Runtime.getRuntime().halt(1);
-            });
+        .with(closed -> {}, Application::fail);
     return kafka;
   }
 

@@ -12,9 +12,11 @@ import org.apache.kafka.common.serialization.Serdes;
 import org.apache.kafka.streams.KafkaStreams;
 import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.StreamsBuilder;
+import org.apache.kafka.streams.errors.StreamsUncaughtExceptionHandler.StreamThreadExceptionResponse;
 import org.apache.kafka.streams.kstream.JoinWindows;
 import org.apache.kafka.streams.kstream.KStream;
 import org.apache.kafka.streams.kstream.KTable;
+import org.apache.kafka.streams.kstream.Materialized;
 import org.apache.kafka.streams.kstream.Produced;
 import org.apache.kafka.streams.kstream.SessionWindows;
 import org.apache.kafka.streams.kstream.Suppressed;
@@ -56,6 +58,11 @@ public final class KafkaApplication {
           "dsl.store.suppliers.class", BuiltInDslStoreSuppliers.InMemoryDslStoreSuppliers.class);
     }
     var streams = new KafkaStreams(new KafkaApplication(run).describe().build(), settings);
+    streams.setUncaughtExceptionHandler(
+        failure -> {
+          Application.fail(failure);
+          return StreamThreadExceptionResponse.SHUTDOWN_CLIENT;
+        });
     streams.start();
     return streams;
   }
@@ -77,13 +84,13 @@ public final class KafkaApplication {
               input()
                   .groupByKey()
                   .windowedBy(TimeWindows.ofSizeAndGrace(WINDOW, GRACE).advanceBy(HOP))
-                  .count());
+                  .count(Materialized.with(Serdes.Long(), Serdes.Long())));
       case SESSIONS ->
           results(
               input()
                   .groupByKey()
                   .windowedBy(SessionWindows.ofInactivityGapAndGrace(WINDOW, GRACE))
-                  .count());
+                  .count(Materialized.with(Serdes.Long(), Serdes.Long())));
       case JOIN ->
           input()
               .join(

@@ -15,6 +15,12 @@ import org.rocksdb.WriteOptions;
 
 /** How RocksDB is set up. These objects are native, and are closed after the database. */
 final class RocksOptions implements AutoCloseable {
+  /**
+   * With glibc, the process needs about 1.7 times the limit of the cache: what one thread has freed
+   * stays in its arena, and batches and compactions aren't charged.
+   */
+  private static final double USABLE_SHARE = 0.6;
+
   private static final int WRITE_BUFFERS = 3;
   private static final long MAX_WRITE_BUFFER_BYTES = 64L << 20;
   private static final int BLOOM_BITS_PER_KEY = 10;
@@ -31,12 +37,13 @@ final class RocksOptions implements AutoCloseable {
   private final List<AbstractNativeReference> all;
 
   RocksOptions(long memoryBytes, boolean isNew) {
+    long limitBytes = (long) (memoryBytes * USABLE_SHARE);
     // Up to half of it is kept for indexes and filters; what they don't need is for data.
-    Cache cache = new LRUCache(memoryBytes, -1, false, 0.5);
+    Cache cache = new LRUCache(limitBytes, -1, false, 0.5);
     // It must not stall writes: after a failed flush it would do so for ever.
-    var writeBuffers = new WriteBufferManager(memoryBytes / 2, cache, false);
+    var writeBuffers = new WriteBufferManager(limitBytes / 2, cache, false);
     var filter = new BloomFilter(BLOOM_BITS_PER_KEY);
-    long writeBufferBytes = Math.min(memoryBytes / 8, MAX_WRITE_BUFFER_BYTES);
+    long writeBufferBytes = Math.min(limitBytes / 2 / WRITE_BUFFERS, MAX_WRITE_BUFFER_BYTES);
     database =
         new Options()
             .setCreateIfMissing(isNew)

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /** Brings the state of one task up to date, and keeps it so until its scope ends. */
 final class Restore {
@@ -84,8 +83,12 @@ final class Restore {
 
   private void follow(TopicPartition changelog, Checkpoint from) {
     long end = logs.get(changelog).highWatermark();
-    LOG.atLevel(end - from.offset() >= NOTABLE_OFFSETS ? Level.INFO : Level.DEBUG)
-        .log("Restoring {} from offset {} to {}", changelog, from.offset(), end);
+    String line = "Restoring {} from offset {} to {}";
+    if (end - from.offset() >= NOTABLE_OFFSETS) {
+      LOG.info(line, changelog, from.offset(), end);
+    } else {
+      LOG.debug(line, changelog, from.offset(), end);
+    }
     StateFormat format = changelogs.get(changelog).format();
     Follower.Target target =
         new Follower.Target() {

@@ -1,13 +1,24 @@
 package io.gofka.streams.simulation;
 
+import static io.gofka.simulation.World.MILLIS;
+import static io.gofka.simulation.World.SECONDS;
+import static io.gofka.streams.Aggregate.count;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.gofka.client.Codec;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
+import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.simulation.QuietLogs;
+import io.gofka.simulation.World;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
@@ -35,17 +46,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import static io.gofka.simulation.World.MILLIS;
-import static io.gofka.simulation.World.SECONDS;
-import static io.gofka.streams.Aggregate.count;
-import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import io.gofka.client.value.RecordToSend;
-import io.gofka.simulation.QuietLogs;
-import io.gofka.simulation.World;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** What an instance does in one situation each, on a cluster without faults. */
@@ -241,7 +241,10 @@ class InstanceRulesTest {
             3,
             value -> {
               open.incrementAndGet();
-              return Uni.createFrom().<String>nothing().onCancellation().invoke(open::decrementAndGet);
+              return Uni.createFrom()
+                  .<String>nothing()
+                  .onCancellation()
+                  .invoke(open::decrementAndGet);
             })
         .to(OUT);
     cluster.addPartition(IN.name());

@@ -241,7 +241,7 @@ class BatchTest {
     task.runWithCalls(Task.Mode.ALL);
     task.commit(task.seal());
 
-    task.fetch("in", "0=v@2", "0=v@100", "0=v@101", "0=null@103");
+    task.fetch("in", "0=v@2", "0=v@100", "0=v@101", "0=v@103");
     task.fetch("other", "0=null@102");
     List<String> results = new ArrayList<>();
     for (int batches = 0; results.size() < windows && batches < windows; batches++) {

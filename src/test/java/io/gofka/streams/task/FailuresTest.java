@@ -358,6 +358,18 @@ class FailuresTest {
   }
 
   @Test
+  void failedStepLeavesTheLastValueThatTheBatchHadForItsKey() {
+    app.onFailure(FailurePolicy.skip().retries(0));
+    KeyedStream<String, String> in = app.stream(IN);
+    in.aggregate("x", Aggregate.last()).to(OUT);
+    in.map(this::failIfBad);
+    var task = new OwnedTask(app);
+    task.fetch("in", "k=good@1", "k=bad@2");
+
+    assertEquals(list("k=good@1"), task.output());
+  }
+
+  @Test
   void failedStepGivesItsBytesBack() {
     KeyedStream<String, String> in = app.stream(IN);
     in.aggregate("x", Aggregate.last()).to(OUT);

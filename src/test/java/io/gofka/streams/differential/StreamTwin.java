@@ -85,7 +85,7 @@ record StreamTwin(
           .windowedBy(
               TimeWindows.ofSizeAndGrace(ofMillis(sizeMs), ofMillis(theirGraceMs))
                   .advanceBy(ofMillis(everyMs)))
-          .reduce(add::apply);
+          .aggregate(() -> "", (key, value, all) -> add.apply(all, value));
     }
 
     StreamTwin hoppingResults(int sizeMs, int everyMs) {

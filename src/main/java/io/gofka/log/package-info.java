@@ -36,7 +36,8 @@
  * <table>
  *   <caption>Files of a partition</caption>
  *   <tr><td>{@code <base offset, 20 digits>.log}</td>
- *       <td>a segment: record batches (magic 2) exactly as Kafka writes them</td></tr>
+ *       <td>a segment: record batches (magic 2) exactly as Kafka writes them, see {@link
+ *           io.gofka.protocol.record.RecordBatch}</td></tr>
  *   <tr><td>{@code <base offset>.gidx}</td>
  *       <td>its index and its aborted transactions, see {@code IndexFile}; written when the segment is complete, at a clean stop,
  *           and when the recovery point advances within the active segment</td></tr>

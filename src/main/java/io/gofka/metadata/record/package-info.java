@@ -11,11 +11,11 @@
  *
  * <ol>
  *   <li>Write its schema, with {@code "type": "metadata"} and an {@code apiKey} that no other
- *       record has.
+ *       record has. The build generates its class in {@code io.gofka.protocol.message}.
  *   <li>Apply it in {@link ImageUpdate}. If it adds state to {@code ClusterImage}, write that in
  *       {@link MetadataSnapshot}.
- *   <li>In the tests, add an example to {@code RecordBytesTest}, and new state to {@code
- *       RandomImages}.
+ *   <li>In the tests, add an example to {@code RecordBytesTest} and its bytes to {@code
+ *       released-bytes.properties}, and new state to {@code RandomImages}.
  * </ol>
  *
  * <p>Earlier releases can't read a log with a new kind of record. If they may still be running,

@@ -20,7 +20,10 @@
  * TopicConfigs}, {@link GroupConfigs} and {@code NodeKeys}; {@link KeyBuilder} has the types and
  * options. Checks, DescribeConfigs and environment variables follow from the declaration, and
  * {@code SettingsPageTest} with {@code -Dgofka.rewrite=true} writes it to {@code docs/settings.md}.
- * A setting that is accepted but has no effect is a row of the resource {@code without-effect.txt}
- * instead. {@code SettingsInUseTest} fails for a constant that nothing reads.
+ * {@code SettingsInUseTest} fails for a constant that nothing reads.
+ *
+ * <p>Each broker setting of Kafka is defined already. One that has no effect is a row of the
+ * resource {@code without-effect.txt}; remove the row when you declare it. A setting that Kafka
+ * doesn't have must be listed in {@code KafkaKeys.ONLY_OURS} in the tests.
  */
 package io.gofka.platform.config;

@@ -53,6 +53,11 @@ import org.junit.jupiter.api.Timeout;
 class StreamsFaultsIT {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
+  /** With fewer than 7, not every instance is killed, and the test fails. */
+  private static final int ROUNDS = Integer.getInteger("gofka.streams.rounds", 25);
+
+  private static final int STANDBYS = Integer.getInteger("gofka.streams.standbys", 0);
+
   private final List<NumbersInstance> instances = new ArrayList<>();
   private final Random random = new Random(Long.getLong("gofka.sim.seed", 1));
   private NumbersLoad load;
@@ -177,11 +182,11 @@ class StreamsFaultsIT {
                         "User:" + NAME, "*", operation, AclPermissionType.ALLOW)));
   }
 
-  /** 25 rounds of 40,000 records, each with a fault while they are processed. */
+  /** Rounds of 40,000 records, each with a fault while they are processed. */
   void runAllFaults(String bootstrap, Runnable killBroker, Runnable startBroker) throws Exception {
     load = new NumbersLoad(bootstrap, 3);
-    start(bootstrap, 3, Integer.getInteger("gofka.streams.standbys", 0), List.of());
-    for (int round = 1; round <= 25; round++) {
+    start(bootstrap, 3, STANDBYS, List.of());
+    for (int round = 1; round <= ROUNDS; round++) {
       sendUntilBusy(40_000);
       NumbersInstance victim = instances.get((round + round / 3) % 3);
       System.out.println("Round " + round + ": " + load);

@@ -98,12 +98,17 @@ final class KafkaMember implements Member, OwnAssignor {
   @Override
   public Map<String, Share> assign(List<Subscriber> members, Map<String, Integer> partitionCounts) {
     Map<String, Share> shares = new HashMap<>();
-    listener
-        .assign(members.stream().map(KafkaMember::joined).toList(), partitionCounts)
-        .forEach(
-            (id, its) ->
-                shares.put(
-                    id, new Share(its.partitions(), Unpooled.wrappedBuffer(its.userData()))));
+    try {
+      listener
+          .assign(members.stream().map(KafkaMember::joined).toList(), partitionCounts)
+          .forEach(
+              (id, its) ->
+                  shares.put(
+                      id, new Share(its.partitions(), Unpooled.wrappedBuffer(its.userData()))));
+    } catch (RuntimeException failure) {
+      listener.onFailure(failure); // First, since the member can only tell that it has no plan.
+      throw failure;
+    }
     return shares;
   }
 

@@ -13,6 +13,9 @@ import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.streams.InstanceBuilder;
+import io.gofka.streams.RunningStreams;
+import io.gofka.streams.Streams;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.task.Fetched;
 import io.gofka.streams.task.InputOffset;
@@ -20,8 +23,11 @@ import io.gofka.streams.task.TopicShape;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,6 +42,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -264,6 +271,58 @@ class ClientAccessTest {
     assertTrue(threads.mayWait());
     assertFalse(instance.<Boolean>ask(cluster -> Future.succeededFuture(threads.mayWait())));
     assertFalse(instance.<Boolean>ask(cluster -> threads.onWorker(threads::mayWait)));
+  }
+
+  @Test
+  void closingTheClientCommitsWhatItsInstanceHasProcessed() {
+    Instance observer = new Instance(Map.of());
+    String output = node.createTopic(1);
+    Gofka client = Gofka.connect(node.bootstrap());
+    AtomicInteger seen = new AtomicInteger();
+    Streams app = Streams.named(application);
+    app.stream(Topic.ofStrings(topic))
+        .peek((key, value) -> seen.incrementAndGet())
+        .to(Topic.ofStrings(output));
+    InstanceBuilder builder = app.on(client).commitEvery(Duration.ofHours(1));
+    builder.start();
+    await(
+        "the first commit is over",
+        () -> !observer.ask(cluster -> cluster.committedOffsets(Set.of(first, second))).isEmpty());
+    node.send(topic, "key", "value");
+    await("it is processed", () -> seen.get() == 1);
+    assertEquals(List.of(), node.records(output));
+
+    client.close();
+
+    assertEquals(1, node.awaitRecords(output, 1).size());
+    assertThrows(IllegalStateException.class, builder::start);
+  }
+
+  @Test
+  void instanceCallsOnTheContextOfItsVerticleAndEndsWithIt() throws Exception {
+    Vertx vertx = Vertx.vertx();
+    try (Gofka client = Gofka.connect(node.bootstrap())) {
+      Promise<Context> called = Promise.promise();
+      Promise<RunningStreams> running = Promise.promise();
+      Streams app = Streams.named(application);
+      app.stream(Topic.ofStrings(topic))
+          .mapAsync(1, value -> Uni.createFrom().item(called.tryComplete(Vertx.currentContext())));
+      node.send(topic, "key", "value");
+      String verticle =
+          TestLoop.await(
+              vertx.deployVerticle(
+                  context -> {
+                    running.complete(app.on(client).start());
+                    return running.future();
+                  }));
+      assertEquals(verticle, TestLoop.await(called.future()).deploymentID());
+
+      TestLoop.await(vertx.undeploy(verticle));
+
+      assertTrue(running.future().result().closed().subscribeAsCompletionStage().isDone());
+    } finally {
+      TestLoop.await(vertx.close());
+    }
   }
 
   private static EncodedRecord record(TopicPartition to, int bytes) {

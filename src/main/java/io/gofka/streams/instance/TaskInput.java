@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 final class TaskInput implements Readers.Reader {
   private static final long ALL_BYTES = 32 << 20;
   private static final long PARTITION_BYTES = 1 << 20;
-  private static final int RECORD_OVERHEAD_BYTES = 64;
   private static final int EVENT_BYTES = 256;
 
   /** While other partitions are busy, answers without news come far more often than they help. */
@@ -45,13 +44,9 @@ final class TaskInput implements Readers.Reader {
     }
     quiet = answer.records().isEmpty() ? answer : null;
     for (StoredRecord record : answer.records()) {
-      newBytes += RECORD_OVERHEAD_BYTES + length(record.key()) + length(record.value());
+      newBytes += Fetched.sizeOf(record);
     }
     pass(each -> each.onFetched(answer));
-  }
-
-  private static int length(byte[] bytes) {
-    return bytes == null ? 0 : bytes.length;
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.client.Header;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import java.util.List;
@@ -17,4 +18,19 @@ public record Fetched(
     long position,
     long lastStableOffset,
     long highWatermark,
-    Now asked) {}
+    Now asked) {
+  private static final int OVERHEAD_BYTES = 64;
+
+  /** About what a record takes on the heap while it waits for its task. */
+  public static long sizeOf(StoredRecord record) {
+    long size = OVERHEAD_BYTES + length(record.key()) + length(record.value());
+    for (Header header : record.headers()) {
+      size += OVERHEAD_BYTES + header.name().length() + length(header.value());
+    }
+    return size;
+  }
+
+  private static int length(byte[] bytes) {
+    return bytes == null ? 0 : bytes.length;
+  }
+}

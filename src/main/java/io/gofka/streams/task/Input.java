@@ -20,7 +20,6 @@ import java.util.Deque;
 /** One partition that a task reads: the records that wait, its offset, and its time. */
 final class Input<K, V> {
   private static final long MAX_AHEAD_MS = 3_600_000;
-  private static final int RECORD_OVERHEAD_BYTES = 64;
   private static final long NOT_QUIET = Long.MAX_VALUE;
 
   /** Keys are checked for their partition: the first ones, and then one of so many. */
@@ -79,7 +78,7 @@ final class Input<K, V> {
   void onFetched(Fetched answer, boolean mayIdle) {
     for (StoredRecord record : answer.records()) {
       waiting.addLast(record);
-      waitingBytes += sizeOf(record);
+      waitingBytes += Fetched.sizeOf(record);
     }
     fetchedOffset = answer.position();
     lastStableOffset = answer.lastStableOffset();
@@ -101,12 +100,6 @@ final class Input<K, V> {
   /** Producers may have been cut off, too. */
   void onFetchFailed() {
     quietSinceMs = NOT_QUIET;
-  }
-
-  private static int sizeOf(StoredRecord record) {
-    return RECORD_OVERHEAD_BYTES
-        + (record.key() == null ? 0 : record.key().length)
-        + (record.value() == null ? 0 : record.value().length);
   }
 
   private boolean raiseTime(long toMs, boolean fromClock) {
@@ -314,7 +307,7 @@ final class Input<K, V> {
     @Override
     public void finish() {
       head = null;
-      waitingBytes -= sizeOf(waiting.removeFirst());
+      waitingBytes -= Fetched.sizeOf(waiting.removeFirst());
       offset = waiting.isEmpty() ? fetchedOffset : record.offset() + 1;
       highestTimestampMs = Math.max(highestTimestampMs, timestampMs);
       if (envelope instanceof Envelope.Mark mark) {

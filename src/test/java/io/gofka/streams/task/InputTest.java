@@ -11,6 +11,9 @@ import io.gofka.client.Topic;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.Streams;
 import java.time.Instant;
+import io.gofka.client.Header;
+import io.gofka.client.value.StoredRecord;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,6 +93,19 @@ class InputTest {
     assertEquals(8, task.status().lag());
     assertEquals(5, offset("in", task.runAndCommit()));
     assertEquals(0, task.task.waitingBytes(new TopicPartition("in", 0)));
+  }
+
+  @Test
+  void headersCountAmongTheBytesThatWait() {
+    app.stream(IN).to(OUT);
+    Task task = new OwnedTask(app).task;
+    var in = new TopicPartition("in", 0);
+    var large = List.of(new Header("trace", new byte[100_000]));
+    var record = new StoredRecord("in", 0, 0, 1, null, new byte[1], large);
+
+    task.onFetched(new Fetched(in, List.of(record), 1, 1, 1, new Now(0, 1)));
+
+    assertTrue(task.waitingBytes(in) > 100_000, task.waitingBytes(in) + " bytes");
   }
 
   @Test

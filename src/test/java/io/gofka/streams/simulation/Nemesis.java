@@ -67,7 +67,7 @@ final class Nemesis {
       if (world.chance(0.1)) {
         pick(run.instances.all())
             .life()
-            .ifPresent(life -> life.process.onLoop(() -> run.query(life)));
+            .ifPresent(run::query);
       }
     }
     awaitedEffect = null;
@@ -130,8 +130,7 @@ final class Nemesis {
   }
 
   /**
-   * All instances are down or suspended until the morning, when the tombstones have expired. One of
-   * them may have missed the last of these.
+   * All instances are down or suspended until the morning, when the tombstones have expired.
    */
   void night(long morningMicros) {
     world.trace("the night begins");

@@ -8,7 +8,10 @@ import io.gofka.simulation.Violation;
 import io.gofka.simulation.World;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -63,6 +66,7 @@ final class Run {
       world.trace("the faults end");
       faults.end();
       settle(world, this::unfinished);
+      requireAnswers();
       instances.closeAll();
       outputs
           .missing()
@@ -75,6 +79,15 @@ final class Run {
       if (world.tracing()) {
         System.out.println(world.lastTrace());
       }
+    }
+  }
+
+  private void requireAnswers() {
+    List<Future<Long>> answers =
+        instances.running().stream().map(machine -> query(machine.life().orElseThrow())).toList();
+    world.runUntil(world.nowMicros() + REST_MICROS);
+    if (!Future.all(answers).succeeded()) {
+      throw new Violation("after the faults, each instance answers queries", answers.toString());
     }
   }
 
@@ -126,10 +139,11 @@ final class Run {
    * Asks for the orders of a customer. The query may fail, but not tell what isn't so. Only an
    * instance that doesn't know yet that it has lost a task may answer with older state.
    */
-  void query(Machine.Life asked) {
+  Future<Long> query(Machine.Life asked) {
     String customer = "c" + world.between(0, Inputs.CUSTOMERS - 1);
     long least =
         instances.all().stream().anyMatch(Machine::hasFormerOwner) ? 0 : outputs.count(customer);
+    Promise<Long> answer = Promise.promise();
     asked
         .running
         .get(shops.get(asked.process).counts(), customer)
@@ -144,6 +158,7 @@ final class Run {
               }
             })
         .subscribe()
-        .with(answered -> {}, failed -> {});
+        .with(answer::complete, answer::fail);
+    return answer.future();
   }
 }

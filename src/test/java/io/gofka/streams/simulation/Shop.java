@@ -4,6 +4,7 @@ import static java.time.Duration.ofMillis;
 
 import io.gofka.client.Codec;
 import io.gofka.client.Topic;
+import io.gofka.client.value.Codecs;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.KeyContext;
 import io.gofka.streams.KeyedStream;
@@ -62,8 +63,8 @@ final class Shop {
   static final Topic<String, String> AUDITED = Topic.ofStrings("audited");
   static final Topic<String, String> REFUNDED = Topic.ofStrings("refunded");
 
-  /** Only there to fill batches. */
-  static final Topic<String, byte[]> SCANS = Topic.of("scans", Codec.string(), Codec.bytes());
+  /** Only there to fill batches. Its codec copies nothing, so all scans share one array. */
+  static final Topic<String, byte[]> SCANS = Topic.of("scans", Codec.string(), Codecs.of(scan -> scan, scan -> scan));
 
   private static final byte[] SCAN = new byte[990_000];
 

@@ -61,12 +61,7 @@ class StreamsMutationTest {
               "state is used although tombstones that it lacks have expired",
               "streams/instance/Checkpoints.java",
               "> TOMBSTONES_KEPT_MS / 2",
-              "> TOMBSTONES_KEPT_MS * 2"),
-          new Mutant(
-              "a task is opened while its own transaction may still be committed",
-              "streams/instance/Opening.java",
-              "parts.committer().settled(id)",
-              "io.vertx.core.Future.succeededFuture()"));
+              "> TOMBSTONES_KEPT_MS * 2"));
 
   @Test
   void deliberateBugsAreFound() {

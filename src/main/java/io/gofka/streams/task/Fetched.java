@@ -19,7 +19,7 @@ public record Fetched(
     long lastStableOffset,
     long highWatermark,
     Now asked) {
-  private static final int OVERHEAD_BYTES = 64;
+  private static final long OVERHEAD_BYTES = 64;
 
   /** About what a record takes on the heap while it waits for its task. */
   public static long sizeOf(StoredRecord record) {

@@ -65,9 +65,7 @@ final class Nemesis {
         choose();
       }
       if (world.chance(0.1)) {
-        pick(run.instances.all())
-            .life()
-            .ifPresent(run::query);
+        pick(run.instances.all()).life().ifPresent(run::query);
       }
     }
     awaitedEffect = null;
@@ -129,9 +127,7 @@ final class Nemesis {
     return world.chance(0.5) ? world.about(SECONDS) : world.between(9 * SECONDS, 16 * SECONDS);
   }
 
-  /**
-   * All instances are down or suspended until the morning, when the tombstones have expired.
-   */
+  /** All instances are down or suspended until the morning, when the tombstones have expired. */
   void night(long morningMicros) {
     world.trace("the night begins");
     for (Machine machine : run.instances.running()) {

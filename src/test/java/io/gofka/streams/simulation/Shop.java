@@ -64,7 +64,8 @@ final class Shop {
   static final Topic<String, String> REFUNDED = Topic.ofStrings("refunded");
 
   /** Only there to fill batches. Its codec copies nothing, so all scans share one array. */
-  static final Topic<String, byte[]> SCANS = Topic.of("scans", Codec.string(), Codecs.of(scan -> scan, scan -> scan));
+  static final Topic<String, byte[]> SCANS =
+      Topic.of("scans", Codec.string(), Codecs.of(scan -> scan, scan -> scan));
 
   private static final byte[] SCAN = new byte[990_000];
 

@@ -5,15 +5,15 @@ import static io.gofka.streams.task.OwnedTask.list;
 import static io.gofka.streams.task.OwnedTask.offset;
 import static java.time.Duration.ZERO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.Header;
 import io.gofka.client.Topic;
+import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.Streams;
 import java.time.Instant;
-import io.gofka.client.Header;
-import io.gofka.client.value.StoredRecord;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -95,8 +95,12 @@ final class StatusTopic {
     if (application.identity().isPresent()) {
       next.accept(application);
     } else {
-      EncodedRecord proposal = records.identity(threads.randomId(), scope.now().timestampMs());
-      scope.ask(() -> access.send(List.of(proposal)), sent -> read(next));
+      // Each try has its own id. If the first one came again, compaction would move it behind
+      // others.
+      scope.ask(
+          () ->
+              access.send(List.of(records.identity(threads.randomId(), scope.now().timestampMs()))),
+          sent -> read(next));
     }
   }
 

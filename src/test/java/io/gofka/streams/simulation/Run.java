@@ -85,7 +85,10 @@ final class Run {
   private void requireAnswers() {
     List<Future<Long>> answers =
         instances.running().stream().map(machine -> query(machine.life().orElseThrow())).toList();
-    world.runUntil(world.nowMicros() + REST_MICROS);
+    // A leader may still be away. Each query ends by itself, at the latest after its timeout.
+    while (!Future.join(answers).isComplete()) {
+      world.runUntil(world.nowMicros() + 100 * MILLIS);
+    }
     if (!Future.all(answers).succeeded()) {
       throw new Violation("after the faults, each instance answers queries", answers.toString());
     }

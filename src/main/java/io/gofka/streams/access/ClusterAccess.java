@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 
 /**
  * The cluster, as one instance of one application uses it. Confined to the instance's loop.
@@ -23,9 +24,10 @@ public interface ClusterAccess {
   /**
    * Where the log of a partition begins and ends, asked of its leader after the call.
    *
+   * @param topicId zero where brokers have no ids
    * @param highWatermark behind all that any transaction has written, also an open one
    */
-  record LogEnds(long logStartOffset, long lastStableOffset, long highWatermark) {}
+  record LogEnds(UUID topicId, long logStartOffset, long lastStableOffset, long highWatermark) {}
 
   /** Those of the topics that exist, as the cluster has them now. Never creates one. */
   Future<Map<String, TopicShape>> describe(Collection<String> topics);

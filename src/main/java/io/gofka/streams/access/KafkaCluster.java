@@ -8,6 +8,7 @@ import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.NodeConnections;
+import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.facade.Bridge;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetLookup;
@@ -140,8 +141,10 @@ final class KafkaCluster implements ClusterAccess {
     var starts = uncommitted.earliest(partitions);
     var stable = committed.latest(partitions);
     var written = uncommitted.latest(partitions);
+    Map<String, Future<TopicLayout>> topics = new HashMap<>();
+    partitions.forEach(each -> topics.computeIfAbsent(each.topic(), cluster::topic));
     return translated(
-        Future.all(starts, stable, written)
+        Future.all(starts, stable, written, Future.all(List.copyOf(topics.values())))
             .map(
                 all -> {
                   Map<TopicPartition, LogEnds> ends = new HashMap<>();
@@ -153,6 +156,7 @@ final class KafkaCluster implements ClusterAccess {
                               ends.put(
                                   partition,
                                   new LogEnds(
+                                      topics.get(partition.topic()).result().id(),
                                       Math.min(end, starts.result().get(partition)),
                                       Math.min(end, stable.result().get(partition)),
                                       end)));

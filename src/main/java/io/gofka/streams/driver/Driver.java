@@ -10,6 +10,7 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.StreamRecord;
 import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
@@ -109,7 +110,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
 
   private void restore(TopicPartition changelog, StateSpec state) {
     List<StoredRecord> records = topics.from(changelog, 0);
-    var end = new Checkpoint(records.size(), now.timestampMs());
+    var end = new Checkpoint(Uuids.ZERO, records.size(), now.timestampMs());
     setup.store().write(List.of(new StateWrite(changelog, state.format().restore(records), end)));
   }
 
@@ -178,7 +179,7 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
         StoredState loaded = setup.store().state(GlobalRows.checkpointOf(partition));
         long offset = loaded.checkpoint().map(Checkpoint::offset).orElse(0L);
         List<StoredRecord> records = topics.from(partition, offset);
-        var end = new Checkpoint(offset + records.size(), now.timestampMs());
+        var end = new Checkpoint(Uuids.ZERO, offset + records.size(), now.timestampMs());
         setup.store().write(GlobalRows.writes(topic, number, records, end));
       }
     }

@@ -18,6 +18,9 @@ final class Checkpoints {
   }
 
   static Optional<String> whyUseless(Checkpoint checkpoint, LogEnds log, long timestampMs) {
+    if (!checkpoint.topicId().equals(log.topicId())) {
+      return Optional.of("the topic has been deleted and made again");
+    }
     if (checkpoint.offset() < log.logStartOffset() || checkpoint.offset() > log.highWatermark()) {
       return Optional.of(
           "it is at offset %s, and the topic goes from %s to %s"
@@ -32,11 +35,12 @@ final class Checkpoints {
 
   /** Of an empty state. The tombstones of all that it reads stay for their time from now on. */
   static Checkpoint atBeginning(LogEnds log, long timestampMs) {
-    return new Checkpoint(log.logStartOffset(), timestampMs);
+    return new Checkpoint(log.topicId(), log.logStartOffset(), timestampMs);
   }
 
   static Checkpoint after(Checkpoint before, Fetched answer) {
     return new Checkpoint(
+        before.topicId(),
         answer.position(),
         answer.position() >= answer.lastStableOffset()
             ? answer.asked().timestampMs()

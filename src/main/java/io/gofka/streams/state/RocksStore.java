@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -132,7 +133,9 @@ final class RocksStore implements Store {
       int index = key.getInt();
       var changelog = new TopicPartition(UTF_8.decode(key).toString(), index);
       var partition = new Partition(changelog, value.getInt());
-      partition.checkpoint = new Checkpoint(value.getLong(), value.getLong());
+      partition.checkpoint =
+          new Checkpoint(
+              new UUID(value.getLong(), value.getLong()), value.getLong(), value.getLong());
       partitions.put(changelog, partition);
       lastNumber.accumulateAndGet(partition.number, Math::max);
     }
@@ -355,8 +358,10 @@ final class RocksStore implements Store {
       }
       batch.put(
           keyInList,
-          ByteBuffer.allocate(Integer.BYTES + 2 * Long.BYTES)
+          ByteBuffer.allocate(Integer.BYTES + 4 * Long.BYTES)
               .putInt(number)
+              .putLong(write.checkpoint().topicId().getMostSignificantBits())
+              .putLong(write.checkpoint().topicId().getLeastSignificantBits())
               .putLong(write.checkpoint().offset())
               .putLong(write.checkpoint().timestampMs())
               .array());

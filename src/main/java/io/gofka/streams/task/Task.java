@@ -2,6 +2,7 @@ package io.gofka.streams.task;
 
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.StreamsStatus;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.BatchedState;
@@ -328,12 +329,16 @@ public final class Task {
     List<StateWrite> writes = new ArrayList<>();
     sealedEntries.forEach(
         (changelog, entries) -> {
-          StoredState stored = task.states.get(changelog.topic()).stored();
-          long offset =
-              entries.isEmpty()
-                  ? stored.checkpoint().map(Checkpoint::offset).orElse(0L)
-                  : lastOffsets.get(changelog) + 1;
-          writes.add(new StateWrite(changelog, entries, new Checkpoint(offset, now.timestampMs())));
+          Checkpoint before =
+              task.states
+                  .get(changelog.topic())
+                  .stored()
+                  .checkpoint()
+                  .orElse(new Checkpoint(Uuids.ZERO, 0, 0));
+          long offset = entries.isEmpty() ? before.offset() : lastOffsets.get(changelog) + 1;
+          writes.add(
+              new StateWrite(
+                  changelog, entries, new Checkpoint(before.topicId(), offset, now.timestampMs())));
         });
     task.setup.store().write(writes);
     task.states.values().forEach(BatchedState::onStored);

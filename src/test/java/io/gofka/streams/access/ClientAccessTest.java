@@ -3,6 +3,7 @@ package io.gofka.streams.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.InstanceBuilder;
 import io.gofka.streams.RunningStreams;
 import io.gofka.streams.Streams;
@@ -117,9 +119,9 @@ class ClientAccessTest {
     assertEquals(LongStream.range(0, 5_000).boxed().toList(), reader.offsets(first));
     assertTrue(reader.answers.stream().allMatch(answer -> answer.records().size() <= 2_000));
     instance.ask(cluster -> cluster.deleteRecordsBefore(Map.of(first, 10L)));
-    assertEquals(
-        Map.of(first, new LogEnds(10, 5_001, 5_001)),
-        instance.ask(cluster -> cluster.ends(Set.of(first))));
+    LogEnds ends = instance.ask(cluster -> cluster.ends(Set.of(first))).get(first);
+    assertNotEquals(Uuids.ZERO, ends.topicId());
+    assertEquals(new LogEnds(ends.topicId(), 10, 5_001, 5_001), ends);
     assertEquals(
         Map.of(first, 10L),
         instance.ask(cluster -> cluster.offsetsAt(Position.earliest(), Set.of(first))));

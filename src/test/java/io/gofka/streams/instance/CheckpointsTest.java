@@ -4,6 +4,7 @@ import static io.gofka.streams.instance.Checkpoints.TOMBSTONES_KEPT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.access.ClusterAccess.LogEnds;
 import io.gofka.streams.state.Checkpoint;
 import io.gofka.streams.task.Fetched;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class CheckpointsTest {
-  private static final LogEnds LOG = new LogEnds(10, 15, 20);
+  private static final LogEnds LOG = new LogEnds(Uuids.ZERO, 10, 15, 20);
 
   @Test
   void stateIsKeptFromTheStartOfItsChangelogToTheHighWatermark() {
@@ -31,13 +32,13 @@ class CheckpointsTest {
 
   @Test
   void stateCountsAsUpToDateOnlyWhenItHasAllThatIsCommitted() {
-    Checkpoint before = new Checkpoint(10, 1_000);
-    assertEquals(new Checkpoint(14, 1_000), Checkpoints.after(before, answerUpTo(14)));
-    assertEquals(new Checkpoint(15, 5_000), Checkpoints.after(before, answerUpTo(15)));
+    Checkpoint before = new Checkpoint(Uuids.ZERO, 10, 1_000);
+    assertEquals(new Checkpoint(Uuids.ZERO, 14, 1_000), Checkpoints.after(before, answerUpTo(14)));
+    assertEquals(new Checkpoint(Uuids.ZERO, 15, 5_000), Checkpoints.after(before, answerUpTo(15)));
   }
 
   private static boolean isKept(long offset, long ageMs) {
-    return Checkpoints.whyUseless(new Checkpoint(offset, 0), LOG, ageMs).isEmpty();
+    return Checkpoints.whyUseless(new Checkpoint(Uuids.ZERO, offset, 0), LOG, ageMs).isEmpty();
   }
 
   private static Fetched answerUpTo(long position) {

@@ -7,6 +7,7 @@ import io.gofka.client.Position;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Commits;
 import io.gofka.streams.access.Member;
@@ -115,7 +116,8 @@ final class OneTopicCluster implements ClusterAccess, Threads {
   }
 
   private LogEnds endsOf(TopicPartition partition) {
-    return new LogEnds(0, log(partition.partition()).size(), log(partition.partition()).size());
+    return new LogEnds(
+        Uuids.ZERO, 0, log(partition.partition()).size(), log(partition.partition()).size());
   }
 
   @Override

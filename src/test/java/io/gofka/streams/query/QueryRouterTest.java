@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.GofkaException;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.query.QueryRecords.Asked;
 import io.gofka.streams.query.QueryRecords.Piece;
 import io.gofka.streams.state.Bytes;
@@ -63,7 +64,7 @@ class QueryRouterTest {
 
     void put(TopicPartition state, Bytes key, byte[] value) {
       var entries = List.of(new StateEntry(key, value));
-      store.write(List.of(new StateWrite(state, entries, new Checkpoint(0, 0))));
+      store.write(List.of(new StateWrite(state, entries, new Checkpoint(Uuids.ZERO, 0, 0))));
     }
 
     CompletableFuture<Page> ask(KeyRange range) {

@@ -17,6 +17,7 @@ import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.streams.RunningStreams;
@@ -234,6 +235,23 @@ class InstanceRulesTest {
   }
 
   @Test
+  void localStateOfATopicThatWasMadeAgainIsNotKept() {
+    app.stream(IN).leftJoin(app.globalTable(NAMES), id -> id, (id, name) -> "is " + name).to(OUT);
+    append(NAMES.record("id", "old").partition(0));
+    start(app).close();
+    pass(1);
+    cluster.delete(NAMES.name());
+    cluster.create(NAMES.name(), 1, Map.of());
+    append(NAMES.record("id", "new").partition(0));
+    append(NAMES.record("other", "new").partition(0));
+
+    start(app);
+    send(0, "id");
+
+    assertEquals(List.of("is new"), output);
+  }
+
+  @Test
   void callsOfAllTasksShareTheirLimitAndEndWithTheInstance() {
     AtomicInteger open = new AtomicInteger();
     app.stream(IN)
@@ -285,7 +303,7 @@ class InstanceRulesTest {
   void stateThatNoTaskUsesIsDeletedAfterTenMinutes() {
     countByKey(app);
     TopicPartition gone = new TopicPartition(Shop.NAME + ".gone.changelog", 0);
-    store.write(List.of(new StateWrite(gone, List.of(), new Checkpoint(5, 0))));
+    store.write(List.of(new StateWrite(gone, List.of(), new Checkpoint(Uuids.ZERO, 5, 0))));
     start(app);
     pass(590);
     assertEquals(Set.of(COUNTS, gone), store.checkpoints().keySet());

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -28,7 +29,7 @@ final class SimulatedCluster {
   private static final long START_MS = Instant.parse("2026-01-01T09:00:00Z").toEpochMilli();
   private static final int MAX_RECORD_BYTES = 1_000_000;
 
-  private record Created(List<SimulatedLog> logs, Map<String, String> settings) {
+  private record Created(UUID id, List<SimulatedLog> logs, Map<String, String> settings) {
     long micros(String setting, long defaultMs) {
       return Long.parseLong(settings.getOrDefault(setting, Long.toString(defaultMs))) * MILLIS;
     }
@@ -87,14 +88,23 @@ final class SimulatedCluster {
   }
 
   void create(String topic, int partitions, Map<String, String> settings) {
-    if (topics.putIfAbsent(topic, new Created(new ArrayList<>(), Map.copyOf(settings))) == null) {
+    if (topics.putIfAbsent(
+            topic,
+            new Created(new UUID(world.nowMicros(), 1), new ArrayList<>(), Map.copyOf(settings)))
+        == null) {
       IntStream.range(0, partitions).forEach(any -> addPartition(topic));
     }
   }
 
+  void delete(String topic) {
+    topics.remove(topic);
+  }
+
   SimulatedLog addPartition(String topic) {
     List<SimulatedLog> logs = topics.get(topic).logs();
-    logs.add(new SimulatedLog(new TopicPartition(topic, logs.size()), world, committed));
+    logs.add(
+        new SimulatedLog(
+            topics.get(topic).id(), new TopicPartition(topic, logs.size()), world, committed));
     return logs.get(logs.size() - 1);
   }
 

@@ -24,6 +24,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
 
 /**
@@ -42,6 +43,7 @@ final class SimulatedLog {
     }
   }
 
+  private final UUID topicId;
   private final TopicPartition partition;
   private final World world;
   private final Consumer<StoredRecord> committed;
@@ -56,7 +58,9 @@ final class SimulatedLog {
   /**
    * @param committed is told each record when it is decided that it counts
    */
-  SimulatedLog(TopicPartition partition, World world, Consumer<StoredRecord> committed) {
+  SimulatedLog(
+      UUID topicId, TopicPartition partition, World world, Consumer<StoredRecord> committed) {
+    this.topicId = topicId;
     this.partition = partition;
     this.world = world;
     this.committed = committed;
@@ -69,7 +73,7 @@ final class SimulatedLog {
   ClusterAccess.LogEnds ends() {
     long lastStableOffset =
         firstOffsets.isEmpty() ? entries.size() : firstOffsets.values().iterator().next();
-    return new ClusterAccess.LogEnds(logStartOffset, lastStableOffset, entries.size());
+    return new ClusterAccess.LogEnds(topicId, logStartOffset, lastStableOffset, entries.size());
   }
 
   /**

@@ -3,6 +3,7 @@ package io.gofka.streams.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,7 +63,8 @@ final class NumberedWrites {
         var key = new Bytes(ByteBuffer.allocate(4).putInt(random.nextInt(KEYS)).array());
         entries.add(new StateEntry(key, i == 0 ? null : value));
       }
-      writes.add(new StateWrite(changelog, entries, new Checkpoint(number + 1, number)));
+      writes.add(
+          new StateWrite(changelog, entries, new Checkpoint(Uuids.ZERO, number + 1, number)));
     }
     return writes;
   }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.Uuids;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
@@ -99,7 +100,8 @@ class StateFolderIT {
           LIMIT,
           () -> {
             try {
-              store.write(List.of(new StateWrite(LEFT, List.of(), new Checkpoint(20, 0))));
+              store.write(
+                  List.of(new StateWrite(LEFT, List.of(), new Checkpoint(Uuids.ZERO, 20, 0))));
               return false;
             } catch (StoreException failure) {
               assertFull(failure);

@@ -108,7 +108,12 @@ class StoreContractTest {
           entries.add(new StateEntry(key, value == null ? null : value.array()));
           model.get(changelog).compute(key, (same, before) -> value);
         }
-        checkpoints.put(changelog, new Checkpoint(random.nextLong(), random.nextLong()));
+        checkpoints.put(
+            changelog,
+            new Checkpoint(
+                new UUID(random.nextLong(), random.nextLong()),
+                random.nextLong(),
+                random.nextLong()));
         writes.add(new StateWrite(changelog, entries, checkpoints.get(changelog)));
       }
       store.write(writes);

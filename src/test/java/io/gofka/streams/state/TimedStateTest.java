@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.operator.Times;
 import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
@@ -89,7 +90,9 @@ class TimedStateTest {
       store.write(
           List.of(
               new StateWrite(
-                  CHANGELOG, StateFormat.TIMED.restore(changelog), new Checkpoint(0, 0))));
+                  CHANGELOG,
+                  StateFormat.TIMED.restore(changelog),
+                  new Checkpoint(Uuids.ZERO, 0, 0))));
       batches.onStored();
       sealed = batches.seal();
       journal.onSealed();

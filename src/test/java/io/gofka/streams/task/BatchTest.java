@@ -18,6 +18,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.Codec;
 import io.gofka.client.Topic;
 import io.gofka.common.TopicPartition;
+import io.gofka.common.Uuids;
 import io.gofka.streams.Aggregate;
 import io.gofka.streams.Change;
 import io.gofka.streams.KeyedStream;
@@ -91,7 +92,8 @@ class BatchTest {
 
     task.commit(first);
     assertEquals("1", text(task.store.state(CHANGELOG).get(key("a"))));
-    assertEquals(Map.of(CHANGELOG, new Checkpoint(1, WALL_CLOCK_MS)), task.store.checkpoints());
+    assertEquals(
+        Map.of(CHANGELOG, new Checkpoint(Uuids.ZERO, 1, WALL_CLOCK_MS)), task.store.checkpoints());
     assertEquals(1, offset("in", first));
     assertEquals(list("a=12@2"), task.output());
   }
@@ -106,7 +108,9 @@ class BatchTest {
 
     task.runAndCommit();
 
-    assertEquals(Map.of(CHANGELOG, new Checkpoint(2, WALL_CLOCK_MS + 7)), task.store.checkpoints());
+    assertEquals(
+        Map.of(CHANGELOG, new Checkpoint(Uuids.ZERO, 2, WALL_CLOCK_MS + 7)),
+        task.store.checkpoints());
   }
 
   @Test

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
@@ -74,6 +75,10 @@ final class GlobalTables {
     final Promise<Void> loaded = Promise.promise();
     private final Workers.Lane lane = workers.newLane();
     private final Map<TopicPartition, Follower> followers = new LinkedHashMap<>();
+
+    /** Their logs may have the offset of their checkpoints again, with other records before it. */
+    private final Set<TopicPartition> withGap = ConcurrentHashMap.newKeySet();
+
     List<TopicPartition> partitions = List.of();
     private Scope following = scope.inner();
 
@@ -115,7 +120,12 @@ final class GlobalTables {
           (partition, log) -> {
             Optional<Checkpoint> stored = states.checkpoint(GlobalRows.checkpointOf(partition));
             Optional<String> useless =
-                stored.flatMap(checkpoint -> Checkpoints.whyUseless(checkpoint, log, timestampMs));
+                stored
+                    .flatMap(checkpoint -> Checkpoints.whyUseless(checkpoint, log, timestampMs))
+                    .or(
+                        () ->
+                            Optional.of("its topic can't be followed")
+                                .filter(why -> withGap.contains(partition)));
             if (useless.isPresent() && isInUse) {
               LOG.warn(
                   "The global table of {} is read again from its beginning, and may keep deleted rows until its local state is deleted: {}",
@@ -143,12 +153,14 @@ final class GlobalTables {
 
         @Override
         public void onProgress() {
+          withGap.remove(partition);
           Table.this.onProgress(logs);
         }
 
         @Override
         public void onGap() {
           following.end();
+          withGap.add(partition);
           scope.later(AFTER_GAP_MS, Table.this::follow);
         }
       };

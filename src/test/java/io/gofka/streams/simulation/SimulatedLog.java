@@ -157,6 +157,13 @@ final class SimulatedLog {
             partition, records, position, ends.lastStableOffset(), ends.highWatermark(), asked));
   }
 
+  /** Its topic is deleted and made again. Only the fetches that wait at that moment learn it. */
+  void beginAnew() {
+    entries.clear();
+    versions.clear();
+    answerPolls();
+  }
+
   void deleteBefore(long offset) {
     logStartOffset = Math.max(logStartOffset, offset);
   }

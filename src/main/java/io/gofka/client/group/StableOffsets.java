@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Reads the offsets of a group once no open transaction can change them (KIP-447). Confined to the
@@ -48,11 +49,21 @@ public final class StableOffsets {
    */
   public <T> Future<Map<TopicPartition, T>> fetch(
       Collection<TopicPartition> partitions, BiFunction<Long, String, T> reader) {
+    return read(() -> offsets.fetch(partitions), reader);
+  }
+
+  /** The same, but an offset may be one that a transaction is about to replace. */
+  public <T> Future<Map<TopicPartition, T>> fetchAny(
+      Collection<TopicPartition> partitions, BiFunction<Long, String, T> reader) {
+    return read(() -> offsets.fetchAny(partitions), reader);
+  }
+
+  private <T> Future<Map<TopicPartition, T>> read(
+      Supplier<Future<Map<TopicPartition, GroupOffsets.Committed>>> request,
+      BiFunction<Long, String, T> reader) {
     long deadlineMs = Clock.SYSTEM.nowMs() + cluster.settings().requestTimeoutMs();
-    return fetch(
-            partitions,
-            deadlineMs,
-            new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current()))
+    return ask(
+            request, deadlineMs, new Backoff(RETRY_MS, MAX_RETRY_MS, ThreadLocalRandom.current()))
         .map(
             found -> {
               Map<TopicPartition, T> read = new HashMap<>();
@@ -63,18 +74,17 @@ public final class StableOffsets {
             });
   }
 
-  private Future<Map<TopicPartition, GroupOffsets.Committed>> fetch(
-      Collection<TopicPartition> partitions, long deadlineMs, Backoff pauses) {
+  private <T> Future<T> ask(Supplier<Future<T>> request, long deadlineMs, Backoff pauses) {
     return coordinator.isClosed()
         ? Future.failedFuture(new IllegalStateException("the reader of offsets is closed"))
-        : offsets
-            .fetch(partitions)
+        : request
+            .get()
             .recover(
                 cause ->
                     MemberRequests.isTemporary(cause) && Clock.SYSTEM.nowMs() < deadlineMs
                         ? cluster
                             .pause(pauses.nextMs())
-                            .compose(over -> fetch(partitions, deadlineMs, pauses))
+                            .compose(over -> ask(request, deadlineMs, pauses))
                         : Future.failedFuture(cause));
   }
 

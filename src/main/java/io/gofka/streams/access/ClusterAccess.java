@@ -48,6 +48,12 @@ public interface ClusterAccess {
    */
   Future<Map<TopicPartition, InputOffset>> committedOffsets(Collection<TopicPartition> partitions);
 
+  /**
+   * The same, but an offset may be one that a transaction is about to replace. So it is answered
+   * also when some instance is always committing.
+   */
+  Future<Map<TopicPartition, InputOffset>> recentOffsets(Collection<TopicPartition> partitions);
+
   /** Writes records outside any transaction. Each has its partition. */
   Future<Void> send(List<EncodedRecord> records);
 

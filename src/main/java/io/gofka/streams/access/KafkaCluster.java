@@ -182,6 +182,12 @@ final class KafkaCluster implements ClusterAccess {
   }
 
   @Override
+  public Future<Map<TopicPartition, InputOffset>> recentOffsets(
+      Collection<TopicPartition> partitions) {
+    return translated(offsets.fetchAny(partitions, InputOffset::parse));
+  }
+
+  @Override
   public Future<Void> send(List<EncodedRecord> records) {
     return producer.sendList(records).mapEmpty();
   }

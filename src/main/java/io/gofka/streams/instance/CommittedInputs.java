@@ -67,7 +67,7 @@ final class CommittedInputs {
   private void askForRecords() {
     if (!hasRecords && !timed.isEmpty()) {
       scope.ask(
-          () -> access.committedOffsets(topics.partitionsOf(timed)),
+          () -> access.recentOffsets(topics.partitionsOf(timed)),
           offsets -> {
             onCommitted(offsets);
             scope.later(ASK_EVERY_MS, this::askForRecords);

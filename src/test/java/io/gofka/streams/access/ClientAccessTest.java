@@ -48,6 +48,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -127,6 +131,38 @@ class ClientAccessTest {
         instance.ask(cluster -> cluster.offsetsAt(Position.earliest(), Set.of(first))));
     instance.run(() -> reader.reading.seek(first, 3));
     await("the offset is refused", () -> reader.outOfRange.contains(first));
+  }
+
+  @Test
+  void onlyRecentOffsetsAreToldWhileATransactionIsAboutToReplaceOne() throws Exception {
+    Instance instance = new Instance(Map.of()).join(Optional.empty());
+    instance.awaitOwned(first, second);
+    var before = Map.of(first, new InputOffset(7, 1_000, false));
+    instance.commit(List.of(), before);
+    assertEquals(before, instance.ask(cluster -> cluster.committedOffsets(Set.of(first))));
+    instance.ask(cluster -> instance.member.leave());
+    Map<String, Object> settings =
+        Map.of("bootstrap.servers", node.bootstrap(), "transactional.id", application);
+
+    try (var other =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      other.initTransactions();
+      other.beginTransaction();
+      other.sendOffsetsToTransaction(
+          Map.of(new org.apache.kafka.common.TopicPartition(topic, 0), new OffsetAndMetadata(8)),
+          outsideOf(application));
+      Future<Map<TopicPartition, InputOffset>> stable =
+          instance.ask(cluster -> Future.succeededFuture(cluster.committedOffsets(Set.of(first))));
+
+      assertEquals(before, instance.ask(cluster -> cluster.recentOffsets(Set.of(first, second))));
+      other.commitTransaction();
+      assertEquals(Map.of(first, InputOffset.at(8)), TestLoop.await(stable));
+    }
+  }
+
+  @SuppressWarnings("removal") // Only a member gets one in another way.
+  private static ConsumerGroupMetadata outsideOf(String group) {
+    return new ConsumerGroupMetadata(group);
   }
 
   @Test

@@ -241,6 +241,12 @@ final class OneTopicCluster implements ClusterAccess, Threads {
   }
 
   @Override
+  public Future<Map<TopicPartition, InputOffset>> recentOffsets(
+      Collection<TopicPartition> partitions) {
+    return committedOffsets(partitions);
+  }
+
+  @Override
   public Future<Map<TopicPartition, InputOffset>> committedOffsets(
       Collection<TopicPartition> asked) {
     throw new UnsupportedOperationException();

@@ -106,6 +106,12 @@ final class SimulatedAccess implements ClusterAccess {
   }
 
   @Override
+  public Future<Map<TopicPartition, InputOffset>> recentOffsets(
+      Collection<TopicPartition> partitions) {
+    return committedOffsets(partitions);
+  }
+
+  @Override
   public Future<Void> send(List<EncodedRecord> records) {
     List<EncodedRecord> sent = List.copyOf(records);
     return change(

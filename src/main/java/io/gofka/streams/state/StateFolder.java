@@ -188,7 +188,7 @@ public final class StateFolder implements AutoCloseable {
    * Opens the store, and closes the one that this method has returned before. It is emptied first
    * if it is damaged, or was written under another identity.
    *
-   * @param applicationIdentity the first {@code id/UUID} in {@code APP.streams}
+   * @param applicationIdentity from {@code APP.streams}; each reset changes it
    * @param memoryBytes for cache, indexes, filters and write buffers together
    */
   public synchronized Store store(UUID applicationIdentity, long memoryBytes) {

@@ -1,12 +1,16 @@
 package io.gofka.streams.status;
 
 import io.gofka.client.Admin;
+import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Plan;
 import io.gofka.client.Position;
+import io.gofka.client.Topic;
 import io.gofka.client.admin.Counted;
+import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.TopicNames;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.streams.topology.InternalTopics;
 import io.smallrye.mutiny.Multi;
@@ -15,15 +19,17 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
  * Deletes the offsets and the internal topics of an application.
  *
- * <p>The group goes first: the broker refuses that while an instance runs. Changelogs go late,
- * because an instance that finds state without offsets stops, and so reads no records that are left
- * in a repartition topic. {@code APP.streams} goes last, because it names the others. So a reset
- * that fails halfway can be repeated.
+ * <p>The group goes first: the broker refuses that while an instance runs. Then the identity is
+ * replaced, so that no state folder takes a new changelog for the one that it has followed.
+ * Changelogs go late, because an instance that finds state without offsets stops, and so reads no
+ * records that are left in a repartition topic. {@code APP.streams} goes last, because it names the
+ * others. So a reset that fails halfway can be repeated.
  */
 public final class Reset implements Plan {
   private record Deletion(String topic, long records, Plan plan) {}
@@ -136,6 +142,7 @@ public final class Reset implements Plan {
         .chain(this::requireUnchanged)
         .chain(() -> Applications.ifThere(admin.planDeleteGroup(name)))
         .chain(group -> group.map(Plan::apply).orElse(Uni.createFrom().voidItem()))
+        .chain(this::replaceIdentity)
         .onItem()
         .transformToMulti(none -> Multi.createFrom().iterable(deletions))
         .onItem()
@@ -143,6 +150,17 @@ public final class Reset implements Plan {
             deletion -> requireStopped(applications, name).chain(deletion.plan()::apply))
         .onItem()
         .ignoreAsUni();
+  }
+
+  private Uni<?> replaceIdentity() {
+    EncodedRecord reset =
+        new StatusRecords(name).reset(UUID.randomUUID(), Clock.SYSTEM.timestampMs());
+    Topic<byte[], byte[]> topic = Topic.of(reset.topic(), Codec.bytes(), Codec.bytes());
+    // The question fails at once if another reset has deleted the topic.
+    return admin
+        .offsets(topic.name(), Position.latest())
+        .chain(
+            () -> applications.kafka().send(topic.record(reset.key(), reset.value()).partition(0)));
   }
 
   /** A topic that was made since the plan would stay, with state of before the reset. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -33,7 +34,8 @@ public final class StatusReader {
 
   private static final Pattern IDENTITY =
       Pattern.compile(
-          StatusRecords.IDENTITY + "\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+          "(%s|%s)(\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12})"
+              .formatted(StatusRecords.IDENTITY, StatusRecords.RESET));
 
   private final String application;
   private final LastValues versions = new LastValues(StatusRecords.VERSION);
@@ -52,8 +54,11 @@ public final class StatusReader {
       return;
     }
     String text = new String(key, UTF_8);
-    if (identity.isEmpty() && value != null && IDENTITY.matcher(text).matches()) {
-      identity = Optional.of(UUID.fromString(text.substring(StatusRecords.IDENTITY.length())));
+    Matcher id = IDENTITY.matcher(text);
+    if (value != null
+        && id.matches()
+        && (identity.isEmpty() || id.group(1).equals(StatusRecords.RESET))) {
+      identity = Optional.of(UUID.fromString(id.group(2)));
     }
     versions.maybePut(text, value);
     reports.maybePut(text, value);

@@ -21,6 +21,7 @@ public record StatusRecords(String application) {
           "min.cleanable.dirty.ratio", "0.1");
 
   static final String IDENTITY = "id/";
+  static final String RESET = "reset/";
   static final String VERSION = "version/";
   static final String INSTANCE = "instance/";
   static final int FORMAT = 1;
@@ -28,6 +29,11 @@ public record StatusRecords(String application) {
   /** Of all that instances propose, the first in the topic counts. */
   public EncodedRecord identity(UUID id, long timestampMs) {
     return record(IDENTITY + id, new JsonObject(), timestampMs);
+  }
+
+  /** A reset has begun, and replaces the identity. Of several, the last in the topic counts. */
+  EncodedRecord reset(UUID id, long timestampMs) {
+    return record(RESET + id, new JsonObject(), timestampMs);
   }
 
   public EncodedRecord version(AppVersion version, long timestampMs) {

@@ -142,7 +142,7 @@ final class KafkaCluster implements ClusterAccess {
     var stable = committed.latest(partitions);
     var written = uncommitted.latest(partitions);
     Map<String, Future<TopicLayout>> topics = new HashMap<>();
-    partitions.forEach(each -> topics.computeIfAbsent(each.topic(), cluster::topic));
+    partitions.forEach(each -> topics.computeIfAbsent(each.topic(), this::current));
     return translated(
         Future.all(starts, stable, written, Future.all(List.copyOf(topics.values())))
             .map(
@@ -162,6 +162,17 @@ final class KafkaCluster implements ClusterAccess {
                                       end)));
                   return ends;
                 }));
+  }
+
+  /**
+   * Offsets are asked for by name, so they don't show that a known id is out of date. A broker that
+   * doesn't know the topic may only be behind; if it is gone, its leaders tell that.
+   */
+  private Future<TopicLayout> current(String topic) {
+    Future<TopicLayout> known = cluster.topic(topic);
+    return cluster
+        .refreshNow(topic)
+        .recover(cause -> unlessUnknown(cause).compose(unknown -> known));
   }
 
   @Override

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
+import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
@@ -163,6 +164,19 @@ class ClientAccessTest {
   @SuppressWarnings("removal") // Only a member gets one in another way.
   private static ConsumerGroupMetadata outsideOf(String group) {
     return new ConsumerGroupMetadata(group);
+  }
+
+  @Test
+  void endsOfATopicThatAnotherClientHasMadeAgainComeWithItsNewId() throws Exception {
+    Instance instance = new Instance(Map.of());
+    Instance other = new Instance(Map.of());
+    UUID before = instance.ask(cluster -> cluster.ends(Set.of(first))).get(first).topicId();
+
+    other.client.admin().planDeleteTopic(topic).chain(Plan::apply).await().atMost(LIMIT);
+    other.ask(cluster -> cluster.create(topic, 2, Map.of()));
+
+    assertNotEquals(
+        before, instance.ask(cluster -> cluster.ends(Set.of(first))).get(first).topicId());
   }
 
   @Test

@@ -17,6 +17,7 @@ class WordCount {
         .map(count -> count.toString(), Codec.string())
         .to(Topic.ofStrings("counts"));
     try (var kafka = Gofka.connect("localhost:9092")) {
+      Runtime.getRuntime().addShutdownHook(new Thread(kafka::close)); // for Ctrl-C
       app.on(kafka).start().closed().await().indefinitely();
     }
   }

@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.IntConsumer;
 import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs a node in this process: reads the configuration, starts the node, and stops it when the
@@ -95,8 +96,19 @@ public final class ServerRunner {
         .map(path -> Path.of(path.startsWith("~") ? HomeDirectory.expand(path) : path));
   }
 
+  /**
+   * Waits while another thread sets logging up, which holds this lock. A logger that is handed out
+   * just as that ends stays silent for good, and nobody would learn that the node is ready.
+   */
+  @SuppressWarnings("LockOnNonEnclosingClassLiteral")
+  private static Logger logger() {
+    synchronized (LoggerFactory.class) {
+      return Loggers.of(ServerRunner.class);
+    }
+  }
+
   private OptionalInt start(NodeConfig config) {
-    Logger log = Loggers.of(ServerRunner.class);
+    Logger log = logger();
     config.notes().forEach(log::warn);
     config.interpretations().forEach(log::info);
     try {

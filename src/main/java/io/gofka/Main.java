@@ -7,6 +7,8 @@ import io.gofka.cli.LogStream;
 import io.gofka.cli.MemoryWatch;
 import io.gofka.cli.ServerRunner;
 import io.gofka.common.HostNames;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.Uuids;
 import io.gofka.node.EarlyStart;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.NodeStarter;
@@ -14,6 +16,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /** Where the process starts. */
@@ -52,8 +55,19 @@ public final class Main {
             : GofkaCommand.run(runner, writer(System.out, args), writer(System.err, args), args);
     if (exitCode == GofkaCommand.RUNNING) {
       memory.ifPresent(MemoryWatch::watchLog);
+      linkRecordMethods();
     }
     return exitCode;
+  }
+
+  /**
+   * The JVM makes the methods of records at their first call, and the very first takes long. This
+   * thread has nothing more to do; otherwise an event loop would do it, for the first topic.
+   */
+  @SuppressWarnings("ReturnValueIgnored")
+  private static void linkRecordMethods() {
+    var partition = new TopicIdPartition(Uuids.ZERO, "", 0);
+    Objects.hash(partition, partition.topicPartition());
   }
 
   /** The usual starts don't wait for the command line library to look at itself. */

@@ -1,4 +1,4 @@
-// The configuration of a topic. What differs from the standard stands first; an edit stands under
+// The configuration of a topic. What differs from the default stands first; an edit stands under
 // "Difference", with its consequence, until it is made.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call } from './feed.js';
@@ -7,7 +7,7 @@ import { note, sentences, toast } from './parts.js';
 import { readable, written } from './units.js';
 
 const names = {
-  'retention.ms': 'Keep records for', 'cleanup.policy': 'Old records are', 'min.insync.replicas': 'Copies that must have a record', 'max.message.bytes': 'Largest batch',
+  'retention.ms': 'Keep records for', 'cleanup.policy': 'Old records are', 'min.insync.replicas': 'Replicas that must have a record', 'max.message.bytes': 'Largest batch',
   'compression.type': 'Compress with', 'retention.bytes': 'Largest size of a partition', 'segment.bytes': 'New file after', 'message.timestamp.type': 'Time of a record',
 };
 const usual = Object.keys(names);
@@ -49,9 +49,9 @@ export class Settings {
     const differs = this.#all.filter(isOther), rest = this.#all.filter(one => !isOther(one));
     const most = usual.map(name => rest.find(one => one.name === name)).filter(Boolean);
     const others = rest.filter(one => !usual.includes(one.name));
-    return html`<section class="panel" id="settings"><header><h2>Configuration</h2><span class="quiet small">${!this.#all.length ? '' : differs.length ? `${differs.length} of ${this.#all.length} differ from the standard` : `all ${this.#all.length} are the standard`}</span></header>
+    return html`<section class="panel" id="settings"><header><h2>Configuration</h2><span class="quiet small">${!this.#all.length ? '' : differs.length ? `${differs.length} of ${this.#all.length} differ from the default` : `all ${this.#all.length} are the default`}</span></header>
       ${this.#all.length ? html`<table class="conf"><tbody>${differs.map(one => this.#row(one))}
-        <tr class="part"><th colspan="3">${differs.length ? 'As the standard' : 'Most used'}</th></tr>${most.map(one => this.#row(one))}
+        <tr class="part"><th colspan="3">${differs.length ? 'As the default' : 'Most used'}</th></tr>${most.map(one => this.#row(one))}
         ${this.#shown ? others.map(one => this.#row(one)) : nothing}
         <tr class="part"><td colspan="3"><button class="btn bare tiny" type="button" aria-expanded=${this.#shown} @click=${() => { this.#shown = !this.#shown; this.#draw(); }}>${this.#shown ? 'Fewer settings' : `${others.length} more settings`}</button></td></tr></tbody></table>` : this.#failure ? html`<div class="pad">${note('bad', ...sentences(this.#failure))}</div>` : nothing}</section>`;
   }
@@ -63,11 +63,11 @@ export class Settings {
     return html`<tr title=${one.about}><td>${names[one.name] ? html`<b>${label}</b><code>${one.name}</code>` : html`<code>${one.name}</code>`}</td>
       <td><label class="field ${edited === undefined ? '' : 'edited'}">${choices.length ? html`<select aria-label=${label} .value=${edited ?? one.value} @change=${change}>${choices.map(value => html`<option ?selected=${value === (edited ?? one.value)}>${value}</option>`)}</select>`
         : html`<input aria-label=${label} autocomplete="off" spellcheck="false" .value=${edited === undefined ? readable(one.name, one.value) : readable(one.name, edited)} placeholder="none" @change=${change}>`}</label></td>
-      <td class="small quiet wide">${one.source === 'DEFAULT' ? nothing : html`${one.source === 'OWN' ? html`standard: ${readable(one.name, one.standard) || 'none'}<br>` : nothing}${sources[one.source]}
+      <td class="small quiet wide">${one.source === 'DEFAULT' ? nothing : html`${one.source === 'OWN' ? html`default: ${readable(one.name, one.standard) || 'none'}<br>` : nothing}${sources[one.source]}
         ${one.source === 'OWN' ? html`<button class="btn bare tiny back" type="button" @click=${() => this.#edit(one, undefined)}>Back to it</button>` : nothing}`}</td></tr>`;
   }
 
-  /** `text` is undefined to go back to the standard. */
+  /** `text` is undefined to go back to the default. */
   #edit(one, text) {
     const value = text === undefined ? one.standard : written(one.name, text, one.value);
     if (text === undefined) this.#draft.set(one.name, one.standard);
@@ -97,7 +97,7 @@ export class Settings {
   #effect(name, value) {
     const copies = this.facts().copies;
     if (name === 'retention.ms') return this.#older ? `${plural(this.#older, 'record')} ${this.#older === 1 ? 'is' : 'are'} older; their files are deleted within 5 min.` : this.#older === 0 ? 'No record is so old: nothing is deleted now.' : 'Older records are deleted within 5 min.';
-    if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} copies: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single copy.' : `${plural(copies - Number(value), 'broker')} may fail.`;
+    if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} replicas: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single replica.' : `${plural(copies - Number(value), 'broker')} may fail.`;
     if (name === 'cleanup.policy') return value.includes('compact') ? 'Only the newest record of each key is kept. Records without a key are refused.' : 'Records go when they are old enough.';
     if (name === 'retention.bytes') return 'The oldest files of larger partitions are deleted within 5 min.';
     if (name === 'max.message.bytes') return 'Larger batches are refused.';

@@ -22,6 +22,6 @@ export function withQuery(path, values) {
 
 /** What is wrong with a topic, in two parts like the sentence of a page; `undefined` when it is well. */
 export function trouble(name, { level, words }) {
-  if (level === 'bad') return [`${name} has partitions without a leader.`, `Nobody can read or write ${words === 'no leader' ? 'it' : 'them'} until a broker with a copy is back.`];
+  if (level === 'bad') return [`${name} has partitions without a leader.`, `Nobody can read or write ${words === 'no leader' ? 'it' : 'them'} until a broker with a replica is back.`];
   return level === 'warn' ? [name, `${words.replace(/^(\d+)/, (all, n) => plural(n, 'partition'))}.`] : undefined;
 }

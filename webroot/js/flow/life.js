@@ -1,4 +1,4 @@
-// The life of one record: written, copied, read by one group after the other. It is followed until all groups
+// The life of one record: written, replicated, read by one group after the other. It is followed until all groups
 // have read it, or for a while; then comes the next one.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { count, NB, span } from '../format.js';
@@ -52,8 +52,8 @@ export class Life {
     const waiting = groups.filter(group => !this.#read.has(group) && scene.readers.of[group]?.members);
     return [
       { what: 'written', when: `0${NB}ms`, who: `by broker ${lane.leader}, the leader` },
-      ...copies.slice(0, MOST_COPIES).map(([broker, ms]) => ({ what: 'copied', when: ms ? `≈${NB}${time(ms)}` : '–', who: `by broker ${broker}` })),
-      ...(copies.length ? [{ what: 'committed', when: lane.committedMs ? `≈${NB}${time(lane.committedMs)}` : '–', who: 'on all in-sync copies' }] : []),
+      ...copies.slice(0, MOST_COPIES).map(([broker, ms]) => ({ what: 'replicated', when: ms ? `≈${NB}${time(ms)}` : '–', who: `by broker ${broker}` })),
+      ...(copies.length ? [{ what: 'committed', when: lane.committedMs ? `≈${NB}${time(lane.committedMs)}` : '–', who: 'on all in-sync replicas' }] : []),
       ...read.slice(-MOST_GROUPS).map(group => ({ what: 'read', when: time(this.#read.get(group)), who: `by ${group}` })),
       ...waiting.slice(0, Math.max(1, MOST_GROUPS - read.length)).map(group => ({ what: 'not read yet', when: '–', who: `${group}${lane.groups[group].behind >= 1 ? `, ${span(lane.groups[group].behind)} behind` : ''}`, next: true })),
     ];

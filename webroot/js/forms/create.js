@@ -1,4 +1,4 @@
-// Creates a topic. The picture shows an example of where the copies go: the cluster chooses with which broker
+// Creates a topic. The picture shows an example of where the replicas go: the cluster chooses with which broker
 // it begins.
 import { html } from '/lib/lit-html/lit-html.js';
 import { go } from '../app.js';
@@ -28,7 +28,7 @@ function picture(brokers, partitions, copies) {
 }
 
 const safety = copies => (copies === 1 ? 'If a broker fails, its partitions are gone until it is back.'
-  : copies === 2 ? 'One broker may fail; until it is back, there is a single copy.' : `${copies === 3 ? 'One broker' : `${copies - 2} brokers`} may fail, and nobody notices.`);
+  : copies === 2 ? 'One broker may fail; until it is back, there is a single replica.' : `${copies === 3 ? 'One broker' : `${copies - 2} brokers`} may fail, and nobody notices.`);
 
 export function open(query) {
   let brokers = [];
@@ -36,7 +36,7 @@ export function open(query) {
     title: 'Create a topic',
     fields: () => html`${field('Name', html`<input name="name" autocomplete="off" spellcheck="false" value=${query.name ?? ''}>`)}
       ${two(field('Partitions', html`<input name="partitions" type="number" min="1" max=${MOST_PARTITIONS} value="6">`), field('Keep for', html`<select name="keep">${options(retention, '')}</select>`))}
-      ${brokers.length ? choice('copies', 'Copies', Array.from({ length: Math.min(brokers.length, 5) }, (_, i) => [String(i + 1), String(i + 1)]), String(Math.min(3, brokers.length))) : ''}
+      ${brokers.length ? choice('copies', 'Replicas', Array.from({ length: Math.min(brokers.length, 5) }, (_, i) => [String(i + 1), String(i + 1)]), String(Math.min(3, brokers.length))) : ''}
       <details class="more"><summary>More settings</summary>${field('One a line, such as min.insync.replicas=2', html`<textarea name="settings" rows="3" spellcheck="false"></textarea>`, 'tall')}</details>`,
     say(values) {
       const partitions = Number(values.partitions), copies = Number(values.copies) || 1, { wrong } = settings(values.settings);
@@ -45,7 +45,7 @@ export function open(query) {
       const shown = Math.max(1, Math.min(MOST_PARTITIONS, partitions || 1));
       return {
         bad, go: values.name && !wrongName(values.name, 'topic') ? `Create ${values.name}` : 'Create topic',
-        text: html`<b>${safety(copies)}</b><br><span class="quiet">${plural(shown, 'partition')}, ${copies === 1 ? 'one copy' : `${copies} copies`} each${shown > MOST_DRAWN ? `; the first ${MOST_DRAWN} are drawn` : ''}${brokers.length > MOST_BROKERS ? `, on ${MOST_BROKERS} of ${brokers.length} brokers` : ''}.</span>`,
+        text: html`<b>${safety(copies)}</b><br><span class="quiet">${plural(shown, 'partition')}, ${copies === 1 ? 'one replica' : `${copies} replicas`} each${shown > MOST_DRAWN ? `; the first ${MOST_DRAWN} are drawn` : ''}${brokers.length > MOST_BROKERS ? `, on ${MOST_BROKERS} of ${brokers.length} brokers` : ''}.</span>`,
         picture: brokers.length ? picture(brokers, shown, copies) : '',
       };
     },
@@ -59,6 +59,6 @@ export function open(query) {
   call('topic.brokers').then(found => {
     brokers = found.brokers;
     draw();
-    draw(); // The copies have a value now.
+    draw(); // The replicas have a value now.
   }, () => {});
 }

@@ -6,7 +6,7 @@ import { size } from '../format.js';
 import { chooseTopic, clients, freeName, removal, topicNames } from '../traffic.js';
 
 const spread = { none: 'Without keys, each batch goes to another partition.', many: 'Keys spread over all partitions.', one: 'All go to one partition: a way to see skew.' };
-const safety = { 0: 'Some can get lost unnoticed.', 1: 'If the leader fails at once, some can get lost.', all: 'Nothing is lost while a copy lives.' };
+const safety = { 0: 'Some can get lost unnoticed.', 1: 'If the leader fails at once, some can get lost.', all: 'Nothing is lost while a replica lives.' };
 
 export async function open({ id, topic }) {
   const [{ producers }, names] = await Promise.all([clients(), topicNames()]);
@@ -20,7 +20,7 @@ export async function open({ id, topic }) {
       ${field('Each second', html`<input name="rate" type="number" min="1" max="10000" value=${usual.rate}>`)}
       ${field('Bytes each', html`<input name="size" type="number" min="120" max="500000" value=${usual.size}>`)}</div>
       ${choice('keys', 'Keys', [['none', 'None'], ['many', '1,000 different'], ['one', 'One busy key']], usual.keys)}
-      ${choice('acks', 'A record counts when it is', [['0', 'sent'], ['1', 'on the leader'], ['all', 'on all in-sync copies']], usual.acks)}
+      ${choice('acks', 'A record counts when it is', [['0', 'sent'], ['1', 'on the leader'], ['all', 'on all in-sync replicas']], usual.acks)}
       ${known ? removal('producer', id) : ''}`,
     say(values) {
       const name = known ? id : values.id, rate = Number(values.rate), bytes = Number(values.size);

@@ -5,7 +5,7 @@ import { state } from '../parts.js';
 
 function judged([, , leader, inSync, replicas]) {
   if (leader < 0) return state('bad', 'no leader');
-  return inSync.length < replicas.length ? state('warn', `${inSync.length} of ${replicas.length} copies`) : state('ok', 'healthy');
+  return inSync.length < replicas.length ? state('warn', `${inSync.length} of ${replicas.length} replicas`) : state('ok', 'healthy');
 }
 
 /** `table` is the view `partitions`; `turn(page)` goes to another page of it. */

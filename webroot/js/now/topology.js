@@ -9,7 +9,7 @@ import { openMenu } from '../menu.js';
 
 /** By the letters of the view: class of the cell, and what it means. */
 const copies = {
-  L: ['lead', 'leader'], f: ['', 'follower, in sync'], s: ['stale', 'catching up'], x: ['gone', 'offline'], '-': ['none', 'no copy here'],
+  L: ['lead', 'leader'], f: ['', 'follower, in sync'], s: ['stale', 'catching up'], x: ['gone', 'offline'], '-': ['none', 'no replica here'],
 };
 const MOST_IN_ROW = 3;
 

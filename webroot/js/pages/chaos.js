@@ -116,7 +116,7 @@ export function open(main, { query }) {
 
   function figures(story) {
     const f = story?.figures ?? {};
-    return html`<dl class="figures">${figure('Noticed after', secondsOf(f.noticed), 's')}${figure('New leaders after', secondsOf(f.leaders), 's')}${figure('All copies after', secondsOf(f.full), 's')}
+    return html`<dl class="figures">${figure('Noticed after', secondsOf(f.noticed), 's')}${figure('New leaders after', secondsOf(f.leaders), 's')}${figure('All in sync after', secondsOf(f.full), 's')}
       ${figure('Records lost', f.lost === undefined ? undefined : count(f.lost), '', f.lost ? 'bad' : 'good')}${figure('p99 meanwhile', f.p99 ? count(f.p99) : undefined, f.p99Before ? `ms, before ${count(Math.max(1, f.p99Before))}` : 'ms')}</dl>`;
   }
 
@@ -157,7 +157,7 @@ export function open(main, { query }) {
   function save(story) {
     const f = story.figures, known = (value, unit) => (value === undefined ? '–' : `${value} ${unit}`.trim());
     const text = [`${story.title}, ${new Date(story.at).toISOString()}`, '', `${story.said} ${story.rest}`, '',
-      `Noticed after       ${known(secondsOf(f.noticed), 's')}`, `New leaders after   ${known(secondsOf(f.leaders), 's')}`, `All copies after    ${known(secondsOf(f.full), 's')}`,
+      `Noticed after       ${known(secondsOf(f.noticed), 's')}`, `New leaders after   ${known(secondsOf(f.leaders), 's')}`, `All in sync after   ${known(secondsOf(f.full), 's')}`,
       `Records lost        ${known(f.lost, '')}`, `p99 meanwhile       ${known(f.p99, 'ms')}, before ${f.p99Before} ms`, '',
       ...linesOf(story).map((line, i) => `${String(i + 1).padStart(3)}  ${(line.at / 1000).toFixed(1).padStart(7)} s  ${line.text}`), ''].join('\n');
     const link = document.createElement('a');

@@ -57,7 +57,7 @@ export function open(main, { query }) {
       ${traffic(view.traffic)}
       <div class="cols">
         <section class="panel">
-          <header><h2>Cluster</h2><span class="quiet small">${view.partitions ? `${plural(view.partitions, 'partition')}${view.copies ? `, ${view.copies === 1 ? 'one copy' : `${view.copies} copies`} each` : ''}` : nothing}</span>
+          <header><h2>Cluster</h2><span class="quiet small">${view.partitions ? `${plural(view.partitions, 'partition')}${view.copies ? `, ${view.copies === 1 ? 'one replica' : `${view.copies} replicas`} each` : ''}` : nothing}</span>
             <button class="btn bare tiny push" type="button" data-table aria-pressed=${asTable} @click=${toggle}>${asTable ? 'Picture' : 'Table'} <kbd>T</kbd></button></header>
           ${asTable ? partitions(table, watchTable) : topology(view)}
         </section>

@@ -11,7 +11,7 @@ export const title = 'Topic';
 
 const SKEWED = 1.3;
 const PAGE_ROWS = 100;
-const columns = [['', 'Partition', ''], [undefined, 'Leader', ''], ['state', 'Copies', 'wide'], [undefined, 'First offset', 'num wider'], [undefined, 'Log end', 'num'], ['size', 'Size', 'num wider'], ['rate', 'Records a second, and the mean', 'ax wide']];
+const columns = [['', 'Partition', ''], [undefined, 'Leader', ''], ['state', 'Replicas', 'wide'], [undefined, 'First offset', 'num wider'], [undefined, 'Log end', 'num'], ['size', 'Size', 'num wider'], ['rate', 'Records a second, and the mean', 'ax wide']];
 
 export function open(main, place) {
   let name, query, state, settings, stop = () => {}, asking, failure = '', refused = '';
@@ -65,7 +65,7 @@ export function open(main, place) {
 
   const row = (p, one, mean, top) => html`<tr><td><a href=${withQuery(addressOf(name, '/messages'), { p })} aria-label=${`Messages of partition ${p}`}>${partition(p)}</a></td>
     <td>${one.leader < 0 ? stateWord('bad', 'none') : html`<a class="thin-a" href=${`/nodes/${one.leader}`}>★ broker ${one.leader}</a>`}</td>
-    <td class="wide"><span class="where">${(state.brokers ?? one.replicas).map(id => html`<span class="cell ${!one.replicas.includes(id) ? 'none' : id === one.leader ? 'lead' : one.inSync.includes(id) ? '' : 'stale'}" title=${!one.replicas.includes(id) ? `broker ${id} has no copy` : id === one.leader ? `broker ${id} leads` : one.inSync.includes(id) ? `broker ${id} is in sync` : `broker ${id} is not in sync`}>${id}</span>`)}</span></td>
+    <td class="wide"><span class="where">${(state.brokers ?? one.replicas).map(id => html`<span class="cell ${!one.replicas.includes(id) ? 'none' : id === one.leader ? 'lead' : one.inSync.includes(id) ? '' : 'stale'}" title=${!one.replicas.includes(id) ? `broker ${id} has no replica` : id === one.leader ? `broker ${id} leads` : one.inSync.includes(id) ? `broker ${id} is in sync` : `broker ${id} is not in sync`}>${id}</span>`)}</span></td>
     <td class="num wider">${known(one.start, count)}</td><td class="num t">${known(one.end, count)}</td><td class="num wider">${known(one.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
     <td class="ax wide">${one.rate === undefined ? '–' : html`<div class="load-bar ${state.rate ? '' : 'none'} ${state.partitions > 1 && mean >= 1 && one.rate > SKEWED * mean ? 'warn' : ''}" ${css({ '--x': (one.rate / top).toFixed(3), '--m': (mean / top).toFixed(3) })}><div><i></i></div><span class="num">${count(one.rate)}</span></div>`}</td></tr>`;
 

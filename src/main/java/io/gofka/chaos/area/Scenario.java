@@ -29,8 +29,8 @@ enum Scenario {
       "Cuts the links of the broker that leads most partitions, for 10 s. Others take over."),
   MIN_ISR(
       "min-isr",
-      "Too few in-sync copies",
-      "Fences all brokers but one, for 15 s. Producers with acks=all wait until there are copies."),
+      "Too few in-sync replicas",
+      "Fences all brokers but one, for 15 s. Producers with acks=all wait for more replicas."),
   CONSUMER_CRASH(
       "consumer-crash",
       "A consumer crashes",

@@ -207,7 +207,7 @@ public final class Story {
     if (state == State.RECOVERING) {
       if (isCalm(now.atMs()) && !moreToCome) {
         state = State.CHECKING;
-        add(now.atMs(), "ok", "Every partition has a leader and all its copies in sync.");
+        add(now.atMs(), "ok", "Every partition has a leader and all its replicas in sync.");
       } else if (now.atMs() - lastEndMs() > PATIENCE_MS) {
         finish(Outcome.BROKEN, "bad", "The cluster has not recovered in 10 minutes.");
       }
@@ -359,7 +359,7 @@ public final class Story {
   private String rest() {
     return switch (state) {
       case BROKEN -> "The cluster writes down how it copes.";
-      case RECOVERING -> "Copies catch up with what they have missed.";
+      case RECOVERING -> "Replicas catch up with what they have missed.";
       case CHECKING -> "Each acknowledged record is looked for.";
       case OVER ->
           outcome == Outcome.UNCHECKED

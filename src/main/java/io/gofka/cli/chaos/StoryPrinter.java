@@ -30,7 +30,7 @@ final class StoryPrinter {
     out.println();
     figure("Noticed after", time(figures, "noticed"));
     figure("New leaders after", time(figures, "leaders"));
-    figure("All copies after", time(figures, "full"));
+    figure("All in sync after", time(figures, "full"));
     figure(
         "Records lost", figures.containsKey("lost") ? figures.getLong("lost").toString() : UNKNOWN);
     figure(

@@ -46,7 +46,7 @@ final class CreateTopic implements Callable<Integer> {
   @Option(
       names = {"-r", "--replicas", "--replication-factor"},
       paramLabel = "N",
-      description = "Copies of each partition. Default: what the brokers are set to.")
+      description = "Replicas of each partition. Default: what the brokers are set to.")
   private Integer replicas;
 
   @Option(

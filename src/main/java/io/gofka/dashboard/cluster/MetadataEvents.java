@@ -194,7 +194,7 @@ final class MetadataEvents {
                 ? first
                 : now.containsKey(first)
                     ? first + " to " + now.get(first)
-                    : first + " back to the standard";
+                    : first + " back to the default";
     JsonObject about = new JsonObject().put("settings", String.join(", ", names));
     if (ofTopic) {
       about.put("topic", resource.name());

@@ -112,7 +112,7 @@ class StoryTest {
             "1.0 Brokers 1 and 3 lead 4 more partitions each.",
             "1.7 All producers get answers again, after 1.6 s.",
             "10.0 Broker 2 starts again.",
-            "14.0 Every partition has a leader and all its copies in sync.",
+            "14.0 Every partition has a leader and all its replicas in sync.",
             "14.0 No record was lost: all that were acknowledged were found again."),
         lines());
     JsonObject figures = json().getJsonObject("figures");

@@ -51,7 +51,7 @@ final class RecordCommands {
             "/topics/{topic}/records",
             Access.COMMAND,
             Permission.onTopic(Operation.WRITE),
-            "Sends a record, or several alike. Answers when all in-sync copies have them.",
+            "Sends a record, or several alike. Answers when all in-sync replicas have them.",
             List.of(
                 Field.required("topic", Field.Type.TEXT, "Name of the topic."),
                 Field.optional(
@@ -160,7 +160,7 @@ final class RecordCommands {
               + inSync
               + " of "
               + required
-              + " required copies "
+              + " required replicas "
               + (inSync == 1 ? "is" : "are")
               + " in sync.");
     }

@@ -62,7 +62,8 @@ record Health(Level level, String said, String rest, Optional<String> group) {
       return new Health(
           worse(now, Level.BAD),
           partitions(placement.withoutLeader(), placement, "has no leader.", "have no leader."),
-          cause(now).map(Health::capital).orElse("No copy that is in sync can be reached") + ".");
+          cause(now).map(Health::capital).orElse("No replica that is in sync can be reached")
+              + ".");
     }
     if (!now.controllerKnown()) {
       return new Health(
@@ -77,7 +78,7 @@ record Health(Level level, String said, String rest, Optional<String> group) {
           worse(now, Level.BAD),
           partitions(placement.belowMinimum(), placement, "refuses", "refuse")
               + " records with acks=all.",
-          "Too few copies are in sync" + cause(now).map(why -> ": " + why).orElse("") + ".");
+          "Too few replicas are in sync" + cause(now).map(why -> ": " + why).orElse("") + ".");
     }
     if (placement.withFewerCopies() > 0) {
       return fewerCopies(now);
@@ -109,8 +110,8 @@ record Health(Level level, String said, String rest, Optional<String> group) {
             : few + (few == 1 ? " runs" : " run");
     String copies =
         placement.copiesInSync().isEmpty()
-            ? "fewer copies than wanted"
-            : placement.copiesInSync() + " copies";
+            ? "fewer replicas than wanted"
+            : placement.copiesInSync() + " replicas";
     Optional<String> cause = causeOf(now.troubles().stream().filter(NodeTrouble::broker).toList());
     if (cause.isEmpty() && !now.recovering().isEmpty()) {
       return new Health(

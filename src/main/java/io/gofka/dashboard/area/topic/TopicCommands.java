@@ -49,7 +49,7 @@ final class TopicCommands {
                 Field.optional(
                     "copies",
                     Field.Type.WHOLE,
-                    "Copies of each partition; the brokers' default if missing."),
+                    "Replicas of each partition; the brokers' default if missing."),
                 Field.optional("settings", Field.Type.OBJECT, "Settings by their Kafka names.")),
             this::create),
         new Call(
@@ -96,7 +96,7 @@ final class TopicCommands {
     if (copies.isPresent() && (copies.getAsLong() < 1 || copies.getAsLong() > brokers)) {
       throw new Refused(
           undone
-              + " Each copy needs a broker of its own, and there "
+              + " Each replica needs a broker of its own, and there "
               + (brokers == 1 ? "is 1 broker." : "are " + brokers + " brokers."));
     }
     return client

@@ -37,7 +37,7 @@ record TopicHealth(int partitions, int leaderless, int behind) {
     if (leaderless > 0) {
       return leaderless == partitions ? "no leader" : leaderless + " without leader";
     }
-    return behind > 0 ? behind + " short of copies" : "healthy";
+    return behind > 0 ? behind + " under-replicated" : "healthy";
   }
 
   /** The worst first. */

@@ -114,7 +114,7 @@ class HealthTest {
   void copiesAreMissing() {
     assertSays(
         Level.FAULT,
-        "Every partition has a leader. All run with 2 of 3 copies: broker 2 is killed, on purpose.",
+        "Every partition has a leader. All run with 2 of 3 replicas: broker 2 is killed, on purpose.",
         of(withoutBroker2(3), KILLED));
   }
 
@@ -122,7 +122,7 @@ class HealthTest {
   void onlySomePartitionsMissACopy() {
     assertSays(
         Level.WARN,
-        "Every partition has a leader. 16 run with 1 of 2 copies: broker 2 has not answered for 14"
+        "Every partition has a leader. 16 run with 1 of 2 replicas: broker 2 has not answered for 14"
             + " s.",
         of(withoutBroker2(2), SILENT));
   }
@@ -141,7 +141,7 @@ class HealthTest {
     assertSays(
         Level.WARN,
         "Every partition has a leader. Broker 2 is catching up; until then all run with 2 of 3"
-            + " copies.",
+            + " replicas.",
         health);
   }
 
@@ -156,7 +156,7 @@ class HealthTest {
                 List.of(Placements.belowMinimum(List.of(1, 2, 3), 1, List.of(2)))));
     assertSays(
         Level.BAD,
-        "1 partition refuses records with acks=all. Too few copies are in sync: broker 2 has not"
+        "1 partition refuses records with acks=all. Too few replicas are in sync: broker 2 has not"
             + " answered for 14 s.",
         of(image, SILENT));
   }

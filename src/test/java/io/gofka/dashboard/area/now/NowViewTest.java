@@ -44,7 +44,7 @@ class NowViewTest {
     assertEquals("fenced", broker(state, 2).getString("word"));
     assertEquals("ok", broker(state, 1).getString("level"));
     assertEquals(
-        "All run with 2 of 3 copies: broker 2 is fenced, on purpose.",
+        "All run with 2 of 3 replicas: broker 2 is fenced, on purpose.",
         state.getJsonObject("health").getString("rest"));
   }
 

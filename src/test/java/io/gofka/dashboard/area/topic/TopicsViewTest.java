@@ -116,7 +116,7 @@ class TopicsViewTest {
     assertEquals(List.of("c", "b", "a"), order(shown));
     assertEquals("no leader", shown.getJsonObject("rows").getJsonObject("c").getString("words"));
     assertEquals(
-        "2 short of copies", shown.getJsonObject("rows").getJsonObject("b").getString("words"));
+        "2 under-replicated", shown.getJsonObject("rows").getJsonObject("b").getString("words"));
     assertEquals(1, shown.getInteger("leaderless"));
     assertEquals(2, shown.getInteger("behind"));
   }

@@ -2,7 +2,7 @@
 import { html, svg, nothing } from '/lib/lit-html/lit-html.js';
 import { directive, Directive } from '/lib/lit-html/directive.js';
 import { now } from './feed.js';
-import { ago, clock } from './format.js';
+import { ago, clock, date, moment, zone } from './format.js';
 import { addressOfTransaction } from './transaction.js';
 
 const icons = {
@@ -103,9 +103,20 @@ export function linked(text, about = {}) {
   return text;
 }
 
+/**
+ * A time in a list whose heading names the {@link zone}: 09:04:31. Above it stands the date unless that is today,
+ * and the zone where it was another one then.
+ */
+export function listedTime(ms, fraction = false) {
+  const day = [date(ms) === date(now()) ? '' : date(ms), zone(ms) === zone() ? '' : zone(ms)].join(' ').trim();
+  return html`<span title=${moment(ms, true)}>${day ? html`<span class="day">${day} </span>` : nothing}${clock(ms)}${fraction ? html`<span class="ms">${clock(ms, true).slice(-4)}</span>` : nothing}</span>`;
+}
+
+/** How long ago a time is, at the right end of a row. Pointer, focus or a tap shows its full form. */
+export const timeAgo = (ms, suffix = '') => html`<time class="ago" tabindex="0" datetime=${new Date(ms).toISOString()} data-full=${moment(ms)}>${ago((now() - ms) / 1000)}${suffix}</time>`;
+
 /** An event of the cluster as a row of a list: `{ at, level, text, about }`. */
-export const happened = event => html`<li class="ev">${state(event.level, event.level)}<span>${linked(event.text, event.about)}</span>
-  <time datetime=${new Date(event.at).toISOString()} title=${clock(event.at)}>${ago((now() - event.at) / 1000)}</time></li>`;
+export const happened = event => html`<li class="ev">${state(event.level, event.level)}<span>${linked(event.text, event.about)}</span>${timeAgo(event.at)}</li>`;
 
 /** Splits a message after its first sentence, which is shown bold: `[first, rest]`. */
 export function sentences(message) {

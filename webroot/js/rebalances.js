@@ -2,7 +2,8 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { now } from './feed.js';
-import { ago, clock, count, plural, span } from './format.js';
+import { ago, count, moment, plural, span } from './format.js';
+import { timeAgo } from './parts.js';
 
 /** A shorter wait explains nothing. */
 const NOTICED_MS = 100;
@@ -34,13 +35,13 @@ function underWay(story) {
   return html`<ol class="why">${causes(story)}${step(now() - story.began, html`<b>${waiting}</b>`)}</ol>`;
 }
 
-const folded = story => html`<details class="earlier"><summary><time title=${clock(story.began)}>${since(story)} ago</time><span>${said(story.causes[0])}</span><span class="t">${span(story.durationMs / 1000)}</span></summary>${finished(story)}</details>`;
+const folded = story => html`<details class="earlier"><summary><time>${since(story)} ago</time><span>${said(story.causes[0])}</span><span class="t">${span(story.durationMs / 1000)}</span></summary><p class="began quiet small">Began at ${moment(story.began)}</p>${finished(story)}</details>`;
 
 /** The panel, from the group's history; nothing while the coordinator remembers no rebalance. */
 export function rebalances(history) {
   const latest = history?.underWay ?? history?.rebalances[0];
   if (!latest) return nothing;
   const earlier = history.rebalances.slice(history.underWay ? 0 : 1);
-  return html`<section class="panel stories"><header><h2>${history.underWay ? 'Rebalance under way' : 'Last rebalance'}</h2><span class="quiet small push pr" title=${clock(latest.began)}>${since(latest)} ago</span></header>
+  return html`<section class="panel stories"><header><h2>${history.underWay ? 'Rebalance under way' : 'Last rebalance'}</h2><span class="quiet small push">${timeAgo(latest.began, ' ago')}</span></header>
     ${history.underWay ? underWay(latest) : finished(latest)}${repeat(earlier, story => `${story.began} ${story.epoch}`, folded)}</section>`;
 }

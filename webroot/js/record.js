@@ -1,13 +1,12 @@
 // One record: facts, value, headers, and who has read it.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, now } from './feed.js';
-import { ago, clock, count, plural, size } from './format.js';
+import { ago, count, moment, plural, size } from './format.js';
 import { read, show } from './json.js';
 import { copy, note, sentences, state as stateWord, toast } from './parts.js';
 import { addressOf, withQuery } from './topic.js';
 
 const HEX_ROW = 8; // As much as the panel has room for.
-const DAY_MS = 86_400_000;
 
 /** Marks where a text that was searched for stands. A to Z match their small letters, as in the search itself. */
 export function marked(text, looked) {
@@ -68,7 +67,6 @@ async function copyAll(record, of) {
 
 export const linkTo = ({ topic, partition, offset }) => withQuery(addressOf(topic, '/messages'), { p: partition, offset });
 
-const when = ms => (Math.abs(now() - ms) > DAY_MS ? `${new Date(ms).toLocaleDateString('en-CA')} ` : '') + clock(ms, true);
 
 /** Shows a key or a header: text as it is, bytes as hex. */
 const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
@@ -86,7 +84,7 @@ export class RecordPanel {
   show(record, looked, readers) {
     return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + linkTo(record))}>Copy link</button></header>
       <div class="pad">
-        <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd><dt>Written</dt><dd>${when(record.at)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
+        <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd><dt>Written</dt><dd>${moment(record.at, true)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
           ${record.batch ? html`<dt>Producer</dt><dd>${record.batch.producerId < 0 ? 'without an id' : `id ${record.batch.producerId}`}, ${record.batch.transactional ? 'in a transaction' : 'no transaction'}</dd>${this.#transaction(record)}` : nothing}</dl>
         ${this.#value(record, looked)}
         ${record.headers.length ? html`<div><h3>Headers</h3><dl class="facts">${record.headers.map(header => html`<dt>${header.name}</dt><dd class="code">${plain(header.value, looked)}</dd>`)}</dl>
@@ -102,7 +100,7 @@ export class RecordPanel {
   }
 
   /** The panel of a marker that ended a transaction. */
-  static marker = one => html`<header><h2>${one.topic}-${one.partition} @ ${count(one.offset)}</h2></header><div class="pad"><dl class="facts"><dt>Marker</dt><dd>${one.marker}</dd><dt>Written</dt><dd>${when(one.at)}</dd><dt>Producer</dt><dd>id ${one.producerId}, epoch ${one.producerEpoch}</dd></dl>
+  static marker = one => html`<header><h2>${one.topic}-${one.partition} @ ${count(one.offset)}</h2></header><div class="pad"><dl class="facts"><dt>Marker</dt><dd>${one.marker}</dd><dt>Written</dt><dd>${moment(one.at, true)}</dd><dt>Producer</dt><dd>id ${one.producerId}, epoch ${one.producerEpoch}</dd></dl>
     <p class="quiet">It ends a transaction in this partition. Consumers of committed records ${one.marker === 'commit' ? 'get' : 'skip'} the records that this producer has written in it. No consumer gets the marker itself.</p></div>`;
 
   #batch = batch => (batch ? `, in ${batch.codec === 'none' ? 'an uncompressed' : `a ${batch.codec}`} batch of ${count(batch.records)}` : '');

@@ -1,7 +1,7 @@
 // What every page has: the rail with the pages, the state of the feed, and what a lost feed looks like.
 import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { connection, events, live, pause, step, watch } from './feed.js';
-import { ago, clock, count, plural } from './format.js';
+import { ago, count, moment, plural } from './format.js';
 import { icon } from './parts.js';
 import { openPalette } from './palette.js';
 import { logOut } from './session.js';
@@ -11,9 +11,9 @@ import { openKeys } from './keys.js';
 const SPEAK_MS = 5_000;
 
 const links = [
-  ['now', 'Now', '/'], ['flow', 'Flow', '/flow'], ['events', 'Events', '/events'], null,
-  ['topics', 'Topics', '/topics'], ['groups', 'Groups', '/groups'], ['transactions', 'Transactions', '/transactions'], null,
-  ['nodes', 'Nodes', '/nodes'], ['raft', 'Raft', '/raft'], ['security', 'Security', '/security'], null,
+  ['now', 'Now', '/'], ['flow', 'Flow', '/flow'], ['events', 'Events', '/events'],
+  ['topics', 'Topics', '/topics'], ['groups', 'Groups', '/groups'], ['transactions', 'Transactions', '/transactions'],
+  ['nodes', 'Nodes', '/nodes'], ['raft', 'Raft', '/raft'], ['security', 'Security', '/security'],
   ['chaos', 'Chaos', '/chaos'],
 ];
 /** Pages that belong to another one of the rail. */
@@ -46,7 +46,7 @@ export function drawRail(page = current) {
   render(html`
     <a class="brand" href="/" aria-label="Gofka, to the start page">${mark}Gofka</a>
     <button class="jump" type="button" @click=${openPalette}>Jump to… <kbd>Ctrl K</kbd></button>
-    <nav aria-label="Pages"><ul class="nav">${links.map(link => !link ? html`<li class="gap" role="presentation"></li>` : html`
+    <nav aria-label="Pages"><ul class="nav">${links.map(link => html`
       <li data-nav=${link[0]}><a href=${link[2]} aria-current=${link[0] === shown ? 'page' : nothing}>${icon(link[0])}<span>${link[1]}</span>${cluster[link[0]] === undefined ? nothing : html`<span class="n">${count(cluster[link[0]])}</span>`}</a></li>`)}
     </ul></nav>
     <div class="feed ${!connection.live ? 'lost' : live.paused ? 'paused' : ''}">
@@ -73,7 +73,7 @@ function drawLost() {
     document.body.style.setProperty('--ago', `", ${ago(silence())} ago"`);
     for (const place of document.querySelectorAll('main .nonews')) {
       render(html`<span class="said">No news from the cluster for ${ago(silence())}.</span>
-        <span class="rest">This page shows how it was at ${clock(connection.since)}. Trying again every second.</span>`, place);
+        <span class="rest">This page shows how it was at ${moment(connection.since)}. Trying again every second.</span>`, place);
     }
     for (const button of document.querySelectorAll('main button.btn:not(:disabled, .bare, [data-offline])')) {
       button.disabled = true;

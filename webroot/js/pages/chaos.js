@@ -3,7 +3,7 @@ import { html, nothing, render, svg } from '/lib/lit-html/lit-html.js';
 import { go, keep } from '../app.js';
 import { chaos, remaining, undoAll } from '../dock.js';
 import { call, connection, watch } from '../feed.js';
-import { clock, count, plural, span } from '../format.js';
+import { count, moment, plural, span } from '../format.js';
 import { css, glyph, note, ring, sentences, toast } from '../parts.js';
 
 export const title = 'Chaos';
@@ -187,7 +187,7 @@ export function open(main, { query }) {
     <div class="cols left">${state.allowed ? form() : html`<section class="panel"><header><h2>Break something</h2></header><p class="pad quiet">No node of this cluster may be broken.</p></section>`}${recovery(state.story)}</div>
     <section class="panel"><header><h2>Ready scenarios</h2><span class="quiet small push pr">also <code>gofka chaos run leader-kill</code></span></header>
       <ul class="scenes">${scenarios.map(([word, scene]) => html`<li title=${scene.meaning}><span>${scene.title}</span><button class="btn tiny" type="button" ?disabled=${busy || !state.allowed || !connection.live} aria-label="Run: ${scene.title}" @click=${() => command('scenarios.run', { scenario: word })}>Run</button></li>`)}</ul></section>
-    ${earlier().length > 1 ? html`<section class="panel"><header><h2>Earlier stories</h2></header><ul class="tales">${earlier().map(([id, tale]) => html`<li><a href="/chaos?story=${encodeURIComponent(id)}" aria-current=${state.story?.id === id ? 'true' : nothing}>${tale.title}</a> <span class="quiet">${clock(tale.at)}</span>
+    ${earlier().length > 1 ? html`<section class="panel"><header><h2>Earlier stories</h2></header><ul class="tales">${earlier().map(([id, tale]) => html`<li><a href="/chaos?story=${encodeURIComponent(id)}" aria-current=${state.story?.id === id ? 'true' : nothing}>${tale.title}</a> <span class="quiet">${moment(tale.at)}</span>
       <span class="state ${(outcomes[tale.outcome] ?? ['info'])[0]}">${(outcomes[tale.outcome] ?? ['', 'is being written'])[1]}</span></li>`)}</ul></section>` : nothing}`;
 
   return () => {

@@ -2,8 +2,8 @@
 import { html, render, nothing, svg } from '/lib/lit-html/lit-html.js';
 import { keep } from '../app.js';
 import { call, events as feed, live, now, watch } from '../feed.js';
-import { ageToX, clock, count, plural, span } from '../format.js';
-import { css, empty, health, linked, state } from '../parts.js';
+import { ageToX, clock, count, moment as fullTime, plural, span, zone } from '../format.js';
+import { css, empty, health, linked, listedTime, state } from '../parts.js';
 import { isHeld } from '../steady.js';
 
 export const title = 'Events';
@@ -135,10 +135,10 @@ export function open(main, { query }) {
 
   function table() {
     const inside = (from, to) => all().filter(event => event.at >= from && event.at < to).length;
-    return html`<div class="scroll"><table><thead><tr><th>From</th><th class="num">Records a second</th><th class="num">Events</th></tr></thead>
+    return html`<div class="scroll"><table><thead><tr><th>From, ${zone()}</th><th class="num">Records a second</th><th class="num">Events</th></tr></thead>
       <tbody>${Object.entries(view.bars).reverse().slice(0, BARS).map(([number, records]) => {
         const from = Number(number) * view.width;
-        return html`<tr><td><button type="button" class="btn bare tiny" @click=${() => go(from + view.width / 2)}>${clock(from)}</button></td><td class="num">${count(records)}</td><td class="num">${inside(from, from + view.width) || nothing}</td></tr>`;
+        return html`<tr><td><button type="button" class="btn bare tiny" @click=${() => go(from + view.width / 2)}>${listedTime(from)}</button></td><td class="num">${count(records)}</td><td class="num">${inside(from, from + view.width) || nothing}</td></tr>`;
       })}</tbody></table></div>`;
   }
 
@@ -160,7 +160,7 @@ export function open(main, { query }) {
 
   function row(event, current) {
     return html`<li class="ev ${at !== undefined && event.at > at ? 'later' : ''}" aria-current=${event === current} @click=${click => { if (!click.target.closest('a')) go(event.at); }}>
-      ${state(event.level, event.level)}<span>${linked(event.text, event.about)}</span><button type="button" aria-label="Show ${clock(event.at)}">${clock(event.at)}</button></li>`;
+      ${state(event.level, event.level)}<span>${linked(event.text, event.about)}</span><button type="button" aria-label="Show ${fullTime(event.at)}">${listedTime(event.at)}</button></li>`;
   }
 
   function list() {
@@ -177,7 +177,7 @@ export function open(main, { query }) {
       return health(picture.health?.level ?? 'ok', last ? `Nothing has changed for ${span((end - last) / 1000)}.` : 'Nothing has changed yet.', 'Drag the line back to see the cluster as it was.');
     }
     const { level, said, rest } = picture.health ?? { said: 'This moment is on its way.', rest: '' };
-    return health(level, said, `That was at ${clock(at)}. ${rest}`);
+    return health(level, said, `That was at ${fullTime(at)}. ${rest}`);
   }
 
   function draw() {
@@ -187,13 +187,13 @@ export function open(main, { query }) {
       <section class="hero">${sentence(picture, end)}
         <div class="bar actions"><button class="btn" type="button" @click=${() => step(false)}>Earlier event</button><button class="btn" type="button" ?disabled=${!then} @click=${() => step(true)}>Later event</button><button class="btn main" type="button" ?disabled=${!then} @click=${() => go()}>Back to now</button></div></section>
       <section class="panel">
-        <header><h2>${then ? clock(at) : 'Now'}</h2><span class="quiet small">${then ? `${span((end - at) / 1000)} ago` : clock(end)}</span>
+        <header><h2>${then ? fullTime(at) : 'Now'}</h2><span class="quiet small">${then ? `${span((end - at) / 1000)} ago` : fullTime(end)}</span>
           <button class="btn bare tiny push" type="button" data-table aria-pressed=${asTable} @click=${() => { asTable = !asTable; keep({ table: asTable ? '1' : '' }); draw(); }}>${asTable ? 'Picture' : 'Table'} <kbd>T</kbd></button>
           <span class="seg tinyseg" role="group" aria-label="How far back">${reaches.map(one => html`<button type="button" aria-pressed=${one === reach} @click=${() => { reach = one; if (then && (end - at) / 1000 > one[0]) go(); watchReach(); draw(); }}>${one[1]}</button>`)}</span></header>
         ${asTable ? table() : line(end)}</section>
       <div class="cols">
         <section class="panel told">
-          <header><h2>Events</h2><span class="quiet small">${count(matching().length)}</span>
+          <header><h2>Events</h2><span class="quiet small zone">${count(matching().length)}, times in ${zone()}</span>
             <label class="field push"><span>About</span><select aria-label="About" @change=${event => { about = event.target.value; keep({ about }); draw(); }}>${Object.entries(subjects).map(([value, text]) => html`<option value=${value} ?selected=${value === about}>${text}</option>`)}</select></label>
             <label class="field"><span>Contains</span><input data-search size="9" aria-label="Contains" .value=${word} @input=${event => { word = event.target.value; keep({ word }); draw(); }}></label>
             <button class="btn tiny" type="button" @click=${save}>Save as JSON</button></header>

@@ -3,9 +3,9 @@ import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
 import { call, now, watch } from '../feed.js';
-import { clock, count, plural, span } from '../format.js';
+import { count, plural, span, zone } from '../format.js';
 import { Markers } from '../markers.js';
-import { css, empty, health, loading, note, partition, sentences } from '../parts.js';
+import { css, empty, health, loading, note, partition, sentences, listedTime } from '../parts.js';
 import { marked, RecordPanel } from '../record.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
@@ -14,7 +14,6 @@ import { addressOf, kept, tabs, trouble, withQuery } from '../topic.js';
 export const title = 'Messages';
 
 const MOST_CHOICES = 200;
-const DAY_MS = 86_400_000;
 const WIDE = '(min-width: 1241px)';
 const ages = [['', 'the beginning'], ['10m', '10 min ago'], ['1h', '1 hour ago'], ['1d', '1 day ago'], ['7d', '7 days ago']];
 
@@ -120,7 +119,7 @@ export function open(main, place) {
       <label class="field grow"><span>Contains</span><input data-search name="q" autocomplete="off" spellcheck="false" .value=${query.q ?? ''} aria-label="Text in key, value or headers"></label>
       <label class="field"><span>Key</span><input name="key" placeholder="any" size="10" autocomplete="off" spellcheck="false" .value=${query.key ?? ''}></label>
       <label class="field"><span>From</span><select name="where">${[...ages, ['time', 'a time …'], ['offset', 'an offset …']].map(([value, text]) => html`<option value=${value} ?selected=${value === where}>${text}</option>`)}</select></label>
-      ${where === 'time' ? html`<label class="field"><span>After</span><input name="from" type="datetime-local" step="1" .value=${local(query.from)}></label><label class="field"><span>Before</span><input name="until" type="datetime-local" step="1" .value=${local(query.until)}></label>` : nothing}
+      ${where === 'time' ? html`<label class="field"><span>After, ${zone()}</span><input name="from" type="datetime-local" step="1" .value=${local(query.from)}></label><label class="field"><span>Before, ${zone()}</span><input name="until" type="datetime-local" step="1" .value=${local(query.until)}></label>` : nothing}
       ${where === 'offset' ? html`<label class="field"><span>Offset</span><input name="offset" inputmode="numeric" pattern="[0-9]*" size="10" .value=${query.offset ?? ''}></label>` : nothing}
       <label class="field"><span>Partition</span>${topic.partitions > MOST_CHOICES ? html`<input name="p" inputmode="numeric" size="6" placeholder=${`all ${count(topic.partitions)}`} .value=${query.p ?? ''}>`
         : html`<select name="p"><option value="">all ${topic.partitions}</option>${Array.from({ length: topic.partitions }, (_, p) => html`<option ?selected=${String(p) === query.p}>${p}</option>`)}</select>`}</label>
@@ -147,7 +146,7 @@ export function open(main, place) {
     const nothingYet = !all.length && (found.state === 'over' || tailing());
     return html`${tailing() ? tailHead() : found.state === 'failed' ? note('bad', ...sentences(found.why)) : progress()}
       <div class="grid"><button class="chip" type="button" ?hidden=${!steady.waiting} @click=${() => { steady.release(); draw(); }}>${count(steady.waiting)} new</button>
-      ${nothingYet ? none() : html`<table><thead><tr><th aria-sort=${oldestFirst() ? 'ascending' : 'descending'}>${tailing() ? 'Time' : html`<a href=${withQuery(addressOf(name, '/messages'), { ...query, order: oldestFirst() ? 'newest' : 'oldest' })} title=${oldestFirst() ? 'Newest first' : 'Oldest first'}>Time ${oldestFirst() ? '↑' : '↓'}</a>`}</th><th class="num">Partition</th><th class="num">Offset</th><th>Key</th><th class="v">Value</th></tr></thead>
+      ${nothingYet ? none() : html`<table><thead><tr><th aria-sort=${oldestFirst() ? 'ascending' : 'descending'}>${tailing() ? `Time, ${zone()}` : html`<a href=${withQuery(addressOf(name, '/messages'), { ...query, order: oldestFirst() ? 'newest' : 'oldest' })} title=${oldestFirst() ? 'Newest first' : 'Oldest first'}>Time, ${zone()} ${oldestFirst() ? '↑' : '↓'}</a>`}</th><th class="num">Partition</th><th class="num">Offset</th><th>Key</th><th class="v">Value</th></tr></thead>
         <tbody @click=${event => pick(event.target.closest('tr'))} @keydown=${arrows}>${repeat(shown, idOf, row)}</tbody></table>`}</div>
       ${found.more && found.state === 'enough' ? html`<div class="pad foot"><button class="btn tiny" type="button" @click=${() => steer({ more: true })}>${oldestFirst() ? 'Newer' : 'Older'} records</button></div>` : nothing}`;
   }
@@ -176,8 +175,7 @@ export function open(main, place) {
   }
 
   const cell = data => (data === undefined ? html`<span class="quiet">none</span>` : data.hex === undefined ? marked(data, query.q) : `0x${data.hex}`);
-  const day = at => (Math.abs(now() - at) > DAY_MS ? html`<span class="ms">${new Date(at).toLocaleDateString('en-CA').slice(5)} </span>` : nothing);
-  const row = one => html`<tr data-id=${idOf(one)} class=${one.marker ? 'marker' : nothing} aria-selected=${idOf(one) === chosen} tabindex=${idOf(one) === chosen ? 0 : -1}><td>${day(one.at)}${clock(one.at)}<span class="ms">.${String(one.at % 1000).padStart(3, '0')}</span></td><td class="num">${partition(one.partition)}</td>
+  const row = one => html`<tr data-id=${idOf(one)} class=${one.marker ? 'marker' : nothing} aria-selected=${idOf(one) === chosen} tabindex=${idOf(one) === chosen ? 0 : -1}><td>${listedTime(one.at, true)}</td><td class="num">${partition(one.partition)}</td>
     <td class="num">${count(one.offset)}</td><td>${one.marker ? '' : cell(one.key)}</td><td class="v">${one.marker ? `${one.marker} marker of producer ${one.producerId}` : one.value === undefined ? html`<span class="quiet">tombstone</span>` : cell(one.value)}</td></tr>`;
 
   function pick(line) {

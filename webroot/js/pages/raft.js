@@ -2,8 +2,8 @@
 import { html, render, nothing } from '/lib/lit-html/lit-html.js';
 import { chaos } from '../dock.js';
 import { now, watch } from '../feed.js';
-import { ago, clock, count, span } from '../format.js';
-import { css, happened, health, note } from '../parts.js';
+import { ago, count, span } from '../format.js';
+import { css, happened, health, note, timeAgo } from '../parts.js';
 
 export const title = 'Raft';
 
@@ -49,7 +49,7 @@ function log(view) {
 }
 
 const election = one => html`<li><span class="no ${/on purpose/.test(one.why) ? 'fault' : ''}">${one.term}</span><div><b>${one.name} leads.</b> <span class="quiet">${one.why}</span></div>
-  <span class="num small quiet">${one.ms ? html`${span(one.ms / 1000)} without a leader<br>` : nothing}<time title=${clock(one.at)}>${ago((now() - one.at) / 1000)} ago</time></span></li>`;
+  <span class="num small quiet">${one.ms ? html`${span(one.ms / 1000)} without a leader<br>` : nothing}${timeAgo(one.at, ' ago')}</span></li>`;
 
 export function open(main) {
   return watch('raft', {}, view => {

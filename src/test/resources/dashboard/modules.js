@@ -1,6 +1,7 @@
 // Tests of the dashboard's modules that need no page. Run in a browser by ModulesIT, as the body of a function.
 const [format, changes, steady, traffic, parts] = await Promise.all(
   ['format', 'changes', 'steady', 'now/traffic', 'parts'].map(name => import(`/js/${name}.js`)));
+const lit = await import('/lib/lit-html/lit-html.js');
 
 const tests = {};
 const plain = value => typeof value === 'string' ? value.replaceAll('\u00a0', ' ') : value;
@@ -25,6 +26,30 @@ tests['sizes and numbers stay short'] = () => {
 tests['spans have two parts at most'] = () => {
   equal(['0.2 s', '10 s', '42 s', '1 min 0 s', '3 min 10 s', '12 min', '9 h 5 min', '2 days'], [0.2, 9.96, 42, 60, 190, 750, 32_700, 172_800].map(format.span).map(plain));
   equal(['0 s', '59 s', '1 min', '1 h', '47 h', '2 days'], [-3, 59.9, 60, 3600, 170_000, 172_800].map(format.ago).map(plain));
+};
+
+tests['the full form of a time has date and zone'] = () => {
+  const at = new Date(2025, 2, 9, 9, 4, 31, 18).getTime(), own = Date.prototype.getTimezoneOffset;
+  const zoneAt = minutesWest => {
+    Date.prototype.getTimezoneOffset = () => minutesWest;
+    try {
+      return format.moment(at, true);
+    } finally {
+      Date.prototype.getTimezoneOffset = own;
+    }
+  };
+  equal(['UTC', 'UTC+1', 'UTC+5:45', 'UTC-3:30'].map(zone => `2025-03-09 09:04:31.018 ${zone}`), [0, -60, -345, 210].map(zoneAt));
+  equal('9000000000000000 ms since 1970', format.moment(9e15));
+};
+
+tests['a listed time has its date unless that is today'] = () => {
+  const shown = ms => {
+    const place = document.createElement('p');
+    lit.render(parts.listedTime(ms), place);
+    return place.textContent;
+  };
+  const today = Date.now(), before = today - 2 * 86_400_000;
+  equal([format.clock(today), true], [shown(today), shown(before).startsWith(`${format.date(before)} `)]);
 };
 
 tests['a patch changes, adds and removes, and leaves its arguments alone'] = () => {

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -26,6 +28,7 @@ final class AdminLoad implements AutoCloseable {
   private final Thread thread;
   private final List<String> errors = new ArrayList<>();
   private final AtomicInteger rounds = new AtomicInteger();
+  private final Lock round = new ReentrantLock(true);
   private volatile boolean ended;
 
   AdminLoad(String bootstrap, String prefix) {
@@ -38,15 +41,34 @@ final class AdminLoad implements AutoCloseable {
   private void work() {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", bootstrap))) {
       while (!ended) {
-        String topic = prefix + "-" + rounds.get();
-        step("create " + topic, () -> create(admin, topic));
-        step("alter " + topic, () -> alter(admin, topic));
-        step("describe " + topic, () -> describe(admin, topic));
-        step("list groups", () -> KafkaClients.get(admin.listGroups().all()));
-        step("delete " + topic, () -> KafkaClients.get(admin.deleteTopics(Set.of(topic)).all()));
-        rounds.incrementAndGet();
+        round.lock();
+        try {
+          doRound(admin);
+        } finally {
+          round.unlock();
+        }
       }
     }
+  }
+
+  /** Does something while no call is under way. */
+  void betweenRounds(Runnable action) {
+    round.lock();
+    try {
+      action.run();
+    } finally {
+      round.unlock();
+    }
+  }
+
+  private void doRound(Admin admin) {
+    String topic = prefix + "-" + rounds.get();
+    step("create " + topic, () -> create(admin, topic));
+    step("alter " + topic, () -> alter(admin, topic));
+    step("describe " + topic, () -> describe(admin, topic));
+    step("list groups", () -> KafkaClients.get(admin.listGroups().all()));
+    step("delete " + topic, () -> KafkaClients.get(admin.deleteTopics(Set.of(topic)).all()));
+    rounds.incrementAndGet();
   }
 
   private interface Step {
@@ -86,6 +108,12 @@ final class AdminLoad implements AutoCloseable {
                     .partitions()
                     .size()
                 == 2);
+  }
+
+  int activeController() throws Exception {
+    try (Admin admin = KafkaClients.admin(bootstrap)) {
+      return KafkaClients.get(admin.describeMetadataQuorum().quorumInfo()).leaderId();
+    }
   }
 
   /** Waits until a whole round has been done from now on. */

@@ -51,6 +51,8 @@ class RollingUpgradeIT {
 
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("upgrade", "384m")
+          // Every change of the controller is planned, also where a busy machine delays heartbeats.
+          .with("controller.quorum.election.timeout.ms", "5000")
           .with("offsets.topic.num.partitions", "3")
           .with("group.initial.rebalance.delay.ms", "0");
 
@@ -140,7 +142,12 @@ class RollingUpgradeIT {
       Collection<Broker> nodes, Path jar, ReplicatedLoad load, AdminLoad admin) throws Exception {
     for (Broker node : nodes) {
       if (((GofkaProcess) node).replaceJar(jar)) {
-        node.stop();
+        if (jar.equals(NOW) && admin.activeController() == ((GofkaProcess) node).id()) {
+          // The earlier releases hand over before their own disk has the last change.
+          admin.betweenRounds(node::stop);
+        } else {
+          node.stop();
+        }
         load.awaitProgress();
         node.start();
         load.awaitInSync();

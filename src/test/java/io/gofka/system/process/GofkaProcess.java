@@ -25,6 +25,11 @@ public final class GofkaProcess extends BrokerProcess {
     return changed;
   }
 
+  /** Its id in a cluster. */
+  public int id() {
+    return settings.place().orElseThrow().id();
+  }
+
   /** The fat jar of this build. */
   public static Path jar() {
     return Path.of(System.getProperty("gofka.jar", "target/gofka.jar")).toAbsolutePath();

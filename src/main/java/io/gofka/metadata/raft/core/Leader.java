@@ -126,7 +126,7 @@ final class Leader {
     sender.send(progress, nowMs);
     membership.onProgress(progress, nowMs);
     maybeAdvance(nowMs);
-    handover.maybeTell(progress);
+    handover.maybeTell();
   }
 
   /**
@@ -157,6 +157,7 @@ final class Leader {
   /** More entries are on this replica's disk; the leader counts itself only for those (§10.2.1). */
   void onPersisted(long nowMs) {
     maybeAdvance(nowMs);
+    handover.maybeTell();
   }
 
   /** Commits, confirms reads and changes the configuration as far as this has become possible. */

@@ -6,8 +6,9 @@ import java.util.Optional;
 
 /**
  * A leadership transfer (dissertation §3.10). Until it ends, the leader accepts no proposals, so
- * that the target can catch up. When the target has the whole log, the leader asks it to start an
- * election. If there is no new leader within an election timeout, the old one continues.
+ * that the target can catch up. When the target has the whole log, and all of it is committed, the
+ * leader asks it to start an election. If there is no new leader within an election timeout, the
+ * old one continues.
  */
 final class LeadershipTransfer {
   private final ReplicaState state;
@@ -35,7 +36,7 @@ final class LeadershipTransfer {
         progress -> {
           target = Optional.of(progress.nodeId);
           deadlineMs = nowMs + state.settings.electionTimeoutMs();
-          maybeTell(progress);
+          maybeTell();
         });
   }
 
@@ -46,15 +47,16 @@ final class LeadershipTransfer {
         .max(Comparator.comparingLong(Progress::match));
   }
 
-  /** Only a voter with the whole log can win the election (§3.6.1). */
-  void maybeTell(Progress progress) {
-    boolean due =
-        target.filter(progress.nodeId::equals).isPresent()
-            && replicas.voter(progress.nodeId).filter(voter -> voter == progress).isPresent()
-            && progress.match() == state.log.lastIndex();
-    if (due) {
-      state.out.send(progress.nodeId, new TransferNow(state.term()));
-    }
+  /**
+   * Only a voter with the whole log can win the election (§3.6.1). The leader's own disk may be
+   * slower than the target: whoever waits for an uncommitted entry would not learn its outcome.
+   */
+  void maybeTell() {
+    long last = state.log.lastIndex();
+    target
+        .flatMap(replicas::voter)
+        .filter(voter -> voter.match() == last && state.commitIndex() == last)
+        .ifPresent(voter -> state.out.send(voter.nodeId, new TransferNow(state.term())));
   }
 
   void onTick(long nowMs) {

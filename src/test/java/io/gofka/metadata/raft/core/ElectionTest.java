@@ -293,6 +293,7 @@ class ElectionTest {
     OneReplica a = new OneReplica(with(1, voters("a", "b", "c")));
     a.lead("b");
     a.propose("x");
+    a.persisted();
     List<RaftEffect> effects = a.core.transferLeadership(Optional.of("b"), a.nowMs);
     assertEquals(List.of(), sent(effects, "b", TransferNow.class));
     assertThrows(io.gofka.common.ApiException.class, () -> a.propose("y"));
@@ -301,6 +302,20 @@ class ElectionTest {
     a.acknowledge("b");
     a.pass(T / 2);
     a.propose("z"); // It led on: the target didn't stand.
+  }
+
+  @Test
+  void leaderWithASlowDiskHandsOverOnlyWhenItsProposalsAreCommitted() {
+    for (String next : List.of("its disk", "the third voter")) {
+      OneReplica a = new OneReplica(with(1, voters("a", "b", "c")));
+      a.lead("b");
+      a.propose("x");
+      a.core.transferLeadership(Optional.of("b"), a.nowMs);
+      assertEquals(List.of(), sent(a.acknowledge("b"), "b", TransferNow.class));
+      List<RaftEffect> effects = next.equals("its disk") ? a.persisted() : a.acknowledge("c");
+      assertEquals(1, OneReplica.delivered(effects).size(), next);
+      assertEquals(1, sent(effects, "b", TransferNow.class).size(), next);
+    }
   }
 
   @Test

@@ -65,12 +65,18 @@ final class BlockedThreadLog {
       VertxException stack = new VertxException("Thread blocked");
       stack.setStackTrace(thread.getStackTrace());
       LOG.warn(
-          "Thread {} has been blocked for {} ms, time limit is {} ms",
+          "Thread {} has been blocked for {} ms, time limit is {} ms{}",
           thread.getName(),
           TimeUnit.NANOSECONDS.toMillis(blockedNanos),
           TimeUnit.NANOSECONDS.toMillis(event.maxExecTime()),
+          computing(Math.min(blockedNanos, waited.computedNanos())),
           stack);
     }
+  }
+
+  /** In the rest of the time the thread slept, or the host of a virtual machine ran others. */
+  private static String computing(long nanos) {
+    return nanos == 0 ? "" : "; it computed for " + TimeUnit.NANOSECONDS.toMillis(nanos) + " ms";
   }
 
   private static boolean isBefore(long nanos, Long other) {

@@ -94,25 +94,25 @@ final class ProcessorWaits implements AutoCloseable {
 
   private WaitHistory.Sample now(Thread thread) {
     Standstill now = standstillNow();
-    return new WaitHistory.Sample(
-        now.atNanos, new WaitHistory.Waits(queuedNanos(thread), now.totalNanos));
+    return new WaitHistory.Sample(now.atNanos, waits(thread, now.totalNanos));
   }
 
   /**
    * Linux' schedstat has three numbers: nanoseconds on a processor, waiting for one, and time
    * slices.
    */
-  private long queuedNanos(Thread thread) {
+  private WaitHistory.Waits waits(Thread thread, long standstillNanos) {
     Path counter = counters.get(thread);
-    if (counter == null) {
-      return 0;
+    if (counter != null) {
+      try {
+        String[] numbers =
+            Files.readString(counter, StandardCharsets.US_ASCII).trim().split(" ", -1);
+        return new WaitHistory.Waits(
+            Long.parseLong(numbers[1]), standstillNanos, Long.parseLong(numbers[0]));
+      } catch (IOException | RuntimeException unreadable) {
+        counters.remove(thread);
+      }
     }
-    try {
-      String[] numbers = Files.readString(counter, StandardCharsets.US_ASCII).trim().split(" ", -1);
-      return Long.parseLong(numbers[1]);
-    } catch (IOException | RuntimeException unreadable) {
-      counters.remove(thread);
-      return 0;
-    }
+    return new WaitHistory.Waits(0, standstillNanos, 0);
   }
 }

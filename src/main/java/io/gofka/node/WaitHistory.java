@@ -3,7 +3,7 @@ package io.gofka.node;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Samples of how long one thread had waited in total. */
+/** Samples of how long one thread had waited and computed in total. */
 final class WaitHistory {
   /** For an event that began before the oldest sample, that sample is used. */
   private static final int MAX_SAMPLES = 64;
@@ -11,9 +11,10 @@ final class WaitHistory {
   /**
    * @param queuedNanos ready to run, while other threads used the processors
    * @param standstillNanos while no thread of this process ran
+   * @param computedNanos on a processor; 0 where the system doesn't tell
    */
-  record Waits(long queuedNanos, long standstillNanos) {
-    static final Waits NONE = new Waits(0, 0);
+  record Waits(long queuedNanos, long standstillNanos, long computedNanos) {
+    static final Waits NONE = new Waits(0, 0, 0);
 
     /**
      * The larger one, since the two overlap: a thread also waits while the whole process is paused.
@@ -25,7 +26,9 @@ final class WaitHistory {
     private Waits minus(Waits before) {
       // A counter that can't be read any more counts as 0.
       return new Waits(
-          Math.max(0, queuedNanos - before.queuedNanos), standstillNanos - before.standstillNanos);
+          Math.max(0, queuedNanos - before.queuedNanos),
+          standstillNanos - before.standstillNanos,
+          Math.max(0, computedNanos - before.computedNanos));
     }
   }
 

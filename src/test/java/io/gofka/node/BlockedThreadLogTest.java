@@ -77,7 +77,7 @@ class BlockedThreadLogTest {
 
   @Test
   void waitForAProcessorIsNotHeldAgainstTheThread() {
-    waits = new Waits(nanos(1_500), nanos(200));
+    waits = new Waits(nanos(1_500), nanos(200), nanos(70));
     eventLasts(0, 3_000);
     eventLasts(0, 3_200);
     assertEquals(1, told.list.size(), messages()::toString);
@@ -86,12 +86,16 @@ class BlockedThreadLogTest {
     assertTrue(messages().get(0).contains("other programs"), messages()::toString);
 
     eventLasts(0, 3_600);
-    assertTrue(messages().get(1).contains("blocked for 2100 ms"), messages()::toString);
+    assertTrue(
+        messages()
+            .get(1)
+            .endsWith("blocked for 2100 ms, time limit is 2000 ms; it computed for 70 ms"),
+        messages()::toString);
   }
 
   @Test
   void delaysOfABusyMachineAreCountedAndToldSeldom() {
-    waits = new Waits(0, nanos(2_500));
+    waits = new Waits(0, nanos(2_500), 0);
     for (int event = 0; event < 5; event++) {
       eventLasts(event * 10_000L, event * 10_000L + 3_000);
       eventLasts(event * 10_000L, event * 10_000L + 4_000);
@@ -105,13 +109,13 @@ class BlockedThreadLogTest {
 
   @Test
   void waitsBeforeAnEventDontCountForIt() {
-    WaitHistory history = new WaitHistory(new Sample(-10, new Waits(100, 0)));
-    history.add(new Sample(10, new Waits(150, 5)));
-    history.add(new Sample(20, new Waits(180, 5)));
-    Sample now = new Sample(35, new Waits(300, 6));
-    assertEquals(new Waits(120, 1), history.between(21, now));
-    assertEquals(new Waits(150, 1), history.between(19, now));
-    assertEquals(new Waits(200, 6), history.between(-50, now));
+    WaitHistory history = new WaitHistory(new Sample(-10, new Waits(100, 0, 1)));
+    history.add(new Sample(10, new Waits(150, 5, 2)));
+    history.add(new Sample(20, new Waits(180, 5, 4)));
+    Sample now = new Sample(35, new Waits(300, 6, 8));
+    assertEquals(new Waits(120, 1, 4), history.between(21, now));
+    assertEquals(new Waits(150, 1, 6), history.between(19, now));
+    assertEquals(new Waits(200, 6, 7), history.between(-50, now));
   }
 
   @Test
@@ -128,6 +132,7 @@ class BlockedThreadLogTest {
       while (real.since(Thread.currentThread(), start).queuedNanos() < nanos(50)) {
         assertTrue(System.nanoTime() - start < nanos(60_000), "no wait was seen");
       }
+      assertTrue(real.since(Thread.currentThread(), start).computedNanos() > 0);
       assertEquals(Waits.NONE, real.since(others.get(0), start));
     } finally {
       others.forEach(Thread::interrupt);

@@ -1,6 +1,7 @@
 package io.gofka.system.process;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -18,17 +19,25 @@ final class LogAudit {
               + "|^\\s+at [\\w.$]+\\(|^Caused by: |^(Exception in thread|[\\w.$]+(Exception|Error)\\b)");
 
   private static final Pattern HELD = Pattern.compile("has been blocked for (\\d+) ms");
+  private static final Pattern COMPUTED = Pattern.compile("; it computed for (\\d+) ms");
 
   /** Frames of a thread that waits: nothing of this may ever happen on a loop. */
   private static final Pattern WAITING =
       Pattern.compile(
-          "\\.force0?\\(|\\.park\\(|Object\\.wait|Thread\\.sleep|Process\\w*\\.waitFor");
+          "\\.force0?\\(|\\.park(Nanos)?\\(|Object\\.wait|Thread\\.sleep|Process\\w*\\.waitFor"
+              + "|\\.lookupAllHostAddr\\(|NioSocketImpl\\.");
+
+  /** It parks for a lock, as for a monitor, for as long as the holder gets no processor. */
+  private static final Pattern LOCKING = Pattern.compile("locks\\.Reentrant\\w*Lock.*\\.lock\\(");
+
+  /** A loop that computes for so long in one event is at fault whatever it does. */
+  private static final int MAX_COMPUTED_MS = 500;
 
   /**
-   * A loop that is held for so long is at fault whatever it does. Below, where tests take all
-   * cores, the stacks show a JVM that loads classes and links calls for the first time.
+   * For a loop that neither computes nor shows a wait: the limit that a node has by default. The
+   * host of a virtual machine holds any thread for a second, wherever it is.
    */
-  private static final int EXCUSED_MS = 500;
+  private static final Duration MAX_HELD = Duration.ofSeconds(2);
 
   private static final Pattern FRAME = Pattern.compile("^\\s+at |^io\\.vertx\\..*Thread blocked$");
 
@@ -81,7 +90,7 @@ final class LogAudit {
     }
   }
 
-  /** Leaves out warnings of a loop that was busy for a while, with their stacks. */
+  /** Leaves out warnings of a loop that the machine held up, with their stacks. */
   private static List<String> withoutExcused(List<String> lines) {
     var rest = new ArrayList<String>();
     for (int i = 0; i < lines.size(); i++) {
@@ -91,15 +100,19 @@ final class LogAudit {
         end++;
       }
       List<String> warning = lines.subList(i, end);
-      boolean excused =
-          warning.size() > 1
-              && Integer.parseInt(held.group(1)) < EXCUSED_MS
-              && warning.stream().noneMatch(line -> WAITING.matcher(line).find());
-      if (!excused) {
+      if (warning.size() == 1 || isAtFault(Long.parseLong(held.group(1)), warning)) {
         rest.addAll(warning);
       }
       i = end - 1;
     }
     return rest;
+  }
+
+  private static boolean isAtFault(long heldMs, List<String> warning) {
+    String stack = String.join("\n", warning);
+    Matcher computed = COMPUTED.matcher(warning.get(0));
+    return (WAITING.matcher(stack).find() && !LOCKING.matcher(stack).find())
+        || (computed.find() && Long.parseLong(computed.group(1)) >= MAX_COMPUTED_MS)
+        || heldMs >= Patience.of(MAX_HELD).toMillis();
   }
 }

@@ -4,9 +4,8 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
+import io.gofka.node.EventLoops;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.internal.threadchecker.BlockedThreadChecker;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -20,8 +19,8 @@ import org.slf4j.LoggerFactory;
  * the same rules as a broker: see {@link LogAudit}.
  */
 public final class WatchedVertx implements BeforeAllCallback, AfterAllCallback {
-  private static final int CHECK_MS = 20;
-  private static final int BLOCKED_MS = 200;
+  private static final String LIMIT_PROPERTY = "gofka.event.loop.blocked.ms";
+  private static final String BLOCKED_MS = "200";
 
   private final ListAppender<ILoggingEvent> warnings = new ListAppender<>();
   private Vertx vertx;
@@ -31,23 +30,20 @@ public final class WatchedVertx implements BeforeAllCallback, AfterAllCallback {
   }
 
   private static Logger logger() {
-    return (Logger) LoggerFactory.getLogger(BlockedThreadChecker.class);
+    return (Logger) LoggerFactory.getLogger("io.gofka.node.BlockedThreadLog");
   }
 
   @Override
   public void beforeAll(ExtensionContext context) {
     warnings.start();
     logger().addAppender(warnings);
-    vertx =
-        Vertx.vertx(
-            new VertxOptions()
-                .setEventLoopPoolSize(1)
-                .setBlockedThreadCheckInterval(CHECK_MS)
-                .setBlockedThreadCheckIntervalUnit(TimeUnit.MILLISECONDS)
-                .setMaxEventLoopExecuteTime(BLOCKED_MS)
-                .setMaxEventLoopExecuteTimeUnit(TimeUnit.MILLISECONDS)
-                .setWarningExceptionTime(BLOCKED_MS)
-                .setWarningExceptionTimeUnit(TimeUnit.MILLISECONDS));
+    System.setProperty(LIMIT_PROPERTY, BLOCKED_MS);
+    try {
+      vertx = Vertx.vertx(EventLoops.options(1).setPreferNativeTransport(false));
+      EventLoops.of(vertx, 1); // Watches the loops as a node does.
+    } finally {
+      System.clearProperty(LIMIT_PROPERTY);
+    }
   }
 
   @Override

@@ -319,6 +319,7 @@ class ArchitectureTest {
               "org.slf4j..",
               "net.jpountz..",
               "org.xerial.snappy..",
+              "com.fasterxml.jackson.core..", // Vert.x needs it; only databind is optional.
               "com.github.luben.zstd..",
               "com.google.errorprone.annotations..",
               ""));

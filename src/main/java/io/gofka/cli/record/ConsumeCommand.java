@@ -10,6 +10,9 @@ import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.inspect.JsonPrinter;
+import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.client.inspect.RecordPrinter;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -131,7 +134,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   private int print(RecordSource source, Gofka kafka) {
     RecordPrinter printer =
         connection.json()
-            ? new JsonPrinter(formats.key(), formats.value())
+            ? new JsonPrinter(new RecordDecoder(formats.key(), formats.value()))
             : new TextPrinter(
                 formats.key(),
                 formats.value(),

@@ -1,5 +1,6 @@
 package io.gofka.cli.record;
 
+import io.gofka.client.inspect.DataFormat;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -16,8 +17,8 @@ final class FormatOptions {
       paramLabel = "FORMAT",
       defaultValue = "auto",
       description =
-          "auto, text, json, hex, base64, int32 or int64. Default: auto, which is text, and base64"
-              + " for data that isn't text.")
+          "auto, text, json, hex, base64, int16, int32, int64, float32 or float64. Default: auto,"
+              + " which is text, and base64 for data that isn't text.")
   private DataFormat key;
 
   @Option(

@@ -6,6 +6,9 @@ import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
+import io.gofka.client.inspect.BadDataException;
+import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.JsonPrinter;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -104,7 +107,11 @@ record JsonLines(
       return null;
     }
     boolean text = data.isTextual() && format != DataFormat.JSON;
-    return format.read(text ? data.textValue() : data.toString());
+    try {
+      return format.read(text ? data.textValue() : data.toString());
+    } catch (BadDataException malformed) {
+      throw new BadLineException(malformed.getMessage());
+    }
   }
 
   private static List<Header> headers(JsonNode json) throws BadLineException {

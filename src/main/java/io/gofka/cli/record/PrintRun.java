@@ -4,6 +4,7 @@ import io.gofka.cli.CtrlC;
 import io.gofka.client.Delivery;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.inspect.RecordPrinter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;

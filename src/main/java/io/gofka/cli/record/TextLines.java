@@ -2,6 +2,8 @@ package io.gofka.cli.record;
 
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
+import io.gofka.client.inspect.BadDataException;
+import io.gofka.client.inspect.DataFormat;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
@@ -51,7 +53,7 @@ record TextLines(
     }
     try {
       return format.read(text);
-    } catch (BadLineException malformed) {
+    } catch (BadDataException malformed) {
       throw new BadLineException("the " + what + " is " + malformed.getMessage());
     }
   }

@@ -3,6 +3,8 @@ package io.gofka.cli.record;
 import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.RecordPrinter;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;

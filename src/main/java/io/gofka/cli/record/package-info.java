@@ -3,7 +3,7 @@
  * input into lines, a {@link io.gofka.cli.record.LineFormat} makes records of them, {@link
  * io.gofka.cli.record.SendRun} sends them. On the way back, {@link
  * io.gofka.cli.record.WaitingReader} hands the records to the thread that writes them, in the form
- * of a {@link io.gofka.cli.record.RecordPrinter}. Both ways go through {@link
- * io.gofka.cli.record.DataFormat}, and both know the same JSON lines.
+ * of a {@link io.gofka.client.inspect.RecordPrinter}. Both ways go through {@link
+ * io.gofka.client.inspect.DataFormat}, and both know the same JSON lines.
  */
 package io.gofka.cli.record;

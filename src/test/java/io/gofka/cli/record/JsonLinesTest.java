@@ -10,6 +10,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.JsonPrinter;
+import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import java.util.List;
 import java.util.Random;
@@ -33,7 +36,7 @@ class JsonLinesTest {
             + "\"timestamp\":\"2026-01-01T09:14:00Z\",\"key\":\"ann\",\"value\":\"a\\nb €\","
             + "\"headers\":[{\"name\":\"source\",\"value\":\"web\"}]}\n",
         printed(
-            new JsonPrinter(DataFormat.AUTO, DataFormat.AUTO),
+            new JsonPrinter(new RecordDecoder(DataFormat.AUTO, DataFormat.AUTO)),
             Records.read(utf8("ann"), utf8("a\nb €"), new Header("source", utf8("web")))));
   }
 
@@ -44,7 +47,7 @@ class JsonLinesTest {
             + "\"timestamp\":\"2026-01-01T09:14:00Z\",\"key\":5,\"keyFormat\":\"int32\","
             + "\"value\":{\"cents\":1.10},\"valueFormat\":\"json\",\"headers\":[]}\n",
         printed(
-            new JsonPrinter(DataFormat.INT32, DataFormat.JSON),
+            new JsonPrinter(new RecordDecoder(DataFormat.INT32, DataFormat.JSON)),
             Records.read(new byte[] {0, 0, 0, 5}, utf8("{ \"cents\": 1.10 }"))));
   }
 
@@ -81,7 +84,7 @@ class JsonLinesTest {
 
   private static void assertSame(KafkaRecord<byte[], byte[]> record, DataFormat format)
       throws BadLineException {
-    String line = printed(new JsonPrinter(format, format), record);
+    String line = printed(new JsonPrinter(new RecordDecoder(format, format)), record);
     assertEquals(1, line.lines().count(), line);
     EncodedRecord copy = read(line);
     assertArrayEquals(record.key(), copy.key(), line);

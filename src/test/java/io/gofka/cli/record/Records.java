@@ -5,6 +5,7 @@ import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
+import io.gofka.client.inspect.RecordPrinter;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;

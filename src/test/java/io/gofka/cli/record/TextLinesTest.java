@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.client.Header;
+import io.gofka.client.inspect.DataFormat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

@@ -1,30 +1,27 @@
-package io.gofka.cli.record;
+package io.gofka.client.inspect;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.util.Locale;
 
 /**
- * Writes each record as a JSON object in one line, from which {@link JsonLines} makes the same
- * record again. A key or value that isn't text has its format beside it, as in {@code
+ * Writes each record as a JSON object in one line, from which {@code gofka produce --json} makes
+ * the same record again. A key or value that isn't text has its format beside it, as in {@code
  * "value":"AAE=","valueFormat":"base64"}.
  */
-record JsonPrinter(DataFormat keyFormat, DataFormat valueFormat) implements RecordPrinter {
+public record JsonPrinter(RecordDecoder decoder) implements RecordPrinter {
   @Override
   public void print(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException {
-    try (JsonGenerator json = Json.factory().createGenerator(out)) {
-      json.disable(JsonGenerator.Feature.AUTO_CLOSE_TARGET);
-      json.disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM);
+    try (JsonGenerator json = JsonText.FACTORY.createGenerator(out)) {
       json.writeStartObject();
       json.writeStringField("topic", record.topic());
       json.writeNumberField("partition", record.partition());
       json.writeNumberField("offset", record.offset());
       json.writeStringField("timestamp", record.timestamp().toString());
-      write(json, "key", record.key(), keyFormat);
-      write(json, "value", record.value(), valueFormat);
+      write(json, "key", record.key(), decoder.keyFormat());
+      write(json, "value", record.value(), decoder.valueFormat());
       json.writeArrayFieldStart("headers");
       for (Header header : record.headers()) {
         json.writeStartObject();
@@ -55,11 +52,14 @@ record JsonPrinter(DataFormat keyFormat, DataFormat valueFormat) implements Reco
     }
     json.writeFieldName(name);
     switch (format) {
-      case JSON, INT32, INT64 -> json.writeRawValue(text);
+      case JSON, INT16, INT32, INT64 -> json.writeRawValue(text);
+      // JSON has no NaN and no infinity, and many of its readers have no negative zero.
+      case FLOAT32, FLOAT64 ->
+          json.writeRawValue(text.matches("NaN|-?Infinity|-0\\.0") ? JsonText.quoted(text) : text);
       default -> json.writeString(text);
     }
     if (format != DataFormat.TEXT) {
-      json.writeStringField(name + "Format", format.name().toLowerCase(Locale.ROOT));
+      json.writeStringField(name + "Format", format.label());
     }
   }
 }

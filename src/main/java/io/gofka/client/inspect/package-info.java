@@ -1,0 +1,23 @@
+/**
+ * Search, filter, columns and export of records, for the Messages page and {@code gofka consume}.
+ * Not public API. Everything here is immutable and does no I/O of its own.
+ *
+ * <pre>{@code
+ * var decoder = new RecordDecoder(DataFormat.INT64, DataFormat.AUTO);
+ * var filter = RecordFilter.of("москва", "value.amount > 100", zone);
+ * List<Field> columns = Field.list("value.status, value.items[0].sku");
+ *
+ * DecodedRecord decoded = decoder.decode(record);
+ * if (filter.matches(decoded)) {
+ *   Optional<FieldValue> cell = columns.get(0).cell(decoded);
+ * }
+ * }</pre>
+ *
+ * <p>{@link io.gofka.client.inspect.RecordDecoder} is the one step from bytes to text. {@link
+ * io.gofka.client.inspect.RecordFilter} joins a {@link io.gofka.client.inspect.TextSearch} and the
+ * condition that {@link io.gofka.client.inspect.FilterParser} reads. A mistake in a search, a
+ * filter or a column is an {@code IllegalArgumentException} with a message for the user. {@link
+ * io.gofka.client.inspect.DataFormat} also turns text into bytes, for sending. Exports are {@link
+ * io.gofka.client.inspect.JsonPrinter} and {@link io.gofka.client.inspect.CsvPrinter}.
+ */
+package io.gofka.client.inspect;

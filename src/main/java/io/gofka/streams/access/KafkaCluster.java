@@ -94,32 +94,35 @@ final class KafkaCluster implements ClusterAccess {
   private Future<TopicShape> shape(String topic) {
     return cluster
         .refreshNow(topic)
-        .compose(
-            layout ->
-                maxMessageBytes(topic)
-                    .map(
-                        ofTopic -> {
-                          int limit = Math.min(ofTopic, client.sending().maxRequestBytes());
-                          return new TopicShape(
-                              layout.partitions().size(),
-                              limit - FORMAT_BYTES - limit / BYTES_PER_ADDED_BYTE);
-                        }));
+        .compose(layout -> settingsOf(topic).map(all -> shape(layout.partitions().size(), all)));
+  }
+
+  private TopicShape shape(int partitions, Map<String, Setting> all) {
+    int ofTopic = value(all, "max.message.bytes").map(Integer::valueOf).orElse(Integer.MAX_VALUE);
+    int limit = Math.min(ofTopic, client.sending().maxRequestBytes());
+    return new TopicShape(
+        partitions,
+        limit - FORMAT_BYTES - limit / BYTES_PER_ADDED_BYTE,
+        value(all, "cleanup.policy").orElse("").contains("delete"));
+  }
+
+  private static Optional<String> value(Map<String, Setting> all, String key) {
+    return Optional.ofNullable(all.get(key)).flatMap(Setting::value);
   }
 
   /**
    * A user who may not see it has only {@code max.request.size}, whose default fits that of the
    * brokers. So has a topic that is too new for the broker that is asked.
    */
-  private Future<Integer> maxMessageBytes(String topic) {
+  private Future<Map<String, Setting>> settingsOf(String topic) {
     return Bridge.toFuture(admin.settings(ConfigResource.topic(topic)))
-        .map(all -> Optional.ofNullable(all.get("max.message.bytes")).flatMap(Setting::value))
+        .map(Map::copyOf)
         .recover(
             cause ->
                 cause instanceof GofkaException.AccessDenied
                         || cause instanceof GofkaException.Refused
-                    ? Future.succeededFuture(Optional.empty())
-                    : Future.failedFuture(cause))
-        .map(value -> value.map(Integer::valueOf).orElse(Integer.MAX_VALUE));
+                    ? Future.succeededFuture(Map.of())
+                    : Future.failedFuture(cause));
   }
 
   private static <T> Future<T> unlessUnknown(Throwable cause) {

@@ -42,7 +42,7 @@ final class MemoryTopics {
 
   TopicShape shape(String topic) {
     return new TopicShape(
-        partitions.computeIfAbsent(topic, any -> defaultPartitions), MAX_RECORD_BYTES);
+        partitions.computeIfAbsent(topic, any -> defaultPartitions), MAX_RECORD_BYTES, false);
   }
 
   /** Returns the offset that it gets. */

@@ -23,6 +23,8 @@ final class Restore {
   /** A restore of fewer is over before anybody wonders. */
   private static final long NOTABLE_OFFSETS = 10_000;
 
+  private static final long CHECK_ENDS_EVERY_MS = 10_000;
+
   private final Map<TopicPartition, StateSpec> changelogs;
   private final Scope scope;
   private final Parts parts;
@@ -56,8 +58,33 @@ final class Restore {
         lane.run(() -> checkpoints(ends, timestampMs)),
         checkpoints -> {
           checkpoints.forEach(this::follow);
+          scope.later(CHECK_ENDS_EVERY_MS, this::checkEnds);
           onProgress.run();
         });
+  }
+
+  /** After an unclean election, the end that it waits for may never come. */
+  private void checkEnds() {
+    if (isComplete()) {
+      return;
+    }
+    scope.ask(
+        () -> parts.access().ends(changelogs.keySet()),
+        ends -> {
+          for (TopicPartition changelog : changelogs.keySet()) {
+            if (ends.get(changelog).highWatermark() < logs.get(changelog).highWatermark()) {
+              restartWithout(changelog, "its changelog has lost records");
+              return;
+            }
+          }
+          scope.later(CHECK_ENDS_EVERY_MS, this::checkEnds);
+        });
+  }
+
+  private void restartWithout(TopicPartition changelog, String why) {
+    Runnable drop = () -> parts.states().drop(changelog, why);
+    lane.run(Executors.callable(drop)).onFailure(scope::stopInstance);
+    onGap.run();
   }
 
   /** In the lane, so behind all that an earlier role of the task still had to write. */
@@ -107,9 +134,7 @@ final class Restore {
           @Override
           public void onGap() {
             // Also if the log has that offset again by now: it may have other records there.
-            Runnable drop = () -> parts.states().drop(changelog, "its changelog can't be followed");
-            lane.run(Executors.callable(drop)).onFailure(scope::stopInstance);
-            onGap.run();
+            restartWithout(changelog, "its changelog can't be followed");
           }
         };
     Follower follower = new Follower(changelog, scope, parts.changelogs(), lane, target);

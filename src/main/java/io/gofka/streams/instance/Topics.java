@@ -1,5 +1,6 @@
 package io.gofka.streams.instance;
 
+import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
@@ -98,6 +99,7 @@ final class Topics {
     Runnable onAllThere =
         () -> {
           layout = layOut(); // Another instance may have been first, with other numbers.
+          own.stream().filter(layout::hasState).forEach(this::requireKept);
           first = layout;
           scope.every(LOOK_FOR_GROWTH_MS, this::refresh);
           next.run();
@@ -113,6 +115,16 @@ final class Topics {
               application,
               () -> create(missingOf(own), planned, () -> await(own, onAllThere)));
         });
+  }
+
+  /** Somebody else may have created it, or a tool that copies topics without their settings. */
+  private void requireKept(String changelog) {
+    if (shapes.get(changelog).deletesOld()) {
+      throw new GofkaException.Refused(
+          "The cleanup.policy of %s includes delete, so the state in it would expire. Change that by: gofka configs set topic %1$s cleanup.policy=compact"
+              .formatted(changelog),
+          null);
+    }
   }
 
   private List<String> topicsOf(Graph.Name name) {

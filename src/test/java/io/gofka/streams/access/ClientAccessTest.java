@@ -99,7 +99,9 @@ class ClientAccessTest {
     Map<String, TopicShape> shapes =
         instance.ask(cluster -> cluster.describe(List.of(small, topic, "missing")));
 
-    assertEquals(Map.of(small, new TopicShape(3, 1_870), topic, new TopicShape(2, 49_822)), shapes);
+    assertEquals(
+        Map.of(small, new TopicShape(3, 1_870, true), topic, new TopicShape(2, 49_822, true)),
+        shapes);
     instance.ask(
         cluster ->
             cluster.send(

@@ -99,7 +99,7 @@ final class OneTopicCluster implements ClusterAccess, Threads {
         () ->
             partitions == 0
                 ? Map.of()
-                : Map.of(TOPIC, new TopicShape(partitions, MAX_RECORD_BYTES)));
+                : Map.of(TOPIC, new TopicShape(partitions, MAX_RECORD_BYTES, false)));
   }
 
   @Override

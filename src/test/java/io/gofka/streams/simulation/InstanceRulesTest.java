@@ -57,6 +57,8 @@ class InstanceRulesTest {
   private static final Topic<String, String> NAMES = Topic.ofStrings("names");
   private static final TopicPartition COUNTS = new TopicPartition(Shop.NAME + ".n.changelog", 0);
 
+  private static final Map<String, String> COMPACTED = Map.of("cleanup.policy", "compact");
+
   private final World world = new World(0, false, 10_000_000);
   private final List<String> output = new ArrayList<>();
   private final SimulatedCluster cluster =
@@ -109,12 +111,37 @@ class InstanceRulesTest {
   @Test
   void stateWithoutOffsetsStopsTheInstance() {
     countByKey(app);
-    cluster.create(COUNTS.topic(), 1, Map.of());
+    cluster.create(COUNTS.topic(), 1, COMPACTED);
     send(Topic.of(COUNTS.topic(), Codec.string(), Codec.int64()).record("a", 7L).partition(0));
     send(0, "a");
 
     assertStops(start(app), "its offsets have expired");
     assertEquals(List.of(), output);
+  }
+
+  @Test
+  void changelogWhoseRecordsExpireStopsTheInstance() {
+    countByKey(app);
+    cluster.create(COUNTS.topic(), 1, Map.of());
+    send(0, "a");
+
+    assertStops(start(app), "cleanup.policy=compact");
+    assertEquals(List.of(), output);
+  }
+
+  @Test
+  void restoreEndsAlthoughItsChangelogHasLostItsEnd() {
+    countByKey(app);
+    cluster.create(COUNTS.topic(), 1, COMPACTED);
+    NewRecord uncommitted = Topic.ofStrings(COUNTS.topic()).record("a", "").partition(0);
+    new Transaction(cluster).append(cluster.log(COUNTS), RecordToSend.of(uncommitted).encode(0));
+    start(app);
+    send(0, "a");
+    assertEquals(List.of(), output, "it waits for the transaction");
+
+    cluster.log(COUNTS).beginAnew();
+    pass(30);
+    assertEquals(List.of("1"), output);
   }
 
   @Test

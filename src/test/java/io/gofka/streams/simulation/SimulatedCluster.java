@@ -113,7 +113,10 @@ final class SimulatedCluster {
     Map<String, TopicShape> shapes = new TreeMap<>();
     for (String name : names) {
       if (topics.containsKey(name)) {
-        shapes.put(name, new TopicShape(topics.get(name).logs().size(), MAX_RECORD_BYTES));
+        Created topic = topics.get(name);
+        boolean deletesOld =
+            topic.settings().getOrDefault("cleanup.policy", "delete").contains("delete");
+        shapes.put(name, new TopicShape(topic.logs().size(), MAX_RECORD_BYTES, deletesOld));
       }
     }
     return shapes;

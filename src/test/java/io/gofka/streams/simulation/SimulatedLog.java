@@ -161,6 +161,7 @@ final class SimulatedLog {
   void beginAnew() {
     entries.clear();
     versions.clear();
+    firstOffsets.clear();
     answerPolls();
   }
 

@@ -55,7 +55,7 @@ final class OwnedTask {
             new Layout(topology, existing),
             store,
             topic ->
-                Optional.of(new TopicShape(partitions, MAX_RECORD_BYTES))
+                Optional.of(new TopicShape(partitions, MAX_RECORD_BYTES, false))
                     .filter(shape -> !unknownTopics.contains(topic)),
             topology.policy(),
             true);

@@ -1,5 +1,6 @@
 // Lag as people see it: an axis of time from now to a day ago, and the way in which a group is going.
 import { html } from '/lib/lit-html/lit-html.js';
+import { now } from './feed.js';
 import { count, plural, span } from './format.js';
 import { css } from './parts.js';
 
@@ -43,6 +44,7 @@ function slowMember(who) {
 
 /** What counts about a group, and the rest: `[said, rest]`. */
 export function sentence(group) {
+  if (group.lostAt) return [`${group.group} has lost its members while records arrive.`, `The last one left ${span((now() - group.lostAt) / 1000)} ago, and ${plural(group.records, 'record waits', 'records wait')}. Start a consumer, or delete the group.`];
   if (group.unread) {
     const text = group.history?.unowned.text;
     return [`${group.group} does not read all that it subscribes to.`, text ? `${text[0].toUpperCase()}${text.slice(1)}.` : ''];

@@ -51,7 +51,7 @@ export function open(main, { query }) {
     const events = steadyEvents.arrange(view.events, event => `${event.at} ${event.text}`, isHeld(main.querySelector('#events')));
     render(html`
       <section class="hero">
-        ${health(level, said, group ? linked(rest, { group }) : rest)}
+        ${health(level, linked(said, { group }), linked(rest, { group }))}
         <div class="bar actions"><a class="btn" href="#create">Create topic</a><a class="btn" href="#send">Send message</a>${chaos.allowed ? html`<a class="btn break" href="/chaos">Break something</a>` : nothing}</div>
       </section>
       ${traffic(view.traffic)}

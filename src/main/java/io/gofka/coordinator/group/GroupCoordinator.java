@@ -253,7 +253,8 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
         group.size(),
         offsetsInUse(group),
         group.news(),
-        stories.unowned(group.groupId()));
+        stories.unowned(group.groupId()),
+        group.emptySince().map(since -> since.timestampMs()).filter(atMs -> atMs > 0));
   }
 
   /** Members that no longer subscribe to a topic are not behind there, whatever they committed. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param state in Kafka's words, such as {@code Stable}
  * @param protocol what the members are, such as {@code consumer}
  * @param positions by topic and partition
+ * @param emptySince when its last member left; nodes of 0.1.0 don't report that
  * @param who the members, by member id
  * @param named the topics that the history names
  * @param history as {@link io.gofka.broker.api.group.HistoryJson} writes it; views pass it on
@@ -25,6 +26,7 @@ public record ReportedGroup(
     int members,
     Map<String, Map<Integer, Position>> positions,
     Optional<Unowned> unowned,
+    Optional<Long> emptySince,
     Optional<Map<String, Member>> who,
     Optional<List<String>> named,
     Optional<JsonObject> history,
@@ -34,7 +36,7 @@ public record ReportedGroup(
 
   /** Stands for a group that no broker has reported. */
   public static final ReportedGroup UNKNOWN =
-      new ReportedGroup("", "", "", 0, Map.of(), Optional.empty());
+      new ReportedGroup("", "", "", 0, Map.of(), Optional.empty(), Optional.empty());
 
   /**
    * @param offset of the next record that the group reads; of a share group, the start offset
@@ -72,14 +74,14 @@ public record ReportedGroup(
       String protocol,
       int members,
       Map<String, Map<Integer, Position>> positions,
-      Optional<Unowned> unowned) {
+      Optional<Unowned> unowned, Optional<Long> emptySince) {
     this(
         type,
         state,
         protocol,
         members,
         positions,
-        unowned,
+        unowned, emptySince,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -88,11 +90,11 @@ public record ReportedGroup(
 
   public ReportedGroup withPositions(Map<String, Map<Integer, Position>> others) {
     return new ReportedGroup(
-        type, state, protocol, members, others, unowned, who, named, history, news);
+        type, state, protocol, members, others, unowned, emptySince, who, named, history, news);
   }
 
   public ReportedGroup withoutDetails() {
-    return new ReportedGroup(type, state, protocol, members, positions, unowned);
+    return new ReportedGroup(type, state, protocol, members, positions, unowned, emptySince);
   }
 
   public ReportedGroup withDetails(
@@ -103,7 +105,7 @@ public record ReportedGroup(
         protocol,
         members,
         positions,
-        unowned,
+        unowned, emptySince,
         Optional.of(who),
         Optional.of(named),
         Optional.of(history),

@@ -1,5 +1,6 @@
 package io.gofka.coordinator.group.message;
 
+import java.util.Optional;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.story.Unowned;
 import java.util.List;
@@ -38,6 +39,8 @@ public record FollowGroups(boolean begins, int atMost) {
    * @param offsets without topics to which the members no longer subscribe
    * @param news what happened to its members, the oldest first; a bounded number
    * @param unowned what its members subscribe to and don't read
+   * @param emptySinceMs wall clock at which its last member left; empty when it has members, or
+   *     that is unknown
    */
   public record Followed(
       String groupId,
@@ -47,7 +50,8 @@ public record FollowGroups(boolean begins, int atMost) {
       int members,
       Map<TopicPartition, Committed> offsets,
       List<News> news,
-      Unowned unowned) {
+      Unowned unowned,
+      Optional<Long> emptySinceMs) {
     public Followed {
       offsets = Map.copyOf(offsets);
       news = List.copyOf(news);

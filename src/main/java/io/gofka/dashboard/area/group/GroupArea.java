@@ -21,8 +21,7 @@ public final class GroupArea implements Area {
 
   public GroupArea(DashboardContext context) {
     this.context = context;
-    UnownedEvents events = new UnownedEvents(context.cluster());
-    context.cluster().eachSecond(() -> events.onLook(UnownedGroup.all(context.cluster())));
+    context.cluster().eachSecond(new TroubleEvents(context.cluster(), context.lags())::onLook);
   }
 
   @Override
@@ -44,7 +43,7 @@ public final class GroupArea implements Area {
                     context.cluster(),
                     context.lags(),
                     query.requiredText("group"),
-                    (int) query.number("page", 1, 1, MAX_PAGES),
+                    PartitionOrder.of(query),
                     query.caller())),
         streams("streams", false),
         streams("streams.problems", true).withRecords());

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.dashboard.area.group.GroupLag.Trend;
 import io.gofka.dashboard.report.ReportedGroup;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -26,15 +27,18 @@ public final class GroupFigures {
         .put("records", group.records());
   }
 
-  /** The same with what the coordinator reports: its type, and whether it leaves something out. */
+  /** The same with its type, and in {@code unread} why records don't reach it. */
   static JsonObject of(GroupLag group, ReportedGroup report) {
     JsonObject figures = of(group).put("type", report.type());
-    UnownedGroup.of(group.group(), report)
-        .ifPresent(unowned -> figures.put("unread", unowned.words()));
+    group.trouble().ifPresent(trouble -> figures.put("unread", trouble.kind().words()));
     return figures;
   }
 
-  private static String level(GroupLag group) {
+  /** {@code ok}, {@code info} or {@code warn}. */
+  public static String level(GroupLag group) {
+    if (group.trend() == Trend.NO_MEMBERS && group.trouble().isPresent()) {
+      return "warn";
+    }
     return switch (group.trend()) {
       case KEEPING_UP -> "ok";
       case FALLING_BEHIND, BEHIND -> "warn";

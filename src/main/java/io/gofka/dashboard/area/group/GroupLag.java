@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.group;
 
+import java.util.Optional;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.call.Caller;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param steadyMs the least that it was behind in the last seconds
  * @param readsPerSecond records, lately; as it was when it has stopped reading, 0 when unknown
  * @param exact false while a part of {@code behindMs} is an estimate
+ * @param trouble why records don't reach it
  */
 public record GroupLag(
     String group,
@@ -30,6 +32,7 @@ public record GroupLag(
     double readsPerSecond,
     boolean exact,
     Trend trend,
+    Optional<GroupTrouble> trouble,
     SortedMap<TopicPartition, PartitionLag> partitions) {
   /** Where it is going. */
   public enum Trend {
@@ -72,6 +75,11 @@ public record GroupLag(
 
   public GroupLag {
     partitions = Collections.unmodifiableSortedMap(new TreeMap<>(partitions));
+  }
+
+  /** Whether it has lost its members while records arrive, or has a partition without an owner. */
+  public boolean leavesRecordsUnread() {
+    return trouble.filter(known -> known.kind() != GroupTrouble.Kind.MISSING_TOPIC).isPresent();
   }
 
   /**

@@ -29,7 +29,8 @@ public final class GroupLags {
   private static final int MAX_POSITIONS = 5_000;
 
   private static final Comparator<GroupLag> WORST_FIRST =
-      Comparator.comparing((GroupLag group) -> group.members() > 0)
+      Comparator.comparing((GroupLag group) -> group.trouble().orElse(null), Comparator.nullsFirst(GroupTrouble.GRAVEST_LAST))
+          .thenComparing(group -> group.members() > 0)
           .thenComparingLong(GroupLag::steadyMs)
           .thenComparingLong(GroupLag::records)
           .reversed()
@@ -49,7 +50,10 @@ public final class GroupLags {
     this.times = new RecordTimes(cluster);
   }
 
-  /** All groups, the worst first; those without members come last, however old they are. */
+  /**
+   * All groups, the worst first: those with a {@link GroupTrouble}, then those with members, then
+   * the others, however old they are.
+   */
   public List<GroupLag> all() {
     refresh();
     return worstFirst;

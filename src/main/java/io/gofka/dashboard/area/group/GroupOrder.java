@@ -64,9 +64,16 @@ record GroupOrder(
     }
     var matching =
         worstFirst.stream()
-            .filter(group -> trends.isEmpty() || trends.contains(group.trend()))
+            .filter(this::hasTrend)
             .filter(group -> group.group().toLowerCase(Locale.ROOT).contains(contains));
     return order.map(matching::sorted).orElse(matching).toList();
+  }
+
+  /** A group that leaves records unread falls behind, whatever its members do. */
+  private boolean hasTrend(GroupLag group) {
+    return trends.isEmpty()
+        || trends.contains(group.trend())
+        || (trends.contains(Trend.FALLING_BEHIND) && group.leavesRecordsUnread());
   }
 
   List<GroupLag> onPage(List<GroupLag> matching) {

@@ -50,6 +50,12 @@ final class GroupPosition {
   private boolean answered;
   private boolean mustAsk;
 
+  /** The highest end of the log so far: a new leader may report a lower one for a moment. */
+  private long highestEnd = UNKNOWN;
+
+  private long highestEndSeenMs;
+  private long arrivedMs;
+
   GroupPosition(TopicPartition partition) {
     this.partition = partition;
   }
@@ -83,6 +89,7 @@ final class GroupPosition {
   }
 
   PartitionLag lag(LogState log, LogEnds ends, long nowMs) {
+    onSeen(log);
     long from = next(log);
     long records = Math.min(log.end() - from, maxRecords);
     if (records == 0) {
@@ -98,6 +105,7 @@ final class GroupPosition {
     }
     if (writtenMs != UNKNOWN) {
       lastKnown = Optional.of(new Point(from, writtenMs));
+      arrivedMs = Math.max(arrivedMs, writtenMs);
     }
     OptionalLong between = between(from, ends);
     long sinceMs =
@@ -107,6 +115,21 @@ final class GroupPosition {
         !answered && (writtenMs == UNKNOWN || (records <= MAX_MARKERS && behindMs > MARKER_MS));
     boolean exact = writtenMs != UNKNOWN || between.isPresent();
     return new PartitionLag(offset, committedMs, log.start(), log.end(), records, behindMs, exact);
+  }
+
+  private void onSeen(LogState log) {
+    if (log.end() > highestEnd) {
+      arrivedMs = Math.max(arrivedMs, highestEndSeenMs); // The look before may be long ago.
+    }
+    if (log.end() >= highestEnd) {
+      highestEnd = log.end();
+      highestEndSeenMs = log.seenMs();
+    }
+  }
+
+  /** A record is known to have been written at this time or later; 0 when that is known of none. */
+  long arrivedMs() {
+    return arrivedMs;
   }
 
   /** From the record at which the group was before, and the oldest end of the log that was seen. */

@@ -124,7 +124,8 @@ final class GroupReport {
         group.protocolType(),
         group.members(),
         positions,
-        unowned(group));
+        unowned(group),
+        group.emptySinceMs());
   }
 
   private static Optional<ReportedGroup.Unowned> unowned(Followed group) {

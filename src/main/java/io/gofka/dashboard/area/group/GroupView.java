@@ -1,5 +1,9 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.dashboard.report.LeaderReports;
+import java.util.stream.IntStream;
+import java.util.TreeSet;
+import java.util.SortedSet;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.call.Caller;
@@ -22,8 +26,8 @@ import java.util.TreeMap;
 /**
  * One group, partition by partition.
  *
- * <p>{@code {known, group, type, unread, history, state, protocol, level, words, members, behind,
- * exact, records, reads, topics: [name], partitions, page, pages, order: [key], rows: {key: {topic,
+ * <p>{@code {known, group, type, unread, lostAt, history, state, protocol, level, words, members, behind,
+ * exact, records, reads, topics: [name], partitions, found, page, pages, order: [key], rows: {key: {topic,
  * partition, member, offset, end, records, behind, exact}}, who: {memberId: {name, client, host,
  * partitions, behind, records, has, target, epoch}}, news: [{at, text}], runs, streams}}. {@code
  * streams} says that a {@link StreamsView} may have more. {@code runs} says that a node runs the
@@ -37,16 +41,16 @@ final class GroupView implements View {
   private final Caller caller;
   private final GroupLags lags;
   private final String name;
-  private final int page;
+  private final PartitionOrder wanted;
   private final AutoCloseable interest;
   private final FirstReports reports;
 
-  GroupView(Cluster cluster, GroupLags lags, String name, int page, Caller caller) {
+  GroupView(Cluster cluster, GroupLags lags, String name, PartitionOrder wanted, Caller caller) {
     this.caller = caller;
     this.cluster = cluster;
     this.lags = lags;
     this.name = name;
-    this.page = page;
+    this.wanted = wanted;
     this.reports = new FirstReports(cluster.nowMs());
     this.interest =
         cluster.interest(
@@ -62,23 +66,23 @@ final class GroupView implements View {
     GroupLag group = found.get();
     ReportedGroup report = lags.report(name);
     Members members = Members.of(report.who().orElse(Map.of()), group);
-    SortedMap<TopicPartition, Optional<PartitionLag>> partitions = new TreeMap<>();
-    members.assigned().forEach(partition -> partitions.put(partition, Optional.empty()));
-    group.partitions().forEach((partition, lag) -> partitions.put(partition, Optional.of(lag)));
+    SortedSet<TopicPartition> partitions = partitions(group, members);
     if (!topics(partitions).stream().allMatch(caller::seesTopic)) {
       return new JsonObject().put("known", true);
     }
-    int pages = Math.max(1, (partitions.size() + PAGE_ROWS - 1) / PAGE_ROWS);
-    int shown = Math.min(page, pages);
+    List<TopicPartition> matching = wanted.matching(partitions, group, members);
+    int pages = Math.max(1, (matching.size() + PAGE_ROWS - 1) / PAGE_ROWS);
+    int shown = Math.min(wanted.page(), pages);
     JsonArray order = new JsonArray();
     JsonObject rows = new JsonObject();
-    partitions.entrySet().stream()
+    LeaderReports leaders = new LeaderReports(cluster);
+    matching.stream()
         .skip((shown - 1L) * PAGE_ROWS)
         .limit(PAGE_ROWS)
         .forEach(
-            entry -> {
-              order.add(entry.getKey().toString());
-              rows.put(entry.getKey().toString(), row(entry, members));
+            partition -> {
+              order.add(partition.toString());
+              rows.put(partition.toString(), row(partition, group, members, leaders));
             });
     JsonObject figures = GroupFigures.of(group, report);
     if (seesHistory(report)) {
@@ -86,6 +90,7 @@ final class GroupView implements View {
     } else {
       members.shown().forEach(member -> ((JsonObject) member.getValue()).remove("target"));
     }
+    group.trouble().filter(trouble -> trouble.sinceMs() > 0).ifPresent(lost -> figures.put("lostAt", lost.sinceMs()));
     return figures
         .put("known", true)
         .put("group", name)
@@ -94,6 +99,7 @@ final class GroupView implements View {
         .put("reads", Math.round(group.readsPerSecond()))
         .put("topics", new JsonArray(topics(partitions)))
         .put("partitions", partitions.size())
+        .put("found", matching.size())
         .put("page", shown)
         .put("pages", pages)
         .put("order", order)
@@ -106,6 +112,19 @@ final class GroupView implements View {
                 : new JsonArray())
         .put("runs", runsHere())
         .put("streams", seesStreamsTopic());
+  }
+
+  /** A partition that has never had an owner has no offset either, and must be shown too. */
+  private SortedSet<TopicPartition> partitions(GroupLag group, Members members) {
+    SortedSet<TopicPartition> all = new TreeSet<>(group.partitions().keySet());
+    all.addAll(members.assigned());
+    if (group.members() > 0 && group.leavesRecordsUnread()) {
+      for (String topic : topics(all)) {
+        int count = cluster.image().topic(topic).map(known -> known.partitions().size()).orElse(0);
+        IntStream.range(0, count).forEach(number -> all.add(new TopicPartition(topic, number)));
+      }
+    }
+    return all;
   }
 
   private boolean seesStreamsTopic() {
@@ -125,27 +144,25 @@ final class GroupView implements View {
         .anyMatch(groups -> groups.containsKey(name));
   }
 
-  private static List<String> topics(SortedMap<TopicPartition, ?> partitions) {
-    return partitions.keySet().stream().map(TopicPartition::topic).distinct().toList();
+  private static List<String> topics(SortedSet<TopicPartition> partitions) {
+    return partitions.stream().map(TopicPartition::topic).distinct().toList();
   }
 
   private static JsonObject row(
-      Map.Entry<TopicPartition, Optional<PartitionLag>> entry, Members members) {
-    TopicPartition partition = entry.getKey();
+TopicPartition partition, GroupLag group, Members members, LeaderReports leaders) {
     JsonObject row =
         new JsonObject()
             .put("topic", partition.topic())
             .put("partition", partition.partition())
             .put("member", members.nameOf(partition));
-    entry
-        .getValue()
-        .ifPresent(
+    Optional.ofNullable(group.partitions().get(partition)).ifPresentOrElse(
             lag ->
                 row.put("offset", lag.offset())
                     .put("end", lag.end())
                     .put("records", lag.records())
                     .put("behind", GroupFigures.seconds(lag.behindMs()))
-                    .put("exact", lag.exact()));
+                    .put("exact", lag.exact()),
+ () -> leaders.log(partition).ifPresent(log -> row.put("end", log.end())));
     return row;
   }
 

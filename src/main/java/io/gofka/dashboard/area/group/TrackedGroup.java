@@ -79,6 +79,7 @@ final class TrackedGroup {
     boolean exact = true;
     long records = 0;
     long behindMs = 0;
+    long arrivedMs = 0;
     for (GroupPosition position : positions.values()) {
       TopicPartition partition = position.partition();
       if (!leaders.exists(partition)) {
@@ -96,6 +97,7 @@ final class TrackedGroup {
       exact &= one.exact();
       records += one.records();
       behindMs = Math.max(behindMs, one.behindMs());
+      arrivedMs = Math.max(arrivedMs, one.records() > 0 ? position.arrivedMs() : 0);
     }
     known = lags;
     if (exact || nowMs > firstMs + GUESS_MS) {
@@ -120,6 +122,7 @@ final class TrackedGroup {
                 rate.perSecond(),
                 exact,
                 trend,
+                GroupTrouble.of(name, report, arrivedMs, nowMs),
                 lags));
   }
 }

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.area.now;
 
+import io.gofka.dashboard.area.group.GroupFigures;
+import java.util.Comparator;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLag.Trend;
 import io.gofka.dashboard.area.now.Health.Laggard;
@@ -7,7 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
-/** The groups that are furthest behind, the worst first. Those without members wait on purpose. */
+/** The groups that are furthest behind, the worst first. Idle ones are left out. */
 record BehindGroups(List<GroupLag> groups) {
   private static final int MOST = 3;
 
@@ -22,12 +24,12 @@ record BehindGroups(List<GroupLag> groups) {
    */
   static BehindGroups of(List<GroupLag> worstFirst) {
     return new BehindGroups(
-        worstFirst.stream().filter(group -> group.members() > 0).limit(MOST).toList());
+        worstFirst.stream().filter(group -> group.members() > 0 || group.leavesRecordsUnread()).limit(MOST).toList());
   }
 
   Optional<Laggard> first() {
     return groups.stream()
-        .findFirst()
+        .max(Comparator.comparingLong(GroupLag::steadyMs))
         .filter(group -> group.steadyMs() >= MENTIONED_MS)
         .map(
             group ->
@@ -55,17 +57,9 @@ record BehindGroups(List<GroupLag> groups) {
               .put("group", group.group())
               .put("behindMs", group.steadyMs())
               .put("records", group.records())
-              .put("level", level(group.trend()))
-              .put("word", group.trend().word()));
+              .put("level", group.trouble().isPresent() ? "warn" : GroupFigures.level(group))
+              .put("word", group.trouble().map(trouble -> trouble.kind().words()).orElse(group.trend().word())));
     }
     return shown;
-  }
-
-  private static String level(Trend trend) {
-    return switch (trend) {
-      case KEEPING_UP -> "ok";
-      case BEHIND, FALLING_BEHIND -> "warn";
-      case NO_MEMBERS, REBALANCING, CATCHING_UP -> "info";
-    };
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.now;
 
-import io.gofka.dashboard.area.group.UnownedGroup;
+import io.gofka.dashboard.area.group.GroupTrouble;
+import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Optional;
  *
  * @param said what counts
  * @param rest why, or what else is to be known
- * @param group named in {@code rest}; empty for none
+ * @param group named in one of them; empty for none
  */
 record Health(Level level, String said, String rest, Optional<String> group) {
   /** How the cluster is. */
@@ -86,15 +87,29 @@ record Health(Level level, String said, String rest, Optional<String> group) {
     return whole(now);
   }
 
-  /** Partitions that a group leaves unread are told unless the cluster itself has trouble. */
-  Health with(List<UnownedGroup> worstFirst) {
-    return worstFirst.stream()
-        .filter(unowned -> level == Level.OK && unowned.count() > 0)
-        .findFirst()
-        .map(
-            unowned ->
-                new Health(Level.WARN, said, unowned.sentence(), Optional.of(unowned.group())))
-        .orElse(this);
+  /** Records that a group leaves unread come first, unless the cluster itself has trouble. */
+  Health with(List<GroupLag> worstFirst) {
+    List<GroupLag> unread = worstFirst.stream().takeWhile(GroupLag::leavesRecordsUnread).toList();
+    if (unread.isEmpty()) {
+      return this;
+    }
+    GroupLag worst = unread.get(0);
+    GroupTrouble trouble = worst.trouble().orElseThrow();
+    String first = trouble.said(worst.group()) + ".";
+    int more = unread.size() - 1;
+    String others =
+        more == 0
+            ? ""
+            : " " + number(more) + (more == 1 ? " more group leaves" : " more groups leave") + " records unread.";
+    Optional<String> named = Optional.of(worst.group());
+    if (level != Level.OK) {
+      return new Health(level, said, rest + " " + first + others, named);
+    }
+    String detail =
+        trouble.kind() == GroupTrouble.Kind.LOST_MEMBERS
+            ? number(worst.records()) + (worst.records() == 1 ? " record waits" : " records wait")
+            : capital(trouble.detail());
+    return new Health(Level.WARN, first, detail + "." + others + " " + said, named);
   }
 
   private Health(Level level, String said, String rest) {
@@ -205,7 +220,7 @@ record Health(Level level, String said, String rest, Optional<String> group) {
     return (part == placement.allPartitions() ? "All " : "") + number(part) + " partitions " + many;
   }
 
-  private static String number(int count) {
+  private static String number(long count) {
     return String.format(Locale.ROOT, "%,d", count);
   }
 

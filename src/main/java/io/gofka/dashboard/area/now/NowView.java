@@ -2,7 +2,6 @@ package io.gofka.dashboard.area.now;
 
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLags;
-import io.gofka.dashboard.area.group.UnownedGroup;
 import io.gofka.dashboard.area.node.CurrentPlacement;
 import io.gofka.dashboard.area.node.LatestEvents;
 import io.gofka.dashboard.area.node.Members;
@@ -43,7 +42,6 @@ final class NowView implements View {
   private OnPurpose faults;
   private JsonObject traffic = new JsonObject();
   private Map<String, JsonObject> rates = Map.of();
-  private List<UnownedGroup> unowned = List.of();
   private long trafficSecond;
 
   NowView(
@@ -86,7 +84,7 @@ final class NowView implements View {
                     members.troubles(),
                     members.recovering(),
                     behind.first()))
-            .with(unowned);
+            .with(all);
     return new JsonObject()
         .put("health", show(health))
         .put("detail", topology.detail().name().toLowerCase(Locale.ROOT))
@@ -112,7 +110,7 @@ final class NowView implements View {
     }
   }
 
-  /** Rates change once a second; that is also often enough to look through all groups. */
+  /** Rates change once a second. */
   private void measure(Collection<NodeState> nodes, long nowMs) {
     if (nowMs / 1_000 != trafficSecond) {
       trafficSecond = nowMs / 1_000;
@@ -129,7 +127,6 @@ final class NowView implements View {
         }
       }
       rates = next;
-      unowned = UnownedGroup.all(cluster);
     }
   }
 

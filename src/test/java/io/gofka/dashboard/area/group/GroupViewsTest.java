@@ -15,11 +15,14 @@ import io.gofka.platform.security.ResourceType;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.InetAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class GroupViewsTest {
+  private static final PartitionOrder ALL = PartitionOrder.of(Query.parse(""));
+
   private final GroupWorld world = new GroupWorld().topic("orders", 3);
   private final GroupLags lags = new GroupLags(world.cluster);
 
@@ -55,7 +58,7 @@ class GroupViewsTest {
     world.commit("billing", "orders", 0, 50).commit("billing", "orders", 1, 10);
     world.members("billing", 2, "billing-1", "billing-2");
     world.pass(9_000);
-    GroupView view = new GroupView(world.cluster, lags, "billing", 1, Caller.ANYBODY);
+    GroupView view = new GroupView(world.cluster, lags, "billing", ALL, Caller.ANYBODY);
     assertTrue(world.cluster.interests.get("groups").getJsonObject("names").getBoolean("billing"));
     JsonObject shown = view.show();
     assertEquals(
@@ -66,6 +69,35 @@ class GroupViewsTest {
     assertFalse(shown.getJsonObject("rows").getJsonObject("orders-2").containsKey("offset"));
     view.close();
     assertTrue(world.cluster.interests.isEmpty());
+  }
+
+  private JsonObject group(String query) {
+    PartitionOrder order = PartitionOrder.of(Query.parse(query));
+    return new GroupView(world.cluster, lags, "billing", order, Caller.ANYBODY).show();
+  }
+
+  @Test
+  void offsetsAreFilteredByTopicOrOwnerAndSortedByLag() {
+    world.topic("Clicks", 70).log("Clicks", 69, 0, 9).log("orders", 1, 0, 5);
+    for (int partition = 0; partition < 70; partition++) {
+      world.commit("billing", "Clicks", partition, 0);
+    }
+    world.commit("billing", "orders", 1, 0).members("billing", 2, "one", "two");
+
+    assertEquals(
+        List.of("Clicks-69", "orders-1"),
+        group("by=lag").getJsonArray("order").stream().limit(2).toList());
+    assertEquals(10, group("find=click&page=2").getJsonArray("order").size());
+    assertEquals(JsonArray.of("orders-1", "orders-2"), group("find=two").getJsonArray("order"));
+    assertThrows(IllegalArgumentException.class, () -> group("by=size"));
+  }
+
+  @Test
+  void partitionWithoutOwnerAndOffsetIsShownWithItsEnd() {
+    world.log("orders", 2, 0, 7).members("billing", 1, "one").unowned("billing", 1, "why");
+    JsonObject row = group("").getJsonObject("rows").getJsonObject("orders-2");
+    assertEquals("", row.getString("member"));
+    assertEquals(7, row.getLong("end"));
   }
 
   @Test
@@ -101,8 +133,8 @@ class GroupViewsTest {
             InetAddress.getLoopbackAddress(),
             new Permissions(allButOne, Map::of, Set.of()));
 
-    String all = new GroupView(world.cluster, lags, "billing", 1, Caller.ANYBODY).show().encode();
-    String few = new GroupView(world.cluster, lags, "billing", 1, ann).show().encode();
+    String all = new GroupView(world.cluster, lags, "billing", ALL, Caller.ANYBODY).show().encode();
+    String few = new GroupView(world.cluster, lags, "billing", ALL, ann).show().encode();
 
     assertTrue(all.contains("secret[0]") && all.contains("secret[1]"), all);
     assertTrue(few.contains("orders") && !few.contains("secret"), few);
@@ -114,18 +146,20 @@ class GroupViewsTest {
     world.section(
         "clients", new JsonObject().put("groups", new JsonObject().put("audit", new JsonObject())));
     assertTrue(
-        new GroupView(world.cluster, lags, "audit", 1, Caller.ANYBODY).show().getBoolean("runs"));
+        new GroupView(world.cluster, lags, "audit", ALL, Caller.ANYBODY).show().getBoolean("runs"));
     assertFalse(
-        new GroupView(world.cluster, lags, "billing", 1, Caller.ANYBODY).show().getBoolean("runs"));
+        new GroupView(world.cluster, lags, "billing", ALL, Caller.ANYBODY)
+            .show()
+            .getBoolean("runs"));
   }
 
   @Test
   void aGroupIsOnlyMissingWhenTheBrokersHaveReported() {
     assertTrue(
-        new GroupView(world.cluster, lags, "none", 1, Caller.ANYBODY).show().getBoolean("known"));
+        new GroupView(world.cluster, lags, "none", ALL, Caller.ANYBODY).show().getBoolean("known"));
     world.cluster.nodes.clear();
     world.silent();
     assertFalse(
-        new GroupView(world.cluster, lags, "none", 1, Caller.ANYBODY).show().getBoolean("known"));
+        new GroupView(world.cluster, lags, "none", ALL, Caller.ANYBODY).show().getBoolean("known"));
   }
 }

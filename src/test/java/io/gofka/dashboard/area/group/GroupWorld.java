@@ -154,6 +154,12 @@ public final class GroupWorld {
     return this;
   }
 
+  public void deleteGroup(String group) {
+    groups = groups.copy();
+    groups.remove(group);
+    report();
+  }
+
   /** The broker has not reported yet. */
   public void silent() {
     cluster.node("gofka-1", 1, Set.of(Role.BROKER), new JsonObject());

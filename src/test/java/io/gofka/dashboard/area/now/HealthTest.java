@@ -2,7 +2,8 @@ package io.gofka.dashboard.area.now;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.dashboard.area.group.UnownedGroup;
+import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.area.group.GroupWorld;
 import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
 import io.gofka.dashboard.area.now.Health.Laggard;
@@ -45,11 +46,33 @@ class HealthTest {
 
   @Test
   void partitionThatAGroupLeavesUnreadIsAWarningAndAMissingTopicIsNot() {
+    GroupWorld world = new GroupWorld().members("billing", 1).unowned("billing", 1, "why");
     assertSays(
         Level.WARN,
-        "All 24 partitions are healthy. billing does not read all that it subscribes to: why.",
-        of(healthy()).with(List.of(new UnownedGroup("billing", 1, "why"))));
-    assertEquals(of(healthy()), of(healthy()).with(List.of(new UnownedGroup("billing", 0, "why"))));
+        "billing does not read all that it subscribes to. Why. All 24 partitions are healthy.",
+        of(healthy()).with(new GroupLags(world.cluster).all()));
+    world.unowned("billing", 0, "why");
+    assertEquals(of(healthy()), of(healthy()).with(new GroupLags(world.cluster).all()));
+  }
+
+  @Test
+  void groupThatHasLostItsMembersIsTheHeadlineUnlessTheClusterHasTrouble() {
+    GroupWorld world = new GroupWorld().topic("orders", 1).commit("billing", "orders", 0, 0);
+    world.members("audit", 1).unowned("audit", 1, "why");
+    GroupLags lags = new GroupLags(world.cluster);
+    lags.all();
+    world.pass(60_000).log("orders", 0, 0, 33_000);
+    String lost = "billing has lost its members while records arrive. ";
+    String more = "1 more group leaves records unread.";
+
+    assertSays(
+        Level.WARN,
+        lost + "33,000 records wait. " + more + " All 24 partitions are healthy.",
+        of(healthy()).with(lags.all()));
+    assertSays(
+        Level.BAD,
+        "Bad. Why. " + lost + more,
+        new Health(Level.BAD, "Bad.", "Why.", Optional.empty()).with(lags.all()));
   }
 
   private static void assertSays(Level level, String sentences, Health health) {

@@ -68,10 +68,10 @@ public final class GroupsCommand implements Callable<Integer> {
     int run(ClientConnection connection) {
       return connection.use(
           kafka -> {
-            List<GroupDetails> groups = connection.await(kafka.admin().groupDetails());
             if (withLag) {
-              return printWithLag(groups, connection, kafka);
+              return printWithLag(connection, kafka);
             }
+            List<GroupDetails> groups = connection.await(kafka.admin().groupDetails());
             var listing = new Listing<>("groups", groups, group -> GroupReport.json(group, false));
             return onlyNames
                 ? listing.printNames(connection, group -> Stream.of(group.name()))
@@ -80,16 +80,10 @@ public final class GroupsCommand implements Callable<Integer> {
           });
     }
 
-    private static int printWithLag(
-        List<GroupDetails> groups, ClientConnection connection, Gofka kafka) {
+    private static int printWithLag(ClientConnection connection, Gofka kafka) {
       List<GroupReport> reports =
-          groups.stream()
-              .map(
-                  group ->
-                      new GroupReport(
-                          group,
-                          connection.await(kafka.admin().lag(group.name())),
-                          Optional.empty()))
+          connection.await(ClientAdmin.of(kafka).groupsWithLag()).stream()
+              .map(each -> new GroupReport(each.group(), each.lag(), Optional.empty()))
               .toList();
       return new Listing<>("groups", reports, GroupReport::jsonDetailed)
           .print(connection, GroupReport::printListWithLag);

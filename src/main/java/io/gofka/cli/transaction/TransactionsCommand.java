@@ -5,9 +5,9 @@ import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.cli.PlanOptions;
 import io.gofka.client.Admin;
-import io.gofka.client.GroupDescription;
 import io.gofka.client.OpenTransaction;
 import io.gofka.client.Plan;
+import io.gofka.client.admin.ClientAdmin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -73,12 +73,10 @@ public final class TransactionsCommand implements Callable<Integer> {
         kafka -> {
           Admin admin = kafka.admin();
           List<OpenTransaction> chosen = choice.among(connection.await(admin.transactions()));
-          List<TransactionReport.Reader> readers = new ArrayList<>();
-          for (GroupDescription group : connection.await(admin.groups())) {
-            readers.add(
-                new TransactionReport.Reader(
-                    group.name(), connection.await(admin.lag(group.name()))));
-          }
+          List<TransactionReport.Reader> readers =
+              connection.await(ClientAdmin.of(kafka).groupsWithLag()).stream()
+                  .map(each -> new TransactionReport.Reader(each.group().name(), each.lag()))
+                  .toList();
           List<TransactionReport> reports =
               chosen.stream().map(each -> new TransactionReport(each, readers)).toList();
           return new Listing<>("transactions", reports, TransactionReport::jsonDetailed)

@@ -83,7 +83,7 @@ public final class ClientAdmin implements Admin {
     GroupCalls coordinators = new GroupCalls(calls);
     CommittedOffsets offsets = new CommittedOffsets(calls, coordinators);
     this.groups = new GroupReader(calls, coordinators);
-    ShareOffsets shares = new ShareOffsets(coordinators);
+    ShareOffsets shares = new ShareOffsets(calls, coordinators);
     ProgressReader progress = new ProgressReader(groups, offsets, shares);
     this.lags = new LagReader(calls, groups, progress);
     this.resets = new OffsetResets(calls, groups, progress, offsets, shares);
@@ -144,6 +144,11 @@ public final class ClientAdmin implements Admin {
   @Override
   public Uni<GroupLag> lag(String group) {
     return loop.uni(() -> lags.lag(group));
+  }
+
+  /** All groups in the order of their names, with far fewer requests than {@link #lag} for each. */
+  public Uni<List<GroupWithLag>> groupsWithLag() {
+    return loop.uni(lags::all);
   }
 
   @Override

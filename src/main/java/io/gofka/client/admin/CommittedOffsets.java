@@ -13,8 +13,10 @@ import io.gofka.protocol.message.OffsetCommitResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.gofka.protocol.message.OffsetFetchResponse;
+import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,22 +53,50 @@ final class CommittedOffsets {
    */
   Future<Map<TopicPartition, Long>> of(String group, boolean stable) {
     return groups
-        .ask(
-            group,
-            new Call<>(
-                ApiKey.OFFSET_FETCH,
-                version -> question(group, stable, version),
-                OffsetFetchResponse.class),
-            response -> found(group, response))
-        .compose(this::withNames);
+        .ask(group, fetch(List.of(group), stable), response -> found(group, response))
+        .compose(found -> topicNames(List.of(found)).map(names -> named(found, names)));
   }
 
-  private static OffsetFetchRequest question(String group, boolean stable, int version) {
+  /** Asks the coordinator of these groups once. An old one answers only for the first. */
+  Future<Map<String, GroupProgress>> of(int brokerId, List<String> batch) {
+    return calls
+        .send(brokerId, fetch(batch, false))
+        .compose(
+            response -> {
+              Map<String, List<Found>> found = new HashMap<>();
+              if (response.groups().isEmpty()) {
+                found.put(batch.get(0), found(batch.get(0), response));
+              }
+              response.groups().forEach(answer -> found.put(answer.groupId(), found(answer)));
+              return topicNames(found.values())
+                  .map(
+                      names -> {
+                        Map<String, GroupProgress> all = new HashMap<>();
+                        found.forEach(
+                            (group, its) ->
+                                all.put(
+                                    group, new GroupProgress(false, named(its, names), Map.of())));
+                        return all;
+                      });
+            });
+  }
+
+  private static Call<OffsetFetchResponse> fetch(List<String> batch, boolean stable) {
+    return new Call<>(
+        ApiKey.OFFSET_FETCH,
+        version -> question(batch, stable, version),
+        OffsetFetchResponse.class);
+  }
+
+  private static OffsetFetchRequest question(List<String> batch, boolean stable, int version) {
     OffsetFetchRequest request =
         new OffsetFetchRequest().requireStable(stable && version >= WITH_STABLE);
     return version < WITH_GROUPS
-        ? request.groupId(group).topics(null)
-        : request.groups(List.of(new OffsetFetchRequestGroup().groupId(group).topics(null)));
+        ? request.groupId(batch.get(0)).topics(null)
+        : request.groups(
+            batch.stream()
+                .map(group -> new OffsetFetchRequestGroup().groupId(group).topics(null))
+                .toList());
   }
 
   private static List<Found> found(String group, OffsetFetchResponse response) {
@@ -78,20 +108,23 @@ final class CommittedOffsets {
         found.add(new Found(topic.name(), null, each.partitionIndex(), each.committedOffset()));
       }
     }
-    for (var answer : response.groups()) {
-      if (answer.errorCode() != ErrorCode.GROUP_ID_NOT_FOUND.code()) {
-        check(group, answer.errorCode());
-      }
-      for (var topic : answer.topics()) {
-        for (var each : topic.partitions()) {
-          check(group, each.errorCode());
-          found.add(
-              new Found(
-                  topic.name(), topic.topicId(), each.partitionIndex(), each.committedOffset()));
-        }
+    response.groups().forEach(answer -> found.addAll(found(answer)));
+    return found;
+  }
+
+  private static List<Found> found(OffsetFetchResponseGroup answer) {
+    if (answer.errorCode() != ErrorCode.GROUP_ID_NOT_FOUND.code()) {
+      check(answer.groupId(), answer.errorCode());
+    }
+    List<Found> found = new ArrayList<>();
+    for (var topic : answer.topics()) {
+      for (var each : topic.partitions()) {
+        check(answer.groupId(), each.errorCode());
+        found.add(
+            new Found(
+                topic.name(), topic.topicId(), each.partitionIndex(), each.committedOffset()));
       }
     }
-    found.removeIf(each -> each.offset < 0);
     return found;
   }
 
@@ -99,9 +132,10 @@ final class CommittedOffsets {
     AdminCalls.check(errorCode, "the offsets of group " + group + " can't be read", null);
   }
 
-  private Future<Map<TopicPartition, Long>> withNames(List<Found> found) {
-    if (found.stream().noneMatch(each -> each.topic.isEmpty())) {
-      return Future.succeededFuture(named(found, Map.of()));
+  /** By id; asks only when a name is missing. */
+  private Future<Map<UUID, String>> topicNames(Collection<List<Found>> found) {
+    if (found.stream().flatMap(List::stream).noneMatch(each -> each.topic.isEmpty())) {
+      return Future.succeededFuture(Map.of());
     }
     return calls
         .cluster()
@@ -110,7 +144,7 @@ final class CommittedOffsets {
             topics -> {
               Map<UUID, String> names = new HashMap<>();
               topics.values().forEach(topic -> names.put(topic.id(), topic.name()));
-              return named(found, names);
+              return names;
             });
   }
 
@@ -118,7 +152,7 @@ final class CommittedOffsets {
     Map<TopicPartition, Long> offsets = new TreeMap<>();
     for (Found each : found) {
       String name = each.topic.isEmpty() ? names.get(each.id) : each.topic;
-      if (name != null) { // Otherwise the topic has been deleted.
+      if (name != null && each.offset >= 0) { // A deleted topic has no name.
         offsets.put(new TopicPartition(name, each.partition), each.offset);
       }
     }

@@ -8,46 +8,57 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 
 /**
- * Finds out when the first record from an offset on was written, in many partitions. Fetches as
- * little as possible, since whole batches come. Confined to the client's event loop.
+ * Finds out when the first record from an offset on was written, for many offsets in many
+ * partitions. Fetches as little as possible, since whole batches come. Confined to the client's
+ * event loop.
  */
 final class FirstRecords implements FetchListener {
   private static final int MAX_BYTES = 8 * 1024 * 1024;
   private static final int MAX_PARTITION_BYTES = 16 * 1024;
 
-  /** A partition that can't be read in time isn't waited for. */
+  /** What can't be read in this time isn't waited for. */
   private static final int MAX_MS = 10_000;
 
   /**
    * @param from offset
    * @param end first offset that isn't of interest
    */
-  record Range(long from, long end) {}
+  record Range(TopicPartition partition, long from, long end) {}
 
   /**
-   * What was found; partitions that can't be read are in neither.
+   * What was found; ranges that can't be read are in neither.
    *
    * @param timesMs timestamps
-   * @param empty partitions without any record in the range: there are control records only, or
-   *     none of that key is left
+   * @param empty ranges without any record: there are control records only, or none of that key is
+   *     left
    */
-  record Found(Map<TopicPartition, Long> timesMs, Set<TopicPartition> empty) {}
+  record Found(Map<Range, Long> timesMs, Set<Range> empty) {}
 
   private final Cluster cluster;
-  private final Map<TopicPartition, Range> open;
+
+  /** The lowest offset of each partition first. */
+  private final Map<TopicPartition, Queue<Range>> open = new HashMap<>();
+
   private final Found found = new Found(new HashMap<>(), new HashSet<>());
   private final Promise<Found> answer = Promise.promise();
   private final Fetcher fetcher;
 
-  private FirstRecords(Cluster cluster, Map<TopicPartition, Range> ranges) {
+  private FirstRecords(Cluster cluster, Collection<Range> ranges) {
     this.cluster = cluster;
-    this.open = new HashMap<>(ranges);
+    ranges.stream()
+        .sorted(Comparator.comparingLong(Range::from))
+        .forEach(
+            range -> open.computeIfAbsent(range.partition, first -> new ArrayDeque<>()).add(range));
     this.fetcher =
         new Fetcher(
             cluster,
@@ -57,7 +68,7 @@ final class FirstRecords implements FetchListener {
   }
 
   /** Never fails. */
-  static Future<Found> find(Cluster cluster, Map<TopicPartition, Range> ranges) {
+  static Future<Found> find(Cluster cluster, Collection<Range> ranges) {
     return ranges.isEmpty()
         ? Future.succeededFuture(new Found(Map.of(), Set.of()))
         : new FirstRecords(cluster, ranges).run();
@@ -65,7 +76,7 @@ final class FirstRecords implements FetchListener {
 
   private Future<Found> run() {
     long timer = cluster.loop().vertx().setTimer(MAX_MS, late -> answer.tryComplete(found));
-    Map.copyOf(open).forEach((partition, range) -> fetcher.seek(partition, range.from));
+    open.forEach((partition, ranges) -> fetcher.seek(partition, ranges.element().from));
     return answer
         .future()
         .onComplete(
@@ -75,31 +86,51 @@ final class FirstRecords implements FetchListener {
             });
   }
 
+  /** What was fetched for one offset often has the records of the next ones. */
   @Override
   public void onRecords(TopicPartition partition) {
-    StoredRecord record = fetcher.take(partition);
-    if (record == null) { // The rest of the batch is a gap, or damaged.
-      onPassed(partition);
-    } else if (record.offset() < open.get(partition).end) {
-      found.timesMs.put(partition, record.timestampMs());
-      close(partition);
-    } else {
-      found.empty.add(partition);
-      close(partition);
+    Queue<Range> ranges = open.get(partition);
+    while (!ranges.isEmpty()) {
+      StoredRecord record = fetcher.take(partition);
+      if (record == null) {
+        break;
+      }
+      while (!ranges.isEmpty() && ranges.element().from <= record.offset()) {
+        Range range = ranges.remove();
+        if (record.offset() < range.end) {
+          found.timesMs.put(range, record.timestampMs());
+        } else {
+          found.empty.add(range);
+        }
+      }
     }
+    onPassed(partition);
   }
 
   @Override
   public void onPassed(TopicPartition partition) {
-    if (fetcher.position(partition) >= open.get(partition).end) {
-      found.empty.add(partition);
+    Queue<Range> ranges = open.get(partition);
+    long position = fetcher.position(partition);
+    while (!ranges.isEmpty() && position >= ranges.element().end) {
+      found.empty.add(ranges.remove());
+    }
+    if (ranges.isEmpty()) {
       close(partition);
+    } else if (ranges.element().from > position) {
+      fetcher.seek(partition, ranges.element().from);
     }
   }
 
+  /** The record was deleted meanwhile; later ones may still be there. */
   @Override
   public void onOutOfRange(TopicPartition partition, long offset) {
-    close(partition);
+    Queue<Range> ranges = open.get(partition);
+    ranges.remove();
+    if (ranges.isEmpty()) {
+      close(partition);
+    } else {
+      fetcher.seek(partition, ranges.element().from);
+    }
   }
 
   @Override

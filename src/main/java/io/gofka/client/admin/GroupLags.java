@@ -36,7 +36,7 @@ final class GroupLags {
           // Such an offset is of an earlier topic with the same name: nothing of this one is read.
           boolean foreign = offset > highWatermarks.getOrDefault(partition, Long.MAX_VALUE);
           long from = foreign ? start : Math.max(offset, start);
-          ranges.put(partition, new Range(from, Math.max(from, end)));
+          ranges.put(partition, new Range(partition, from, Math.max(from, end)));
         });
     return ranges;
   }
@@ -56,8 +56,8 @@ final class GroupLags {
     for (var each : new TreeMap<>(ranges).entrySet()) {
       TopicPartition partition = each.getKey();
       Range range = each.getValue();
-      long left = first.empty().contains(partition) ? 0 : range.end() - range.from();
-      long timeMs = left == 0 ? nowMs : first.timesMs().getOrDefault(partition, nowMs);
+      long left = first.empty().contains(range) ? 0 : range.end() - range.from();
+      long timeMs = left == 0 ? nowMs : first.timesMs().getOrDefault(range, nowMs);
       Duration time = Duration.ofMillis(Math.max(0, nowMs - timeMs)); // Clocks differ.
       partitions.add(
           new PartitionLag(

@@ -3,6 +3,7 @@ package io.gofka.client.admin;
 import io.gofka.common.TopicPartition;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * How far a group of any type has come.
@@ -13,6 +14,12 @@ import java.util.Map;
  */
 record GroupProgress(
     boolean isShareGroup, Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> lags) {
+  GroupProgress without(Predicate<TopicPartition> gone) {
+    Map<TopicPartition, Long> left = new HashMap<>(offsets);
+    left.keySet().removeIf(gone);
+    return new GroupProgress(isShareGroup, left, lags);
+  }
+
   /**
    * Where the group would be if it had finished its records in their order. This tells how many
    * records a reset repeats.

@@ -26,6 +26,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /** Describes groups. Each type of group has a request of its own for that. */
@@ -188,8 +189,19 @@ final class GroupReader {
 
   // ---- All groups
 
-  /** Groups that move to another coordinator meanwhile are found by the next attempt. */
+  /** In the order of their names. */
   Future<List<GroupDetails>> groups() {
+    return this.<GroupDetails>fromCoordinators((brokerId, found) -> Future.succeededFuture(found))
+        .map(found -> found.stream().sorted(Comparator.comparing(GroupDetails::name)).toList());
+  }
+
+  /**
+   * Groups that move to another coordinator meanwhile are found by the next attempt.
+   *
+   * @param more gets the id of each broker and its groups, and may ask it more about them
+   */
+  <T> Future<List<T>> fromCoordinators(
+      BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more) {
     return calls.repeat(
         ApiKey.LIST_GROUPS,
         () ->
@@ -199,11 +211,10 @@ final class GroupReader {
                     brokers ->
                         all(
                             brokers.stream()
-                                .map(broker -> coordinatedBy(broker.nodeId()))
-                                .toList()))
-                .map(
-                    found ->
-                        found.stream().sorted(Comparator.comparing(GroupDetails::name)).toList()));
+                                .map(broker -> broker.nodeId())
+                                .map(
+                                    id -> coordinatedBy(id).compose(found -> more.apply(id, found)))
+                                .toList())));
   }
 
   private static <T> Future<List<T>> all(List<Future<List<T>>> parts) {

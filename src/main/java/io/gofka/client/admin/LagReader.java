@@ -2,6 +2,7 @@ package io.gofka.client.admin;
 
 import io.gofka.client.GroupLag;
 import io.gofka.client.admin.FirstRecords.Range;
+import io.gofka.client.admin.ProgressReader.Listed;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -10,14 +11,17 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
-/** Finds out how far groups are behind, with some requests to each leader. */
+/** Finds out how far groups are behind, with some requests to each coordinator and leader. */
 final class LagReader {
   private final AdminCalls calls;
   private final GroupReader groups;
@@ -38,28 +42,41 @@ final class LagReader {
             progress ->
                 progress.offsets().isEmpty()
                     ? groups.group(group).map(new GroupLag(0, Duration.ZERO, List.of()))
-                    : calls.repeat( // A topic may be deleted meanwhile.
-                        ApiKey.LIST_OFFSETS,
-                        () ->
-                            existing(progress.offsets())
-                                .compose(committed -> lag(committed, progress.lags()))));
+                    : lags(List.of(progress)).map(lags -> lags.get(0)));
+  }
+
+  /** Of all groups, in the order of their names. */
+  Future<List<GroupWithLag>> all() {
+    return groups
+        .fromCoordinators(offsets::of)
+        .compose(
+            found -> {
+              found.sort(Comparator.comparing(each -> each.group().name()));
+              return lags(found.stream().map(Listed::progress).toList())
+                  .map(
+                      lags ->
+                          IntStream.range(0, found.size())
+                              .mapToObj(i -> new GroupWithLag(found.get(i).group(), lags.get(i)))
+                              .toList());
+            });
+  }
+
+  /** In the same order. A partition is asked for once, however many groups read it. */
+  private Future<List<GroupLag>> lags(List<GroupProgress> progress) {
+    return calls.repeat( // A topic may be deleted meanwhile.
+        ApiKey.LIST_OFFSETS, () -> existing(progress).compose(this::measure));
   }
 
   /** The broker keeps offsets of a deleted topic for a while. */
-  private Future<Map<TopicPartition, Long>> existing(Map<TopicPartition, Long> committed) {
+  private Future<List<GroupProgress>> existing(List<GroupProgress> progress) {
     Map<String, Future<Integer>> partitions = new TreeMap<>();
-    committed
-        .keySet()
+    progress.stream()
+        .flatMap(group -> group.offsets().keySet().stream())
         .forEach(each -> partitions.computeIfAbsent(each.topic(), this::numberOfPartitions));
+    Predicate<TopicPartition> gone =
+        each -> each.partition() >= partitions.get(each.topic()).result();
     return Future.all(List.copyOf(partitions.values()))
-        .map(
-            known -> {
-              Map<TopicPartition, Long> existing = new HashMap<>(committed);
-              existing
-                  .keySet()
-                  .removeIf(each -> each.partition() >= partitions.get(each.topic()).result());
-              return existing;
-            });
+        .map(known -> progress.stream().map(group -> group.without(gone)).toList());
   }
 
   private Future<Integer> numberOfPartitions(String topic) {
@@ -75,32 +92,50 @@ final class LagReader {
                     : Future.failedFuture(cause));
   }
 
-  private Future<GroupLag> lag(
-      Map<TopicPartition, Long> committed, Map<TopicPartition, Long> told) {
+  private Future<List<GroupLag>> measure(List<GroupProgress> progress) {
+    return ranges(progress)
+        .compose(
+            ranges ->
+                times
+                    .find(ranges.stream().map(LagReader::unread).toList())
+                    .map(
+                        first -> {
+                          long nowMs = Clock.SYSTEM.timestampMs();
+                          List<GroupLag> lags = new ArrayList<>();
+                          for (int i = 0; i < progress.size(); i++) {
+                            GroupProgress group = progress.get(i);
+                            GroupLag lag =
+                                GroupLags.of(group.offsets(), ranges.get(i), first, nowMs);
+                            lags.add(GroupLags.corrected(lag, group.lags()));
+                          }
+                          return lags;
+                        }));
+  }
+
+  private static List<Range> unread(Map<TopicPartition, Range> ranges) {
+    return ranges.values().stream().filter(range -> range.from() < range.end()).toList();
+  }
+
+  private Future<List<Map<TopicPartition, Range>>> ranges(List<GroupProgress> progress) {
+    Map<TopicPartition, Long> highest = new HashMap<>();
+    progress.forEach(
+        group -> group.offsets().forEach((each, offset) -> highest.merge(each, offset, Math::max)));
     OffsetLookup stable = new OffsetLookup(calls.cluster(), true);
-    Set<TopicPartition> all = committed.keySet();
+    Set<TopicPartition> all = highest.keySet();
     return Future.all(stable.earliest(all), stable.latest(all))
         .compose(
             both -> {
+              Map<TopicPartition, Long> starts = both.resultAt(0);
               Map<TopicPartition, Long> ends = both.resultAt(1);
-              Set<TopicPartition> beyond =
-                  all.stream()
-                      .filter(each -> committed.get(each) > ends.get(each))
-                      .collect(Collectors.toSet());
+              List<TopicPartition> beyond =
+                  all.stream().filter(each -> highest.get(each) > ends.get(each)).toList();
               return new OffsetLookup(calls.cluster(), false)
                   .latest(beyond)
                   .map(
-                      highWatermarks ->
-                          GroupLags.ranges(committed, both.resultAt(0), ends, highWatermarks));
-            })
-        .compose(
-            ranges -> {
-              Map<TopicPartition, Range> behind = new HashMap<>(ranges);
-              behind.values().removeIf(range -> range.from() >= range.end());
-              return times
-                  .find(behind)
-                  .map(first -> GroupLags.of(committed, ranges, first, Clock.SYSTEM.timestampMs()))
-                  .map(lag -> GroupLags.corrected(lag, told));
+                      watermarks ->
+                          progress.stream()
+                              .map(one -> GroupLags.ranges(one.offsets(), starts, ends, watermarks))
+                              .toList());
             });
   }
 }

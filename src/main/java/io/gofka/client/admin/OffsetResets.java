@@ -10,7 +10,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.time.Instant;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -101,7 +101,7 @@ final class OffsetResets {
   private Future<Optional<Instant>> next(ResetPreview preview, Map<Integer, Long> ends) {
     boolean isNew = preview.committed().isEmpty();
     boolean back = preview.readAgain() > 0;
-    Map<TopicPartition, Range> ranges = new HashMap<>();
+    List<Range> ranges = new ArrayList<>();
     preview
         .all()
         .filter(
@@ -110,13 +110,12 @@ final class OffsetResets {
             change -> {
               int number = change.partition().partition();
               if (change.to() < ends.get(number)) {
-                ranges.put(
-                    new TopicPartition(preview.topic(), number),
-                    new Range(change.to(), ends.get(number)));
+                TopicPartition partition = new TopicPartition(preview.topic(), number);
+                ranges.add(new Range(partition, change.to(), ends.get(number)));
               }
             });
     return new RecordTimes(calls.cluster())
-        .find(ranges)
+        .find(List.of(ranges))
         .map(
             found ->
                 found.timesMs().values().stream().min(Long::compare).map(Instant::ofEpochMilli));

@@ -1,11 +1,22 @@
 package io.gofka.client.admin;
 
 import io.gofka.client.GroupDetails;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.ClientException.Kind;
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
-/** Reads the offsets of a group whose type is not known. */
+/** Reads the offsets of groups of any type. */
 final class ProgressReader {
+  /** One request asks for the offsets of so many groups. */
+  private static final int BATCH = 100;
+
+  record Listed(GroupDetails group, GroupProgress progress) {}
+
   private final GroupReader groups;
   private final CommittedOffsets committed;
   private final ShareOffsets shares;
@@ -37,5 +48,62 @@ final class ProgressReader {
                                 found.isPresent()
                                     ? shares.of(group)
                                     : Future.succeededFuture(progress)));
+  }
+
+  /** Of groups that this broker coordinates. Asks once. */
+  Future<List<Listed>> of(int brokerId, List<GroupDetails> listed) {
+    List<String> committing = new ArrayList<>();
+    List<String> sharing = new ArrayList<>();
+    for (GroupDetails group : listed) {
+      if (group.type() != GroupDetails.Type.SHARE) {
+        committing.add(group.name());
+      } else if (!group.switchedOff()) {
+        sharing.add(group.name());
+      }
+    }
+    Map<String, GroupProgress> found = new HashMap<>();
+    GroupProgress none = new GroupProgress(true, Map.of(), Map.of());
+    return inBatches(committing, batch -> committed.of(brokerId, batch), found)
+        .compose(done -> inBatches(sharing, batch -> shares.of(brokerId, batch), found))
+        .map(
+            done ->
+                listed.stream()
+                    .map(group -> new Listed(group, found.getOrDefault(group.name(), none)))
+                    .toList());
+  }
+
+  /**
+   * One batch after the other.
+   *
+   * @param ask may answer for a part of the batch only; the others are asked for again
+   */
+  private static Future<Void> inBatches(
+      List<String> names,
+      Function<List<String>, Future<Map<String, GroupProgress>>> ask,
+      Map<String, GroupProgress> found) {
+    Future<Void> done = Future.succeededFuture();
+    for (int i = 0; i < names.size(); i += BATCH) {
+      List<String> batch = names.subList(i, Math.min(names.size(), i + BATCH));
+      done = done.compose(before -> askFor(batch, ask, found));
+    }
+    return done;
+  }
+
+  private static Future<Void> askFor(
+      List<String> batch,
+      Function<List<String>, Future<Map<String, GroupProgress>>> ask,
+      Map<String, GroupProgress> found) {
+    return ask.apply(batch)
+        .compose(
+            answers -> {
+              found.putAll(answers);
+              List<String> left =
+                  batch.stream().filter(name -> !answers.containsKey(name)).toList();
+              if (left.size() == batch.size()) {
+                throw new ClientException(
+                    Kind.UNREADABLE, "the node gives no offsets of group " + left.get(0));
+              }
+              return left.isEmpty() ? Future.succeededFuture() : askFor(left, ask, found);
+            });
   }
 }

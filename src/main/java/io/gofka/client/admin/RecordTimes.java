@@ -10,8 +10,13 @@ import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -20,7 +25,7 @@ import java.util.stream.Collectors;
  * fetched; the others are estimated by their offsets at certain times.
  */
 final class RecordTimes {
-  /** So many are fetched. */
+  /** So many are fetched for one group. */
   private static final int MAX_FETCHED = 200;
 
   /** The first age that is asked for; each further one is twice as long. */
@@ -36,36 +41,40 @@ final class RecordTimes {
     this.lookup = new OffsetLookup(cluster, true);
   }
 
-  /** Every partition with a record in its range has a time. */
-  Future<Found> find(Map<TopicPartition, Range> ranges) {
-    return ranges.size() <= MAX_FETCHED
-        ? fetch(ranges, Map.of())
-        : estimate(ranges)
-            .compose(
-                estimated ->
-                    fetch(
-                        estimated.entrySet().stream()
-                            .sorted(Map.Entry.comparingByValue())
-                            .limit(MAX_FETCHED)
-                            .map(Map.Entry::getKey)
-                            .collect(Collectors.toMap(partition -> partition, ranges::get)),
-                        estimated));
+  /**
+   * Every range with a record has a time.
+   *
+   * @param groups the ranges of each group; those that several have are looked up once
+   */
+  Future<Found> find(List<? extends Collection<Range>> groups) {
+    Set<Range> ofLargeGroups = new HashSet<>();
+    groups.stream().filter(ranges -> ranges.size() > MAX_FETCHED).forEach(ofLargeGroups::addAll);
+    return estimate(ofLargeGroups)
+        .compose(
+            estimated -> {
+              Comparator<Range> oldestFirst =
+                  Comparator.comparingLong(range -> estimated.getOrDefault(range, 0L));
+              return fetch(
+                  groups.stream()
+                      .flatMap(ranges -> ranges.stream().sorted(oldestFirst).limit(MAX_FETCHED))
+                      .collect(Collectors.toSet()),
+                  estimated);
+            });
   }
 
   /** What can't be read, for instance because this user may not, is estimated. */
-  private Future<Found> fetch(
-      Map<TopicPartition, Range> ranges, Map<TopicPartition, Long> estimated) {
+  private Future<Found> fetch(Set<Range> ranges, Map<Range, Long> estimated) {
     return FirstRecords.find(cluster, ranges)
         .compose(
             found -> {
-              Map<TopicPartition, Range> unknown = new HashMap<>(ranges);
-              unknown.keySet().removeAll(found.timesMs().keySet());
-              unknown.keySet().removeAll(found.empty());
-              unknown.keySet().removeAll(estimated.keySet());
+              Set<Range> unknown = new HashSet<>(ranges);
+              unknown.removeAll(found.timesMs().keySet());
+              unknown.removeAll(found.empty());
+              unknown.removeAll(estimated.keySet());
               return estimate(unknown)
                   .map(
                       more -> {
-                        Map<TopicPartition, Long> times = new HashMap<>(estimated);
+                        Map<Range, Long> times = new HashMap<>(estimated);
                         times.putAll(more);
                         times.putAll(found.timesMs());
                         return new Found(times, found.empty());
@@ -74,26 +83,28 @@ final class RecordTimes {
   }
 
   /** The records are at least so old, and at most twice as old. */
-  private Future<Map<TopicPartition, Long>> estimate(Map<TopicPartition, Range> ranges) {
+  private Future<Map<Range, Long>> estimate(Set<Range> ranges) {
     long nowMs = Clock.SYSTEM.timestampMs();
-    Map<TopicPartition, Long> times = new HashMap<>();
-    ranges.keySet().forEach(partition -> times.put(partition, nowMs));
+    Map<Range, Long> times = new HashMap<>();
+    ranges.forEach(range -> times.put(range, nowMs));
     return findOlder(FIRST_AGE_MS, nowMs, ranges, times).map(times);
   }
 
   private Future<Void> findOlder(
-      long ageMs, long nowMs, Map<TopicPartition, Range> ranges, Map<TopicPartition, Long> times) {
+      long ageMs, long nowMs, Set<Range> ranges, Map<Range, Long> times) {
     if (ranges.isEmpty() || ageMs > LAST_AGE_MS) {
       return Future.succeededFuture();
     }
     long timeMs = nowMs - ageMs;
+    Set<TopicPartition> partitions =
+        ranges.stream().map(Range::partition).collect(Collectors.toSet());
     return lookup
-        .find(ranges.keySet(), new Place.At(Instant.ofEpochMilli(timeMs)))
+        .find(partitions, new Place.At(Instant.ofEpochMilli(timeMs)))
         .compose(
             offsets -> {
-              Map<TopicPartition, Range> older = new HashMap<>(ranges);
-              older.keySet().removeIf(each -> offsets.get(each) <= ranges.get(each).from());
-              older.keySet().forEach(each -> times.put(each, timeMs));
+              Set<Range> older = new HashSet<>(ranges);
+              older.removeIf(range -> offsets.get(range.partition()) <= range.from());
+              older.forEach(range -> times.put(range, timeMs));
               return findOlder(2 * ageMs, nowMs, older, times);
             });
   }

@@ -14,34 +14,54 @@ import io.gofka.protocol.message.DeleteShareGroupOffsetsResponse;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
 import io.gofka.protocol.message.DescribeShareGroupOffsetsResponse;
+import io.gofka.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponseGroup;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Reads, changes and deletes the start offsets of share groups (KIP-932). */
 final class ShareOffsets {
+  private final AdminCalls calls;
   private final GroupCalls groups;
 
-  ShareOffsets(GroupCalls groups) {
+  ShareOffsets(AdminCalls calls, GroupCalls groups) {
+    this.calls = calls;
     this.groups = groups;
   }
 
   /** Partitions in which the group has not begun yet are left out. */
   Future<GroupProgress> of(String group) {
-    var all = new DescribeShareGroupOffsetsRequestGroup().groupId(group).topics(null);
     return groups.ask(
         group,
-        new Call<>(
-            ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
-            version -> new DescribeShareGroupOffsetsRequest().groups(List.of(all)),
-            DescribeShareGroupOffsetsResponse.class),
-        response -> progress(group, response));
+        describe(List.of(group)),
+        response -> progress(AdminCalls.single(response.groups())));
   }
 
-  private static GroupProgress progress(String group, DescribeShareGroupOffsetsResponse response) {
-    String what = "the offsets of group " + group + " can't be read";
-    var answer = AdminCalls.single(response.groups());
+  /** Asks the coordinator of these groups once. */
+  Future<Map<String, GroupProgress>> of(int brokerId, List<String> batch) {
+    return calls
+        .send(brokerId, describe(batch))
+        .map(
+            response ->
+                response.groups().stream()
+                    .collect(Collectors.toMap(answer -> answer.groupId(), ShareOffsets::progress)));
+  }
+
+  private static Call<DescribeShareGroupOffsetsResponse> describe(List<String> batch) {
+    var all =
+        batch.stream()
+            .map(group -> new DescribeShareGroupOffsetsRequestGroup().groupId(group).topics(null))
+            .toList();
+    return new Call<>(
+        ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
+        version -> new DescribeShareGroupOffsetsRequest().groups(all),
+        DescribeShareGroupOffsetsResponse.class);
+  }
+
+  private static GroupProgress progress(DescribeShareGroupOffsetsResponseGroup answer) {
+    String what = "the offsets of group " + answer.groupId() + " can't be read";
     AdminCalls.check(answer.errorCode(), what, answer.errorMessage());
     Map<TopicPartition, Long> starts = new TreeMap<>();
     Map<TopicPartition, Long> lags = new TreeMap<>();

@@ -74,14 +74,16 @@ public record ReportedGroup(
       String protocol,
       int members,
       Map<String, Map<Integer, Position>> positions,
-      Optional<Unowned> unowned, Optional<Long> emptySince) {
+      Optional<Unowned> unowned,
+      Optional<Long> emptySince) {
     this(
         type,
         state,
         protocol,
         members,
         positions,
-        unowned, emptySince,
+        unowned,
+        emptySince,
         Optional.empty(),
         Optional.empty(),
         Optional.empty(),
@@ -105,7 +107,8 @@ public record ReportedGroup(
         protocol,
         members,
         positions,
-        unowned, emptySince,
+        unowned,
+        emptySince,
         Optional.of(who),
         Optional.of(named),
         Optional.of(history),

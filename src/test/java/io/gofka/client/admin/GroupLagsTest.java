@@ -27,20 +27,20 @@ class GroupLagsTest {
 
   @Test
   void groupIsBehindFromItsOffsetOrTheBeginningOfTheLog() {
-    assertEquals(new Range(150, END), range(150, Map.of()));
-    assertEquals(new Range(END, END), range(END, Map.of()));
-    assertEquals(new Range(START, END), range(7, Map.of()));
+    assertEquals(new Range(FIRST, 150, END), range(150, Map.of()));
+    assertEquals(new Range(FIRST, END, END), range(END, Map.of()));
+    assertEquals(new Range(FIRST, START, END), range(7, Map.of()));
   }
 
   /** It has read records of a transaction that is still open. */
   @Test
   void groupThatIsAheadOfOpenTransactionsIsNotBehind() {
-    assertEquals(new Range(210, 210), range(210, Map.of(FIRST, 220L)));
+    assertEquals(new Range(FIRST, 210, 210), range(210, Map.of(FIRST, 220L)));
   }
 
   @Test
   void offsetOfAnEarlierTopicCountsAsNothingRead() {
-    assertEquals(new Range(START, END), range(5000, Map.of(FIRST, 220L)));
+    assertEquals(new Range(FIRST, START, END), range(5000, Map.of(FIRST, 220L)));
   }
 
   @Test
@@ -56,8 +56,10 @@ class GroupLagsTest {
                     new io.gofka.client.TopicPartition("orders", 1), 20, 10, Duration.ZERO))),
         GroupLags.of(
             Map.of(FIRST, 10L, SECOND, 20L),
-            Map.of(FIRST, new Range(10, 15), SECOND, new Range(20, 30)),
-            new Found(Map.of(FIRST, 5_000L, SECOND, 8_001L), Set.of()),
+            Map.of(FIRST, new Range(FIRST, 10, 15), SECOND, new Range(SECOND, 20, 30)),
+            new Found(
+                Map.of(new Range(FIRST, 10, 15), 5_000L, new Range(SECOND, 20, 30), 8_001L),
+                Set.of()),
             8_000));
   }
 
@@ -67,8 +69,8 @@ class GroupLagsTest {
     GroupLag lag =
         GroupLags.of(
             Map.of(FIRST, 10L),
-            Map.of(FIRST, new Range(10, 11)),
-            new Found(Map.of(), Set.of(FIRST)),
+            Map.of(FIRST, new Range(FIRST, 10, 11)),
+            new Found(Map.of(), Set.of(new Range(FIRST, 10, 11))),
             8_000);
     assertEquals(0, lag.records());
     assertEquals(Duration.ZERO, lag.time());

@@ -185,6 +185,29 @@ class GroupsIT {
     assertHoursOld(3, lag.partitions().get(1).time());
   }
 
+  @Test
+  void eachOfSeveralGroupsInOnePartitionHasTheAgeOfItsOwnRecord() {
+    await(admin.ensureTopic("several", 1));
+    for (int hours = 10; hours > 0; hours--) {
+      long timeMs = begun.minus(Duration.ofHours(hours)).toEpochMilli();
+      String value = "x".repeat(6_000); // A fetch brings only some of them.
+      producer.send(new ProducerRecord<>("several", 0, timeMs, "key", value));
+      producer.flush();
+    }
+    commit("several-a", "several", 8);
+    commit("several-b", "several", 1);
+    commit("several-c", "several", 2);
+
+    List<GroupLag> lags =
+        await(ClientAdmin.of(kafka).groupsWithLag()).stream()
+            .filter(each -> each.group().name().startsWith("several-"))
+            .map(GroupWithLag::lag)
+            .toList();
+
+    assertEquals(List.of(2L, 9L, 8L), lags.stream().map(GroupLag::records).toList());
+    lags.forEach(lag -> assertHoursOld((int) lag.records(), lag.time()));
+  }
+
   /**
    * The end of a transaction has an offset, too, and a group may have committed the one before it.
    */

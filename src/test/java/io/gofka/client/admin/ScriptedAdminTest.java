@@ -23,12 +23,15 @@ import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.gofka.protocol.message.DescribeConfigsResponse;
 import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.gofka.protocol.message.DescribeGroupsRequest;
 import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.DescribeGroupsResponse.DescribedGroup;
 import io.gofka.protocol.message.FetchRequest;
 import io.gofka.protocol.message.FetchResponse;
+import io.gofka.protocol.message.ListGroupsResponse;
 import io.gofka.protocol.message.ListOffsetsRequest;
 import io.gofka.protocol.message.ListOffsetsResponse;
+import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Patience;
@@ -58,6 +61,7 @@ class ScriptedAdminTest {
   private final Queue<ErrorCode> descriptions = new ArrayDeque<>();
   private int coordinator = 1;
   private volatile boolean vanishes;
+  private volatile boolean hasManyGroups;
   private ScriptedCluster nodes;
   private Gofka kafka;
 
@@ -85,8 +89,11 @@ class ScriptedAdminTest {
       case CREATE_TOPICS -> vanishes ? vanish() : create((CreateTopicsRequest) asked.request());
       case DESCRIBE_CONFIGS -> defaultReplicas();
       case FIND_COORDINATOR -> nodes.coordinator(coordinator, asked);
-      case DESCRIBE_GROUPS -> describeGroup();
-      case OFFSET_FETCH -> committed();
+      case LIST_GROUPS -> listGroups(nodeId);
+      case DESCRIBE_GROUPS ->
+          hasManyGroups ? describe((DescribeGroupsRequest) asked.request()) : describeGroup();
+      case OFFSET_FETCH ->
+          hasManyGroups ? committed((OffsetFetchRequest) asked.request()) : committed();
       case LIST_OFFSETS -> offsets((ListOffsetsRequest) asked.request());
       case FETCH -> notAllowed((FetchRequest) asked.request());
       default -> null;
@@ -320,5 +327,89 @@ class ScriptedAdminTest {
     // The oldest is 50 s old; an estimate is between the half and that.
     assertTrue(lag.time().toSeconds() >= 25 && lag.time().toSeconds() <= 51, lag.time()::toString);
     assertTrue(nodes.received.size() < 100, () -> nodes.received.size() + " requests");
+  }
+
+  // ---- Many groups: each is called by the number of records that it is behind
+
+  private static final int GROUPS = 99;
+
+  private static ListGroupsResponse listGroups(int nodeId) {
+    return new ListGroupsResponse()
+        .groups(
+            IntStream.rangeClosed(1, GROUPS)
+                .filter(number -> 1 + number % 3 == nodeId)
+                .mapToObj(number -> new ListGroupsResponse.ListedGroup().groupId("" + number))
+                .toList());
+  }
+
+  private static DescribeGroupsResponse describe(DescribeGroupsRequest request) {
+    return new DescribeGroupsResponse()
+        .groups(
+            request.groups().stream()
+                .map(
+                    name ->
+                        new DescribeGroupsResponse.DescribedGroup()
+                            .groupId(name)
+                            .groupState("Empty"))
+                .toList());
+  }
+
+  private OffsetFetchResponse committed(OffsetFetchRequest request) {
+    OffsetFetchResponse response = new OffsetFetchResponse();
+    if (request.groups().isEmpty()) {
+      var partition =
+          new OffsetFetchResponse.OffsetFetchResponsePartition()
+              .committedOffset(END - Long.parseLong(request.groupId()));
+      var topic = new OffsetFetchResponse.OffsetFetchResponseTopic().name("many");
+      return response.topics(List.of(topic.partitions(List.of(partition))));
+    }
+    short error = Optional.ofNullable(descriptions.poll()).orElse(ErrorCode.NONE).code();
+    for (var group : request.groups()) {
+      var partition =
+          new OffsetFetchResponse.OffsetFetchResponsePartitions()
+              .committedOffset(END - Long.parseLong(group.groupId()));
+      var topic =
+          new OffsetFetchResponse.OffsetFetchResponseTopics()
+              .name("many")
+              .topicId(nodes.topicId("many"))
+              .partitions(List.of(partition));
+      response
+          .groups()
+          .add(
+              new OffsetFetchResponse.OffsetFetchResponseGroup()
+                  .groupId(group.groupId())
+                  .errorCode(error)
+                  .topics(List.of(topic)));
+    }
+    return response;
+  }
+
+  private void assertEachGroupHasItsLag() {
+    hasManyGroups = true;
+    nodes.create("many", 1);
+    List<GroupWithLag> all = await(ClientAdmin.of(kafka).groupsWithLag());
+    assertEquals(GROUPS, all.size());
+    all.forEach(each -> assertEquals(each.group().name(), "" + each.lag().records()));
+  }
+
+  @Test
+  void lagOfAllGroupsTakesOneRequestToEachCoordinator() {
+    assertEachGroupHasItsLag();
+    assertEquals(3, nodes.received(ApiKey.OFFSET_FETCH).size());
+    assertTrue(nodes.received.size() < GROUPS, () -> nodes.received.size() + " requests");
+  }
+
+  @Test
+  void lagOfAllGroupsIsAskedForAgainWhenOneHasMoved() {
+    descriptions.add(ErrorCode.NOT_COORDINATOR);
+    assertEachGroupHasItsLag();
+    assertTrue(descriptions.isEmpty());
+  }
+
+  @Test
+  void oldBrokersAreAskedForOneGroupAfterTheOther() {
+    nodes.offer(ApiKey.OFFSET_FETCH, 2, 7);
+    assertEachGroupHasItsLag();
+    assertEquals(GROUPS, nodes.received(ApiKey.OFFSET_FETCH).size());
   }
 }

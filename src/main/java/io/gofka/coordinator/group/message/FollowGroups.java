@@ -1,10 +1,10 @@
 package io.gofka.coordinator.group.message;
 
-import java.util.Optional;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.story.Unowned;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**

@@ -1,9 +1,9 @@
 package io.gofka.dashboard.area.group;
 
-import java.util.Optional;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.call.Caller;
 import java.util.Collections;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 

@@ -29,7 +29,9 @@ public final class GroupLags {
   private static final int MAX_POSITIONS = 5_000;
 
   private static final Comparator<GroupLag> WORST_FIRST =
-      Comparator.comparing((GroupLag group) -> group.trouble().orElse(null), Comparator.nullsFirst(GroupTrouble.GRAVEST_LAST))
+      Comparator.comparing(
+              (GroupLag group) -> group.trouble().orElse(null),
+              Comparator.nullsFirst(GroupTrouble.GRAVEST_LAST))
           .thenComparing(group -> group.members() > 0)
           .thenComparingLong(GroupLag::steadyMs)
           .thenComparingLong(GroupLag::records)

@@ -1,16 +1,12 @@
 package io.gofka.dashboard.area.group;
 
-import io.gofka.dashboard.report.LeaderReports;
-import java.util.stream.IntStream;
-import java.util.TreeSet;
-import java.util.SortedSet;
 import io.gofka.common.TopicPartition;
-import io.gofka.dashboard.area.group.GroupLag.PartitionLag;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.DemoClients;
+import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedGroup;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -20,19 +16,20 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * One group, partition by partition.
  *
- * <p>{@code {known, group, type, unread, lostAt, history, state, protocol, level, words, members, behind,
- * exact, records, reads, topics: [name], partitions, found, page, pages, order: [key], rows: {key: {topic,
- * partition, member, offset, end, records, behind, exact}}, who: {memberId: {name, client, host,
- * partitions, behind, records, has, target, epoch}}, news: [{at, text}], runs, streams}}. {@code
- * streams} says that a {@link StreamsView} may have more. {@code runs} says that a node runs the
- * members for the dashboard, where they can be changed. Without {@code group} there is none of this
- * name. A partition of which nothing was committed has no offset.
+ * <p>{@code {known, group, type, unread, lostAt, history, state, protocol, level, words, members,
+ * behind, exact, records, reads, topics: [name], partitions, found, page, pages, order: [key],
+ * rows: {key: {topic, partition, member, offset, end, records, behind, exact}}, who: {memberId:
+ * {name, client, host, partitions, behind, records, has, target, epoch}}, news: [{at, text}], runs,
+ * streams}}. {@code streams} says that a {@link StreamsView} may have more. {@code runs} says that
+ * a node runs the members for the dashboard, where they can be changed. Without {@code group} there
+ * is none of this name. A partition of which nothing was committed has no offset.
  */
 final class GroupView implements View {
   private static final int PAGE_ROWS = 60;
@@ -90,7 +87,10 @@ final class GroupView implements View {
     } else {
       members.shown().forEach(member -> ((JsonObject) member.getValue()).remove("target"));
     }
-    group.trouble().filter(trouble -> trouble.sinceMs() > 0).ifPresent(lost -> figures.put("lostAt", lost.sinceMs()));
+    group
+        .trouble()
+        .filter(trouble -> trouble.sinceMs() > 0)
+        .ifPresent(lost -> figures.put("lostAt", lost.sinceMs()));
     return figures
         .put("known", true)
         .put("group", name)
@@ -149,20 +149,21 @@ final class GroupView implements View {
   }
 
   private static JsonObject row(
-TopicPartition partition, GroupLag group, Members members, LeaderReports leaders) {
+      TopicPartition partition, GroupLag group, Members members, LeaderReports leaders) {
     JsonObject row =
         new JsonObject()
             .put("topic", partition.topic())
             .put("partition", partition.partition())
             .put("member", members.nameOf(partition));
-    Optional.ofNullable(group.partitions().get(partition)).ifPresentOrElse(
+    Optional.ofNullable(group.partitions().get(partition))
+        .ifPresentOrElse(
             lag ->
                 row.put("offset", lag.offset())
                     .put("end", lag.end())
                     .put("records", lag.records())
                     .put("behind", GroupFigures.seconds(lag.behindMs()))
                     .put("exact", lag.exact()),
- () -> leaders.log(partition).ifPresent(log -> row.put("end", log.end())));
+            () -> leaders.log(partition).ifPresent(log -> row.put("end", log.end())));
     return row;
   }
 

@@ -61,8 +61,7 @@ final class TroubleEvents {
       tell(name, Level.OK, name + " has members again.");
       return true;
     }
-    boolean calm =
-        group.map(known -> known.trouble().isEmpty()).orElseGet(this::allNodesAnswer);
+    boolean calm = group.map(known -> known.trouble().isEmpty()).orElseGet(this::allNodesAnswer);
     before.calmLooks = calm ? before.calmLooks + 1 : 0;
     if (before.calmLooks < CALM_LOOKS) {
       return false;

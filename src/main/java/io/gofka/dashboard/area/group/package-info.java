@@ -5,7 +5,8 @@
  * io.gofka.dashboard.report.ReportedGroup}.
  *
  * <p>{@link io.gofka.dashboard.area.group.GroupLags} turns the reports of all nodes into what
- * people ask for: who is behind, and how far. {@link io.gofka.dashboard.area.group.GroupTrouble} decides which groups are a warning, and {@code TroubleEvents} tells when that begins and ends. {@code StreamsView} shows the application of Gofka
- * Streams that a group belongs to.
+ * people ask for: who is behind, and how far. {@link io.gofka.dashboard.area.group.GroupTrouble}
+ * decides which groups are a warning, and {@code TroubleEvents} tells when that begins and ends.
+ * {@code StreamsView} shows the application of Gofka Streams that a group belongs to.
  */
 package io.gofka.dashboard.area.group;

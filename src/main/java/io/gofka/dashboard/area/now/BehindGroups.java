@@ -1,11 +1,11 @@
 package io.gofka.dashboard.area.now;
 
 import io.gofka.dashboard.area.group.GroupFigures;
-import java.util.Comparator;
 import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupLag.Trend;
 import io.gofka.dashboard.area.now.Health.Laggard;
 import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +24,10 @@ record BehindGroups(List<GroupLag> groups) {
    */
   static BehindGroups of(List<GroupLag> worstFirst) {
     return new BehindGroups(
-        worstFirst.stream().filter(group -> group.members() > 0 || group.leavesRecordsUnread()).limit(MOST).toList());
+        worstFirst.stream()
+            .filter(group -> group.members() > 0 || group.leavesRecordsUnread())
+            .limit(MOST)
+            .toList());
   }
 
   Optional<Laggard> first() {
@@ -58,7 +61,12 @@ record BehindGroups(List<GroupLag> groups) {
               .put("behindMs", group.steadyMs())
               .put("records", group.records())
               .put("level", group.trouble().isPresent() ? "warn" : GroupFigures.level(group))
-              .put("word", group.trouble().map(trouble -> trouble.kind().words()).orElse(group.trend().word())));
+              .put(
+                  "word",
+                  group
+                      .trouble()
+                      .map(trouble -> trouble.kind().words())
+                      .orElse(group.trend().word())));
     }
     return shown;
   }

@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.now;
 
-import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.group.GroupLag;
+import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
 import java.util.List;
@@ -100,7 +100,10 @@ record Health(Level level, String said, String rest, Optional<String> group) {
     String others =
         more == 0
             ? ""
-            : " " + number(more) + (more == 1 ? " more group leaves" : " more groups leave") + " records unread.";
+            : " "
+                + number(more)
+                + (more == 1 ? " more group leaves" : " more groups leave")
+                + " records unread.";
     Optional<String> named = Optional.of(worst.group());
     if (level != Level.OK) {
       return new Health(level, said, rest + " " + first + others, named);

@@ -75,7 +75,7 @@ public final class ShardReplication {
         followed++;
       } else if (state.leader() == brokerId) {
         led++;
-        underReplicated += isUnderReplicated(state) ? 1 : 0;
+        underReplicated += state.isUnderReplicated() ? 1 : 0;
         underMinIsr += state.isr().size() < minInsyncReplicas(partition) ? 1 : 0;
         largestLag = Math.max(largestLag, lag(partition));
       }
@@ -91,11 +91,6 @@ public final class ShardReplication {
   }
 
   /** Replicas that are being added by a reassignment don't count. */
-  private static boolean isUnderReplicated(PartitionImage state) {
-    return state.replicas().stream()
-        .anyMatch(id -> !state.isr().contains(id) && !state.addingReplicas().contains(id));
-  }
-
   private static int minInsyncReplicas(ShardPartition partition) {
     return Math.min(partition.config().minInsyncReplicas(), partition.image().replicas().size());
   }

@@ -43,8 +43,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
@@ -117,6 +119,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   private final BrokerLivenessShell brokers;
   private final QuorumAdminShell quorum;
   private final QuorumWatchShell watch;
+  private final LeaderReturns returns;
   private final StopPermits permits = new StopPermits();
   private final Deque<PendingProposal> pendingProposals = new ArrayDeque<>();
   private final Promise<Void> loaded = Promise.promise();
@@ -173,6 +176,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     this.brokers = new BrokerLivenessShell(bus, log, settings, machine, decisions, new Access());
     this.quorum = new QuorumAdminShell(log);
     this.watch = new QuorumWatchShell(bus, log);
+    this.returns = new LeaderReturns(settings.sessionTimeoutMs());
   }
 
   /** Completes when this node has read its log and, if it is the leader, the cluster has an id. */
@@ -348,6 +352,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     putPartitionsInOrder(); // The previous controller may have failed during an update.
     brokers.onActive();
     permits.onActive(log.nowMs());
+    returns.onActive(log.nowMs());
   }
 
   private void tellClusterId(String clusterId) {
@@ -533,27 +538,42 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   private void onTick() {
     brokers.onTick();
     watch.onTick();
+    maybeReturnLeaders();
     maybeTakeSnapshot();
   }
 
   private void startRebalancing() {
     if (config.get(AUTO_LEADER_REBALANCE_ENABLE)) {
       vertx.setPeriodic(
-          config.get(LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS) * 1_000, id -> rebalance());
+          config.get(LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS) * 1_000,
+          id -> rebalance(broker -> true));
     }
   }
 
-  private void rebalance() {
-    if (leading) {
-      PartitionSweep preferred = decisions.preferredLeaders();
-      perform(
-              (image, index) -> {
-                List<MetadataRecord> records = preferred.next(image);
-                return new Step<Void>(records, preferred.isDone(), null);
-              })
-          .onFailure(
-              cause -> LOG.warn("Leaders can't be balanced for now: {}", cause.getMessage()));
+  /** Whoever sets the interval decides when leaders move. */
+  private void maybeReturnLeaders() {
+    if (!leading
+        || !config.get(AUTO_LEADER_REBALANCE_ENABLE)
+        || config.isSet(LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS)) {
+      return;
     }
+    Set<Integer> due = returns.onTick(machine.decided(), brokers.followers(), log.nowMs());
+    if (!due.isEmpty()) {
+      rebalance(due::contains).onFailure(cause -> returns.onFailed(due));
+    }
+  }
+
+  private Future<?> rebalance(IntPredicate brokerIds) {
+    if (!leading) {
+      return Future.succeededFuture();
+    }
+    PartitionSweep preferred = decisions.preferredLeaders(brokerIds);
+    return perform(
+            (image, index) -> {
+              List<MetadataRecord> records = preferred.next(image);
+              return new Step<Void>(records, preferred.isDone(), null);
+            })
+        .onFailure(cause -> LOG.warn("Leaders can't be balanced for now: {}", cause.getMessage()));
   }
 
   // Snapshots

@@ -3,6 +3,7 @@
  *
  * <p>Start with {@link ControllerVerticle}; {@link MetadataStateMachine} holds the committed image
  * and the one that includes proposed records. {@link BrokerLiveness} decides which brokers are
- * alive, and {@link StopPermits} which nodes may stop.
+ * alive, {@link LeaderReturns} when one that is back leads again, and {@link StopPermits} which
+ * nodes may stop.
  */
 package io.gofka.metadata.controller;

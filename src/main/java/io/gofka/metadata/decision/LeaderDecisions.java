@@ -30,6 +30,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /** Decisions about leaders and ISRs of partitions. */
@@ -342,13 +343,14 @@ final class LeaderDecisions {
   }
 
   /** Makes preferred leaders that are in sync leaders again (auto.leader.rebalance.enable). */
-  PartitionSweep preferredLeaders() {
+  PartitionSweep preferredLeaders(IntPredicate brokers) {
     return new PartitionSweep(
         topicRules,
         (topic, partition, rules) -> {
           PartitionImage state = topic.partitions().get(partition);
           return state.leader() == state.preferredLeader()
                   || !state.isr().contains(state.preferredLeader())
+                  || !brokers.test(state.preferredLeader())
               ? Optional.empty()
               : new PartitionChange(state, rules).with(Election.PREFERRED).result();
         });

@@ -34,6 +34,7 @@ import io.gofka.protocol.message.UpdateFeaturesRequest;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -153,9 +154,9 @@ public final class MetadataDecisions {
     return new PartitionSweep(topicRules, PartitionSweep.IN_ORDER);
   }
 
-  /** Makes preferred leaders leaders again. */
-  public PartitionSweep preferredLeaders() {
-    return leaders.preferredLeaders();
+  /** Gives these brokers the partitions whose preferred leader they are. */
+  public PartitionSweep preferredLeaders(IntPredicate brokers) {
+    return leaders.preferredLeaders(brokers);
   }
 
   /** Whether these records may require an update of partitions. */

@@ -80,6 +80,23 @@ public record PartitionImage(
     return !addingReplicas.isEmpty() || !removingReplicas.isEmpty();
   }
 
+  /** Whether this broker has a replica that should be in sync and isn't: not one being added. */
+  public boolean isOutOfSync(int brokerId) {
+    return replicas.contains(brokerId)
+        && !isr.contains(brokerId)
+        && !addingReplicas.contains(brokerId);
+  }
+
+  /** The number of replicas without those that a reassignment adds. */
+  public int replicationFactor() {
+    return replicas.size() - addingReplicas.size();
+  }
+
+  /** Whether any replica {@link #isOutOfSync}. */
+  public boolean isUnderReplicated() {
+    return isr.size() < replicas.size() && replicas.stream().anyMatch(this::isOutOfSync);
+  }
+
   private static void requireSubset(String what, List<Integer> some, List<Integer> replicas) {
     if (some != replicas && !replicas.containsAll(some)) {
       throw new IllegalArgumentException(

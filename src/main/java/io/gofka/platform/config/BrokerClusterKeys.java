@@ -100,13 +100,15 @@ public final class BrokerClusterKeys {
   public static final ConfigKey<Boolean> AUTO_LEADER_REBALANCE_ENABLE =
       ELECTION_KEYS.add(
           ofBoolean("auto.leader.rebalance.enable", true),
-          "Whether partitions are given back to their preferred leaders automatically.");
+          "Whether partitions are given back to their preferred leaders automatically: as soon as"
+              + " a broker that was away is in sync, and at each periodic check.");
 
   public static final ConfigKey<Long> LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS =
       ELECTION_KEYS.add(
           ofLong("leader.imbalance.check.interval.seconds", 300, atLeast(1))
               .as(seconds -> Math.min(seconds, Integer.MAX_VALUE)),
-          "Time between checks for partitions that are not led by their preferred leader.");
+          "Time between checks for partitions that are not led by their preferred leader. If it"
+              + " is set, a broker that is back waits for the next check, as in Kafka.");
 
   static final KeySection REPLICATION_KEYS = new KeySection("Replication");
 

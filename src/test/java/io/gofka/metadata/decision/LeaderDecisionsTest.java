@@ -348,9 +348,10 @@ class LeaderDecisionsTest {
 
   @Test
   void leadIsGivenBackToPreferredLeadersThatAreInSync() {
-    PartitionSweep sweep = decisions.preferredLeaders();
+    PartitionSweep sweep = decisions.preferredLeaders(broker -> true);
     List<MetadataRecord> records = sweep.next(ledBy(2, 2, 1));
     assertEquals(1, ((PartitionChangeRecord) records.get(0)).leader());
-    assertEquals(List.of(), decisions.preferredLeaders().next(ledBy(2, 2, 3)));
+    assertEquals(List.of(), decisions.preferredLeaders(broker -> true).next(ledBy(2, 2, 3)));
+    assertEquals(List.of(), decisions.preferredLeaders(broker -> broker != 1).next(ledBy(2, 2, 1)));
   }
 }

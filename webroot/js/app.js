@@ -1,4 +1,5 @@
 // Shows the page that the address names. Each page is a module in pages/, loaded when it is needed.
+import { here, target, url } from './address.js';
 import { drawRail } from './shell.js';
 import { events } from './feed.js';
 import { health, loading, note, sentences, toast } from './parts.js';
@@ -50,7 +51,7 @@ function decoded(text) {
 
 async function show() {
   const number = ++shows;
-  const [match, name] = pages.map(([pattern, page]) => [pattern.exec(location.pathname), page]).find(([found]) => found) ?? [null, 'missing'];
+  const [match, name] = pages.map(([pattern, page]) => [pattern.exec(here()), page]).find(([found]) => found) ?? [null, 'missing'];
   const place = { params: Object.fromEntries(Object.entries(match?.groups ?? {}).map(([key, value]) => [key, decoded(value)])), query: queryOf(location.search) };
   if (open.name === name && open.change && open.main.isConnected) {
     forgetNext();
@@ -58,7 +59,7 @@ async function show() {
     return;
   }
   const main = replaceMain();
-  const page = await import(`/js/pages/${name}.js`).catch(() => import('/js/pages/missing.js'));
+  const page = await import(`./pages/${name}.js`).catch(() => import('./pages/missing.js'));
   if (number !== shows) return; // Somebody has gone on to another page.
   const first = open.name === undefined;
   open.close();
@@ -117,7 +118,7 @@ function replaceMain() {
 
 /** Goes to another address of the dashboard, without loading it anew. */
 export function go(address) {
-  history.pushState(null, '', address);
+  history.pushState(null, '', url(address));
   return Promise.all([show(), showForm()]);
 }
 
@@ -138,7 +139,7 @@ async function showForm() {
   const [name, query] = location.hash.slice(1).split('?');
   if (!forms.includes(name)) return;
   try {
-    (await import(`/js/forms/${name}.js`)).open(queryOf(query));
+    (await import(`./forms/${name}.js`)).open(queryOf(query));
   } catch (cause) {
     toast(`The form did not open. ${cause.message}`);
   }
@@ -150,7 +151,7 @@ document.addEventListener('click', event => {
   const link = event.target.closest?.('a[href^="/"]');
   if (!link || event.defaultPrevented || event.button || event.ctrlKey || event.metaKey || event.shiftKey || link.target || link.hasAttribute('download') || link.dataset.outside !== undefined) return;
   event.preventDefault();
-  go(link.getAttribute('href'));
+  go(target(link));
 });
 events.addEventListener('refused', ({ detail }) => {
   const main = document.getElementById('main');

@@ -2,6 +2,7 @@
 //
 // Frames are those of the Vert.x event bus bridge. A view's state comes whole, with a number, then
 // as changes with the next numbers. When one is missing, the whole state is asked for again.
+import { url } from './address.js';
 import { NumberedState } from './changes.js';
 import { leaveIfLoggedOut } from './session.js';
 
@@ -44,16 +45,16 @@ let plainRequests = false;
 async function openSocket() {
   if (plainRequests) {
     await import('/lib/sockjs-client/dist/sockjs.min.js');
-    return new window.SockJS('/live', null, { transports: ['xhr-streaming', 'xhr-polling'] });
+    return new window.SockJS(url('/live'), null, { transports: ['xhr-streaming', 'xhr-polling'] });
   }
   const scheme = location.protocol === 'https:' ? 'wss' : 'ws';
-  const opened = new WebSocket(`${scheme}://${location.host}/live/websocket`);
+  const opened = new WebSocket(`${scheme}://${location.host}${url('/live/websocket')}`);
   opened.binaryType = 'arraybuffer';
   return opened;
 }
 
 /** After a WebSocket that never opened: whether the node answers plain requests all the same. */
-const answersRequests = () => fetch('/live/info').then(answer => answer.ok, () => false);
+const answersRequests = () => fetch(url('/live/info')).then(answer => answer.ok, () => false);
 
 let connecting = false;
 

@@ -1,4 +1,5 @@
 // The login form. The node sends it in place of any page, which comes when the address is loaded again.
+import { here, url } from './address.js';
 import { logIn, readSession } from './session.js';
 
 const LOOK_AGAIN_MS = 2000;
@@ -11,7 +12,7 @@ function say(text) {
   refused.hidden = !text;
 }
 
-const leave = () => location.pathname === '/login.html' ? location.replace('/') : location.reload();
+const leave = () => here() === '/login.html' ? location.replace(url('/')) : location.reload();
 
 form.addEventListener('submit', async event => {
   event.preventDefault();

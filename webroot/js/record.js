@@ -1,4 +1,5 @@
 // One record: facts, value, headers, and who has read it.
+import { url } from './address.js';
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, now } from './feed.js';
 import { ago, count, moment, plural, size } from './format.js';
@@ -82,7 +83,7 @@ export class RecordPanel {
 
   /** `readers`: positions of the groups in this partition, `{ group: offset }`, or undefined while unknown. */
   show(record, looked, readers) {
-    return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + linkTo(record))}>Copy link</button></header>
+    return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + url(linkTo(record)))}>Copy link</button></header>
       <div class="pad">
         <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd><dt>Written</dt><dd>${moment(record.at, true)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
           ${record.batch ? html`<dt>Producer</dt><dd>${record.batch.producerId < 0 ? 'without an id' : `id ${record.batch.producerId}`}, ${record.batch.transactional ? 'in a transaction' : 'no transaction'}</dd>${this.#transaction(record)}` : nothing}</dl>

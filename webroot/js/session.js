@@ -1,5 +1,8 @@
 // The login of this browser at the node.
-const PATH = '/api/v1/session';
+import { base, url } from './address.js';
+
+/** The node can't see a path that a proxy has removed, and the cookie is to be sent only below it. */
+const PATH = url(`/api/v1/session${base ? `?path=${encodeURIComponent(base)}` : ''}`);
 
 /** `{ required, user, csrf, obstacle }`; without `user` when nobody is logged in. */
 export const readSession = () => fetch(PATH).then(answer => answer.json());

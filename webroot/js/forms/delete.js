@@ -1,4 +1,5 @@
 // Deletes a topic whose name was typed.
+import { here } from '../address.js';
 import { html } from '/lib/lit-html/lit-html.js';
 import { go } from '../app.js';
 import { call } from '../feed.js';
@@ -24,7 +25,7 @@ export function open({ topic = '' }) {
       await call('topic.delete', { topic: typed });
       closeForm();
       toast(`${typed} is deleted.`);
-      if (location.pathname.startsWith('/topics/')) go('/topics');
+      if (here().startsWith('/topics/')) go('/topics');
     },
   });
   if (topic) call('topic', { topic }).then(found => { what = found; draw(); }, () => {});

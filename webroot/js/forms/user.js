@@ -1,4 +1,5 @@
 // Adds a user, or gives one a new password.
+import { url } from '../address.js';
 import { html } from '/lib/lit-html/lit-html.js';
 import { call } from '../feed.js';
 import { closeForm, field, openForm } from '../form.js';
@@ -22,7 +23,7 @@ export function open() {
       toast(`${user} can log in with this password.`);
     },
   });
-  fetch('/api/v1/views/security').then(answer => answer.json()).then(({ users = [] }) => {
+  fetch(url('/api/v1/views/security')).then(answer => answer.json()).then(({ users = [] }) => {
     known = users.filter(one => one.logins.length).map(one => one.principal.replace(/^User:/, ''));
     draw();
   }, () => {});

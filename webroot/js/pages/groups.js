@@ -1,5 +1,6 @@
 // Groups of all types, the worst first, and one of them partition by partition. Which one, and how the list
 // is sorted and filtered, stands in the address.
+import { here } from '../address.js';
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
@@ -58,7 +59,7 @@ export function open(main, place) {
     stopGroup = watch('group', { group: chosen, page }, state => { group = state; move.show(group); draw(); });
   }
 
-  const address = change => withQuery(location.pathname, { ...query, page: '', ...change });
+  const address = change => withQuery(here(), { ...query, page: '', ...change });
   const addressOf = name => withQuery(`/groups/${encodeURIComponent(name)}`, { ...query, p: '', tasks: '' });
 
   function draw() {

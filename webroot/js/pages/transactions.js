@@ -1,4 +1,5 @@
 // Open transactions, the worst first: what one of them holds back, and ending it. Which one stands in the address.
+import { target } from '../address.js';
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go } from '../app.js';
@@ -95,7 +96,7 @@ export function open(main, place) {
 
   function openRow(event) {
     const link = event.target.closest('tr')?.querySelector('a');
-    if (link && !event.target.closest('a')) go(link.getAttribute('href'));
+    if (link && !event.target.closest('a')) go(target(link));
   }
 
   begin(place);

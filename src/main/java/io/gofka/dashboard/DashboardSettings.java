@@ -9,9 +9,10 @@ import java.util.Set;
  * @param commands whether viewers may see the content of records and send commands
  * @param chaos whether they may cause faults on purpose
  * @param hosts names by which browsers may open the page, beside localhost and addresses in numbers
+ * @param path below which the page is served too, such as {@code /kafka}; empty for none
  */
 public record DashboardSettings(
-    String selfNodeId, boolean commands, boolean chaos, Set<String> hosts) {
+    String selfNodeId, boolean commands, boolean chaos, Set<String> hosts, String path) {
   /**
    * Size of a command, over the socket or the HTTP API: a record of the usual largest size fits in.
    */

@@ -93,6 +93,7 @@ final class DashboardShell {
         new CallsShell(vertx, calls, logins.permissions(), logins.audit()),
         rights,
         settings.hosts(),
+        settings.path(),
         logins);
   }
 }

@@ -252,7 +252,11 @@ final class NodeHttp {
     hosts.add(http.address());
     hosts.add(config.server().address());
     return new DashboardSettings(
-        config.server().nodeId(), allowsCommands(), config.get(NodeKeys.CHAOS_ENABLED), hosts);
+        config.server().nodeId(),
+        allowsCommands(),
+        config.get(NodeKeys.CHAOS_ENABLED),
+        hosts,
+        config.find(NodeKeys.HTTP_PATH).orElse(""));
   }
 
   /** As people on this machine can open it. */

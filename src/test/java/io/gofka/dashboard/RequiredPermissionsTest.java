@@ -197,7 +197,7 @@ class RequiredPermissionsTest {
 
   private List<Call> calls() {
     List<Call> calls = new ArrayList<>();
-    calls.add(Me.call(new DashboardSettings("gofka-1", true, true, Set.of())));
+    calls.add(Me.call(new DashboardSettings("gofka-1", true, true, Set.of(), "")));
     areas.forEach(area -> calls.addAll(area.calls()));
     return calls;
   }

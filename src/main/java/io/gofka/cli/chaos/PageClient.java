@@ -27,14 +27,18 @@ final class PageClient {
   private static final Duration ANSWER_TIME = Duration.ofSeconds(60);
   private static final int SUCCESS = 200;
   private static final int NOT_LOGGED_IN = 401;
+  private static final String NO_PAGE = "PAGE_NOT_AVAILABLE";
 
   private final URI page;
   private final HttpClient http;
   private final Optional<Login> login;
   private volatile boolean takesLogins;
+  private volatile String top;
+  private volatile boolean topFound;
 
   PageClient(URI page, ClientSecurity security) {
     this.page = page;
+    this.top = page.getRawPath().replaceAll("/+", "/").replaceFirst("/$", "");
     this.login = security.login();
     HttpClient.Builder builder =
         HttpClient.newBuilder()
@@ -95,6 +99,7 @@ final class PageClient {
   /** Over plain HTTP, a password that the node would refuse is not sent. */
   private JsonObject send(String method, String path, HttpRequest.BodyPublisher body)
       throws Failure {
+    findTop();
     if (login.isPresent() && !takesLogins && "http".equalsIgnoreCase(page.getScheme())) {
       String obstacle =
           send("GET", "/session", HttpRequest.BodyPublishers.noBody(), Optional.empty())
@@ -107,11 +112,28 @@ final class PageClient {
     return send(method, path, body, login);
   }
 
+  /**
+   * The address may have the path of a proxy, that of a page such as /chaos, or both. The API is
+   * below the longest part of it that answers as a node does.
+   */
+  private void findTop() {
+    while (!topFound && !top.isEmpty()) {
+      try {
+        topFound =
+            send("GET", "/session", HttpRequest.BodyPublishers.noBody(), Optional.empty())
+                .containsKey("required");
+      } catch (Failure notHere) {
+        topFound = !notHere.code.equals(NO_PAGE); // The request itself tells why it is refused.
+      }
+      top = topFound ? top : top.substring(0, top.lastIndexOf('/'));
+    }
+  }
+
   private JsonObject send(
       String method, String path, HttpRequest.BodyPublisher body, Optional<Login> sender)
       throws Failure {
     HttpRequest.Builder request =
-        HttpRequest.newBuilder(page.resolve("/api/v1" + path))
+        HttpRequest.newBuilder(page.resolve(top + "/api/v1" + path))
             .timeout(ANSWER_TIME)
             .method(method, body);
     if (method.equals("POST")) {
@@ -128,7 +150,7 @@ final class PageClient {
       response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
     } catch (SSLException untrusted) {
       throw new Failure(
-          "PAGE_NOT_AVAILABLE",
+          NO_PAGE,
           "TLS with "
               + page
               + " has failed: "
@@ -136,7 +158,7 @@ final class PageClient {
               + ". Name its CA with --tls-ca.");
     } catch (IOException unreachable) {
       throw new Failure(
-          "PAGE_NOT_AVAILABLE",
+          NO_PAGE,
           "There is no page at "
               + page
               + ". Start a cluster with 'gofka demo', or name the page of a node with --page.");
@@ -162,8 +184,7 @@ final class PageClient {
     try {
       return new JsonObject(body);
     } catch (DecodeException foreign) {
-      throw new Failure(
-          "PAGE_NOT_AVAILABLE", page + " is not the page of a Gofka node of this release.");
+      throw new Failure(NO_PAGE, page + " is not the page of a Gofka node of this release.");
     }
   }
 }

@@ -25,6 +25,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * Finds out who sends an HTTP request: by the cookie of a session, or by Basic authentication.
@@ -36,6 +37,7 @@ public final class LoginsShell {
 
   private static final int MAX_USER_CHARS = 256;
   private static final int SECRET_BYTES = 32;
+  private static final Pattern COOKIE_PATH = Pattern.compile("/[\\x21-\\x7e&&[^;]]{0,1000}");
   private static final String BASIC = "Basic ";
   private static final String NO_USERS =
       "This node needs a login, but no user has a password. Add one below login.users in the"
@@ -280,13 +282,19 @@ public final class LoginsShell {
     return "gofka-session-" + request.localAddress().port();
   }
 
+  /** The page names the path below which the browser sees it; other applications may be beside. */
+  private static String cookiePath(HttpServerRequest request) {
+    String path = request.getParam("path", "");
+    return COOKIE_PATH.matcher(path).matches() ? path : "/";
+  }
+
   /** The origin tells when a proxy in front of the node has received the request over TLS. */
   private static Cookie cookie(HttpServerRequest request, String value) {
     boolean tls =
         request.isSSL()
             || String.valueOf(request.getHeader(HttpHeaders.ORIGIN)).startsWith("https://");
     return Cookie.cookie(cookieName(request), value)
-        .setPath("/")
+        .setPath(cookiePath(request))
         .setHttpOnly(true)
         .setSameSite(CookieSameSite.LAX)
         .setSecure(tls);

@@ -98,6 +98,8 @@ final class Bridge {
     // Other pages could read what the transports left out here send.
     SockJSHandlerOptions transports =
         new SockJSHandlerOptions()
+            // That cookie would replace the session of another application on the same host.
+            .setInsertJSESSIONID(false)
             .addDisabledTransport("EVENT_SOURCE")
             .addDisabledTransport("HTML_FILE")
             .addDisabledTransport("JSON_P");

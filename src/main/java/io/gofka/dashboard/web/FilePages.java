@@ -34,15 +34,16 @@ final class FilePages {
           "js", "text/javascript; charset=utf-8",
           "svg", "image/svg+xml");
 
-  private static final String IMPORT_MAP = Library.importMap();
+  /** No page is so deep; the bound is for the variants that stay in memory. */
+  private static final int MAX_DEPTH = 8;
 
-  private static final String POLICY =
-      "default-src 'self'; script-src 'self' "
-          + StaticFile.hash(IMPORT_MAP)
-          + "; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none';"
-          + " frame-ancestors 'none'";
+  /**
+   * @param top leads from a page to the top of the dashboard, such as {@code ../..}, so that it
+   *     finds its files also below the path of a proxy
+   */
+  private record Variant(String path, String top) {}
 
-  private final Map<String, StaticFile> files = new ConcurrentHashMap<>();
+  private final Map<Variant, StaticFile> files = new ConcurrentHashMap<>();
   private final Predicate<HttpServerRequest> showsForm;
 
   /**
@@ -60,7 +61,8 @@ final class FilePages {
       return;
     }
     String path = context.request().path();
-    String file = isFile(path) ? path : showsForm.test(context.request()) ? LOGIN_FORM : PAGE;
+    String name = isFile(path) ? path : showsForm.test(context.request()) ? LOGIN_FORM : PAGE;
+    Variant file = new Variant(name, top(path));
     StaticFile known = files.get(file);
     if (known != null) {
       send(context, file, known);
@@ -84,14 +86,14 @@ final class FilePages {
     return path.startsWith("/js/") || path.startsWith("/lib/") || FILE.matcher(path).matches();
   }
 
-  private static void send(RoutingContext context, String path, StaticFile file) {
+  private static void send(RoutingContext context, Variant variant, StaticFile file) {
     boolean compressed =
         String.valueOf(context.request().getHeader(HttpHeaders.ACCEPT_ENCODING)).contains("gzip");
     String tag = "\"" + file.tag() + (compressed ? "-gzip\"" : "\"");
     HttpServerResponse response =
         context
             .response()
-            .putHeader("Content-Security-Policy", POLICY)
+            .putHeader("Content-Security-Policy", policy(variant.top))
             .putHeader("Cross-Origin-Opener-Policy", "same-origin")
             .putHeader("Cross-Origin-Resource-Policy", "same-origin")
             .putHeader("Referrer-Policy", "no-referrer")
@@ -99,7 +101,9 @@ final class FilePages {
             .putHeader("ETag", tag)
             .putHeader(
                 "Cache-Control",
-                path.startsWith("/lib/") ? "public, max-age=31536000, immutable" : "no-cache");
+                variant.path.startsWith("/lib/")
+                    ? "public, max-age=31536000, immutable"
+                    : "no-cache");
     if (isKnown(context.request().getHeader(HttpHeaders.IF_NONE_MATCH), tag)) {
       response.setStatusCode(304).end();
       return;
@@ -115,7 +119,8 @@ final class FilePages {
     return tags != null && (tags.strip().equals("*") || tags.contains(tag));
   }
 
-  private Optional<StaticFile> read(String path) throws IOException {
+  private Optional<StaticFile> read(Variant variant) throws IOException {
+    String path = variant.path;
     Matcher file = FILE.matcher(path);
     String type = file.matches() ? TYPES.get(file.group(1)) : null;
     Optional<String> resource =
@@ -129,18 +134,31 @@ final class FilePages {
         return Optional.empty();
       }
       byte[] content = stream.readAllBytes();
-      StaticFile read = StaticFile.of(type, path.equals(PAGE) ? page(content) : content);
-      files.put(path, read);
+      StaticFile read =
+          StaticFile.of(type, path.endsWith(".html") ? page(content, variant.top) : content);
+      files.put(variant, read);
       return Optional.of(read);
     }
   }
 
   /** An import map must stand before the first module. */
-  private static byte[] page(byte[] content) {
-    String page = Library.withVersions(new String(content, StandardCharsets.UTF_8));
-    return page.replaceFirst(
-            "(?=<link |<script )",
-            Matcher.quoteReplacement("<script type=\"importmap\">" + IMPORT_MAP + "</script>\n  "))
+  private static byte[] page(byte[] content, String top) {
+    String map = "<script type=\"importmap\">" + Library.importMap(top) + "</script>\n  ";
+    return Library.withVersions(new String(content, StandardCharsets.UTF_8))
+        .replaceAll("( href| src)=\"/", "$1=\"" + top + "/")
+        .replaceFirst("(?=<link |<script )", Matcher.quoteReplacement(map))
         .getBytes(StandardCharsets.UTF_8);
+  }
+
+  private static String top(String path) {
+    int depth = (int) path.chars().filter(letter -> letter == '/').count() - 1;
+    return depth < 0 || depth > MAX_DEPTH ? "" : "." + "/..".repeat(depth);
+  }
+
+  private static String policy(String top) {
+    return "default-src 'self'; script-src 'self' "
+        + StaticFile.hash(Library.importMap(top))
+        + "; img-src 'self' data:; object-src 'none'; base-uri 'none'; form-action 'none';"
+        + " frame-ancestors 'none'";
   }
 }

@@ -36,10 +36,14 @@ record Library(String name, String version) {
         : Optional.empty();
   }
 
-  /** The import map for the page. */
-  static String importMap() {
+  /**
+   * The import map for the page.
+   *
+   * @param top leads from the page to the top of the dashboard, such as {@code ../..}
+   */
+  static String importMap(String top) {
     JsonObject addresses = new JsonObject();
-    ALL.forEach(library -> addresses.put("/lib/" + library.name + "/", library.address()));
+    ALL.forEach(library -> addresses.put("/lib/" + library.name + "/", top + library.address()));
     return new JsonObject().put("imports", addresses).encode();
   }
 

@@ -33,7 +33,8 @@ final class OpenApi {
                     "description",
                     "What the dashboard shows and does, for programs. Whole numbers above 2^53 may"
                         + " be sent as text."))
-        .put("servers", new JsonArray().add(new JsonObject().put("url", HttpApi.PATH)))
+        // Relative to this description, because a proxy may show it below a path.
+        .put("servers", new JsonArray().add(new JsonObject().put("url", "../.." + HttpApi.PATH)))
         .put("paths", paths)
         .put(
             "components",

@@ -23,6 +23,7 @@ public final class Site {
   /**
    * @param hosts names by which browsers may open the page, beside localhost and addresses in
    *     numbers
+   * @param path that a proxy leaves in front of all others; empty for none
    */
   public static Router router(
       Vertx vertx,
@@ -31,12 +32,14 @@ public final class Site {
       CallsShell calls,
       Rights rights,
       Set<String> hosts,
+      String path,
       LoginsShell logins) {
     LoginRoutes login = new LoginRoutes(logins);
     Guard guard = new Guard(hosts);
     Bridge bridge = new Bridge(vertx, feeds, calls, rights, guard, logins);
     Router router = Router.router(vertx);
     router.route().handler(guard::checkHost);
+    router.route().handler(new ProxyPath(path)::remove);
     router
         .route(LIVE + "/*")
         .handler(guard::checkOrigin)

@@ -137,6 +137,17 @@ final class NodeKeyForms {
     return Arrays.stream(text.split(",", -1)).map(String::trim).map(NodeKeyForms::host).toList();
   }
 
+  /** Without a slash at its end. */
+  static String httpPath(String text) {
+    String path = text.replaceFirst("/$", "");
+    if (!path.matches("(/[\\w~-][\\w.~-]*)*")
+        || path.matches("/(api|live|js|lib|metrics|health|topics|groups|nodes)(/.*)?")
+        || path.matches("/(flow|events|transactions|raft|security|chaos)")) {
+      throw new IllegalArgumentException(text);
+    }
+    return path;
+  }
+
   static List<HostPort> addresses(String text) {
     return Arrays.stream(text.split(",", -1)).map(HostPort::parse).distinct().toList();
   }

@@ -230,6 +230,17 @@ public final class NodeKeys {
               + " other names are refused, because a foreign page could use them to send"
               + " commands.");
 
+  public static final ConfigKey<String> HTTP_PATH =
+      HTTP_KEYS.add(
+          ofForm(
+              "http.path",
+              null,
+              "a path such as /kafka, but none that the dashboard has itself, such as /api or"
+                  + " /topics",
+              NodeKeyForms::httpPath),
+          "Path below which the dashboard and its HTTP API are served too, for a proxy that passes"
+              + " it on. A proxy that removes its path needs no setting.");
+
   public static final ConfigKey<Boolean> HTTP_LOGIN =
       HTTP_KEYS.add(
           ofSwitch("http.login", null),

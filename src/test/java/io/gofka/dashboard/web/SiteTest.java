@@ -192,12 +192,23 @@ class SiteTest {
     String page = get("/").body();
     assertTrue(page.contains("<script type=\"importmap\">"), page);
     for (String path : List.of("/topics", "/topics/a.js", "/groups/x.svg/y", "/index.html")) {
-      assertEquals(page, get(path).body(), path);
+      String top = "/..".repeat(path.split("/").length - 2);
+      assertEquals(page.replace("\"./", "\"." + top + "/"), get(path).body(), path);
     }
     assertEquals(405, site.ask("POST", "/", "").statusCode());
     HttpResponse<String> head = site.ask("HEAD", "/", "");
     assertEquals(Integer.toString(page.length()), header(head, "Content-Length"));
     assertEquals("", head.body());
+  }
+
+  @Test
+  void everythingIsServedBelowThePathOfAProxyToo() {
+    for (String path : List.of("/", "/groups/a%2Fb", "/js/app.js", "/api/v1/openapi.json")) {
+      assertEquals(get(path).body(), get("/tools/kafka" + path).body(), path);
+    }
+    assertEquals("/tools/kafka/?theme=dark", header(get("/tools/kafka?theme=dark"), "Location"));
+    assertEquals(get("/a/b/c").body(), get("/tools/kafka/tools/kafka/c").body());
+    assertEquals(get("/a/b").body(), get("/tools/kafkaesque").body());
   }
 
   @Test

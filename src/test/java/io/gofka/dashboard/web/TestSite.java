@@ -122,6 +122,7 @@ final class TestSite implements AutoCloseable {
                             logins.audit()),
                         new Rights(commands),
                         Set.of(),
+                        "/tools/kafka",
                         logins))
                 .listen(0, "127.0.0.1"));
   }

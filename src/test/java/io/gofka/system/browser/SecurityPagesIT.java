@@ -7,6 +7,7 @@ import io.gofka.dashboard.web.SecuredNode;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,33 @@ class SecurityPagesIT {
   }
 
   @Test
+  void pageAndItsLoginStayBelowThePathOfAProxy() {
+    try (PathProxy proxy = new PathProxy(node.page())) {
+      BROWSER.expectError("WebSocket");
+      BROWSER.open(proxy.page() + "topics/orders");
+      logIn("admin", "adminadmin");
+      BROWSER.click(Kind.LINK, "Topics");
+      BROWSER.click(Kind.LINK, "payments");
+      BROWSER.see("Watch the flow");
+      assertEquals(proxy.page() + "topics/payments", BROWSER.url());
+      BROWSER.reload();
+      BROWSER.see("Watch the flow");
+      assertEquals(
+          List.of(),
+          BROWSER.run(
+              "return [...document.links].map(a => a.href).filter(to => !to.startsWith(arguments[0]))",
+              proxy.page()));
+
+      BROWSER.open(node.page() + "topics"); // The same host, but outside the cookie's path.
+      BROWSER.see("With the same user as a Kafka client.");
+      BROWSER.open(proxy.page());
+      BROWSER.click(Kind.BUTTON, "Log out");
+      BROWSER.see("With the same user as a Kafka client.");
+      assertEquals(List.of(), proxy.outside());
+    }
+  }
+
+  @Test
   void administratorAddsAUserWhoThenSeesOnlyItsTopic() {
     BROWSER.expectError("401");
     BROWSER.open(node.page() + "security");
@@ -74,5 +102,7 @@ class SecurityPagesIT {
     BROWSER.click(Kind.LINK, "Topics");
     BROWSER.see("orders");
     assertFalse(BROWSER.text().contains("payments"));
+    BROWSER.click(Kind.BUTTON, "Log out");
+    BROWSER.see("With the same user as a Kafka client.");
   }
 }

@@ -78,7 +78,14 @@ public final class GofkaCommand implements Callable<Integer> {
    * @return the exit code, or {@link #RUNNING}
    */
   public static int run(ServerRunner runner, PrintWriter out, PrintWriter err, String... args) {
-    List<String> words = KafkaHabits.translate(List.of(args));
+    List<String> words;
+    try {
+      words = KafkaHabits.translate(Arguments.asTyped(List.of(args)));
+    } catch (IllegalArgumentException garbled) {
+      new CommandError(CommandError.USAGE, garbled.getMessage())
+          .print(err, List.of(args).contains(CommandError.JSON_OPTION));
+      return USAGE;
+    }
     CommandLine line = commandLine(runner, out, err, words);
     line.setParameterExceptionHandler(
         (mistake, given) -> {

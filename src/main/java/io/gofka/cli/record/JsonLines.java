@@ -1,153 +1,218 @@
 package io.gofka.cli.record;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
 import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
-import io.gofka.client.inspect.BadDataException;
 import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.JsonPrinter;
-import java.nio.charset.StandardCharsets;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * The lines that {@link JsonPrinter} writes. The topic and the offset of a line aren't used.
+ * The objects that {@link JsonPrinter}, {@code kcat -J} and {@code rpk topic consume} write. Where
+ * a record was stored isn't used.
  *
  * @param keepPartitions whether a record goes to the partition that its line names; otherwise its
  *     key decides
+ * @param missingValue what an object without a value means; empty to refuse it
+ * @param warnings is told of what is sent, but may not be what the user wants
  */
 record JsonLines(
     Topic<byte[], byte[]> topic,
     DataFormat keyFormat,
     DataFormat valueFormat,
-    boolean keepPartitions)
+    boolean keepPartitions,
+    Optional<MissingValue> missingValue,
+    Consumer<String> warnings)
     implements LineFormat {
+  /** rpk leaves out the value of both. */
+  enum MissingValue {
+    TOMBSTONE,
+    EMPTY
+  }
+
   private static final Set<String> FIELDS =
       Set.of(
-          "topic",
-          "partition",
-          "offset",
-          "timestamp",
-          "key",
-          "keyFormat",
-          "value",
-          "valueFormat",
-          "headers");
+          "topic partition offset timestamp key keyFormat value valueFormat headers tstype ts broker payload"
+              .split(" ", -1));
+  private static final Set<String> HEADER_FIELDS = Set.of("name", "key", "value", "valueFormat");
 
-  @Override
-  public boolean hasEmptyLines() {
-    return false;
-  }
+  /** As seconds, these are the years 1973 to 5138; as milliseconds, they end in 1973. */
+  private static final double MIN_SECONDS = 1e8;
+
+  private static final double MAX_SECONDS = 1e11;
+  private static final double MAX_MS = 1e14;
 
   @Override
   public NewRecord read(byte[] line) throws BadLineException {
-    JsonNode json = object(line);
-    NewRecord record = topic.record(data(json, "key", keyFormat), data(json, "value", valueFormat));
-    if (json.hasNonNull("headers")) {
-      record = record.headers(headers(json.get("headers")));
-    }
-    if (json.hasNonNull("timestamp")) {
-      record = record.timestamp(timestamp(json.get("timestamp")));
-    }
-    return keepPartitions && json.hasNonNull("partition")
-        ? record.partition(partition(json.get("partition")))
-        : record;
-  }
-
-  private static JsonNode object(byte[] line) throws BadLineException {
-    JsonNode json;
-    try {
-      json = Json.strictTree(new String(line, StandardCharsets.UTF_8));
-    } catch (JsonProcessingException malformed) {
-      throw new BadLineException("not JSON: " + Json.reason(malformed));
-    }
-    if (!json.isObject()) {
+    JsonSource object = JsonSource.of(line);
+    if (!object.isObject()) {
       throw new BadLineException(
           "not a JSON object with fields such as key and value; without --json, each line is a"
               + " value");
     }
-    for (Map.Entry<String, JsonNode> field : json.properties()) {
-      if (!FIELDS.contains(field.getKey())) {
-        throw new BadLineException(
-            "unknown field '" + field.getKey() + "'; without --json, each line is a value");
-      }
+    Map<String, JsonSource> json = fields(object, FIELDS, "; without --json, each line is a value");
+    boolean ofKcat = rename(json, "payload", "value");
+    if (!ofKcat) { // kcat writes binary data into its strings as it is.
+      LineFormat.text(line);
     }
-    return json;
+    if (object.written().contains("\\ufffd")) {
+      warnings.accept(
+          "has \\ufffd, which rpk prints in place of bytes that are no text; to copy binary"
+              + " records, read them with 'gofka consume --json'");
+    }
+    NewRecord record = topic.record(data(json, "key", keyFormat), value(json));
+    if (has(json, "headers")) {
+      record = record.headers(headers(json.get("headers"), ofKcat));
+    }
+    boolean knownUnit = rename(json, "ts", "timestamp");
+    if (has(json, "timestamp") && !(knownUnit && json.get("timestamp").written().equals("-1"))) {
+      record = record.timestamp(timestamp(json.get("timestamp"), knownUnit));
+    }
+    return keepPartitions && has(json, "partition")
+        ? record.partition(partition(json.get("partition")))
+        : record;
   }
 
-  private static byte[] data(JsonNode json, String name, DataFormat otherwise)
+  private static Map<String, JsonSource> fields(JsonSource object, Set<String> known, String hint)
       throws BadLineException {
-    JsonNode format = json.get(name + "Format");
+    Map<String, JsonSource> fields = new HashMap<>();
+    List<JsonSource> parts = object.parts();
+    for (int i = 0; i < parts.size(); i += 2) {
+      String name = parts.get(i).text();
+      if (!known.contains(name)) {
+        throw new BadLineException("unknown field '" + name + "'" + hint);
+      }
+      if (fields.put(name, parts.get(i + 1)) != null) {
+        throw new BadLineException("has the field '" + name + "' twice; remove one");
+      }
+    }
+    return fields;
+  }
+
+  /** Gives a field of another tool its name here, and returns whether there is one. */
+  private static boolean rename(Map<String, JsonSource> json, String other, String name)
+      throws BadLineException {
+    JsonSource value = json.remove(other);
+    if (value != null && json.put(name, value) != null) {
+      throw new BadLineException("has both '" + name + "' and '" + other + "'; remove one");
+    }
+    return value != null;
+  }
+
+  private static boolean has(Map<String, JsonSource> json, String name) {
+    return !json.getOrDefault(name, JsonSource.NULL).isNull();
+  }
+
+  private byte[] value(Map<String, JsonSource> json) throws BadLineException {
+    if (json.containsKey("value")) {
+      return data(json, "value", valueFormat);
+    }
+    if (missingValue.isEmpty()) {
+      throw new BadLineException(
+          "no value; for a tombstone write \"value\":null, or add --missing-value tombstone (or"
+              + " empty)");
+    }
+    return missingValue.get() == MissingValue.EMPTY ? new byte[0] : null;
+  }
+
+  /** What isn't a string is sent as JSON; null only where the object itself says that format. */
+  private static byte[] data(Map<String, JsonSource> json, String name, DataFormat otherwise)
+      throws BadLineException {
     try {
-      return bytes(json.get(name), format == null ? otherwise : format(format.asText()));
+      JsonSource named = json.get(name + "Format");
+      DataFormat format = named == null ? otherwise : format(named.text());
+      JsonSource data = json.get(name);
+      if (data == null || (data.isNull() && (named == null || format != DataFormat.JSON))) {
+        return null;
+      }
+      return format == DataFormat.JSON ? data.json() : LineFormat.read(format, data.content());
     } catch (BadLineException malformed) {
       throw new BadLineException("the " + name + " is " + malformed.getMessage());
     }
   }
 
   private static DataFormat format(String name) throws BadLineException {
-    try {
-      return DataFormat.valueOf(name.toUpperCase(Locale.ROOT));
-    } catch (IllegalArgumentException unknown) {
-      throw new BadLineException("of an unknown format: '" + name + "'");
-    }
+    return DataFormat.named(name)
+        .orElseThrow(() -> new BadLineException("of an unknown format: '" + name + "'"));
   }
 
-  /** What isn't a text, such as an object, is sent as JSON. */
-  private static byte[] bytes(JsonNode data, DataFormat format) throws BadLineException {
-    if (data == null || (data.isNull() && format != DataFormat.JSON)) {
-      return null;
-    }
-    boolean text = data.isTextual() && format != DataFormat.JSON;
-    try {
-      return format.read(text ? data.textValue() : data.toString());
-    } catch (BadDataException malformed) {
-      throw new BadLineException(malformed.getMessage());
-    }
-  }
-
-  private static List<Header> headers(JsonNode json) throws BadLineException {
+  /** kcat writes an array of names and values in turn. */
+  private static List<Header> headers(JsonSource json, boolean ofKcat) throws BadLineException {
+    List<JsonSource> parts = json.isObject() || json.isArray() ? json.parts() : List.of();
     List<Header> headers = new ArrayList<>();
-    if (json.isObject()) {
-      for (Map.Entry<String, JsonNode> field : json.properties()) {
-        headers.add(new Header(field.getKey(), bytes(field.getValue(), DataFormat.TEXT)));
+    if (json.isArray() && parts.stream().allMatch(JsonSource::isObject)) {
+      for (JsonSource part : parts) {
+        Map<String, JsonSource> header = fields(part, HEADER_FIELDS, " in a header");
+        rename(header, "key", "name");
+        JsonSource name = header.getOrDefault("name", JsonSource.NULL);
+        headers.add(header(name, data(header, "value", DataFormat.TEXT)));
       }
-      return headers;
-    }
-    for (JsonNode header : json) {
-      if (!header.hasNonNull("name")) {
-        throw new BadLineException("a header has no name");
+    } else if (json.isObject() || (json.isArray() && ofKcat && parts.size() % 2 == 0)) {
+      for (int i = 0; i < parts.size(); i += 2) {
+        JsonSource value = parts.get(i + 1);
+        headers.add(header(parts.get(i), value.isNull() ? null : value.content()));
       }
-      headers.add(new Header(header.get("name").asText(), data(header, "value", DataFormat.TEXT)));
+    } else {
+      throw new BadLineException(
+          "the headers have no names and values; write \"headers\":{\"a\":\"b\"}");
     }
     return headers;
   }
 
-  private static Instant timestamp(JsonNode json) throws BadLineException {
-    Instant time =
-        json.canConvertToLong()
-            ? Instant.ofEpochMilli(json.longValue())
-            : Times.parse(json.asText(), ZoneId.systemDefault()).orElse(Instant.MIN);
-    if (time.isBefore(Instant.EPOCH)) {
+  private static Header header(JsonSource name, byte[] value) throws BadLineException {
+    if (name.isNull() || name.isObject() || name.isArray()) {
+      throw new BadLineException("a header has no name");
+    }
+    return new Header(name.text(), value);
+  }
+
+  private Instant timestamp(JsonSource json, boolean knownUnit) throws BadLineException {
+    Optional<Instant> time =
+        Character.isDigit(json.written().charAt(0))
+            ? Optional.of(sinceEpoch(json, knownUnit))
+            : Times.parse(json.text(), ZoneId.systemDefault());
+    if (time.isEmpty() || !RecordOptions.isTimestamp(time.get())) {
       throw new BadLineException(
           "the timestamp is neither a time such as 2026-01-01T09:14:00Z nor a number of"
               + " milliseconds since 1970: "
               + json);
     }
-    return time;
+    if (time.get().isAfter(time.get().truncatedTo(ChronoUnit.MILLIS))) {
+      warnings.accept("the timestamp is cut to milliseconds, which is what Kafka stores");
+    }
+    return time.get();
   }
 
-  private static int partition(JsonNode json) throws BadLineException {
-    if (json.isInt() && json.intValue() >= 0) {
-      return json.intValue();
+  private static Instant sinceEpoch(JsonSource json, boolean knownUnit) throws BadLineException {
+    double size = Double.parseDouble(json.written());
+    if (!knownUnit && size >= MIN_SECONDS && size < MAX_SECONDS) {
+      throw new BadLineException(
+          "the timestamp %s seems to be in seconds: multiply it by 1000, or write a time such as 2026-01-01T09:14:00Z"
+              .formatted(json));
+    }
+    if (size >= (knownUnit ? (double) Long.MAX_VALUE : MAX_MS)) {
+      throw new BadLineException(
+          "the timestamp %s seems to be in microseconds or nanoseconds: write milliseconds"
+              .formatted(json));
+    }
+    long ms = size < 1 ? 0 : new BigDecimal(json.written()).longValue();
+    return Instant.ofEpochMilli(ms).plusNanos((long) (size % 1 * 1_000_000));
+  }
+
+  private static int partition(JsonSource json) throws BadLineException {
+    if (json.written().matches("\\d{1,9}")) {
+      return Integer.parseInt(json.written());
     }
     throw new BadLineException("the partition is no whole number: " + json);
   }

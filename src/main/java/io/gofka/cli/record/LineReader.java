@@ -1,25 +1,14 @@
 package io.gofka.cli.record;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Cuts an input into lines. The lines are UTF-8, whatever the file was saved as: a byte order mark
- * is removed and says what the file is, and Windows line ends are ends, too. No more than one line
- * is in memory.
- */
-final class LineReader implements Closeable {
-  /** Longer lines can't be sent: they don't fit into the client's buffer. */
-  static final int MAX_LINE_BYTES = 32 << 20;
-
+/** Cuts an input into lines of UTF-8. Windows line ends are ends, too. */
+final class LineReader implements InputReader {
   private static final int BUFFER_BYTES = 64 << 10;
 
   private final InputStream in;
@@ -29,42 +18,30 @@ final class LineReader implements Closeable {
   private int end;
   private long number;
 
-  private LineReader(InputStream in, byte[] start, int maxLineBytes) {
+  private LineReader(InputStream in, int maxLineBytes) {
     this.in = in;
     this.maxLineBytes = maxLineBytes;
-    System.arraycopy(start, 0, buffer, 0, start.length);
-    this.end = start.length;
   }
 
   /**
    * @param charset of a file without a byte order mark; empty for UTF-8
    */
   static LineReader of(InputStream in, Optional<Charset> charset) throws IOException {
-    return of(in, charset, MAX_LINE_BYTES);
+    return of(in, charset, MAX_BYTES);
   }
 
   static LineReader of(InputStream in, Optional<Charset> charset, int maxLineBytes)
       throws IOException {
-    ByteOrderMark mark = ByteOrderMark.read(in);
-    Charset found = mark.charset().or(() -> charset).orElse(StandardCharsets.UTF_8);
-    if (found.equals(StandardCharsets.UTF_8)) {
-      return new LineReader(in, mark.rest(), maxLineBytes);
-    }
-    InputStream whole = new SequenceInputStream(new ByteArrayInputStream(mark.rest()), in);
-    return new LineReader(new ToUtf8(whole, found), new byte[0], maxLineBytes);
+    return new LineReader(ToUtf8.of(in, charset), maxLineBytes);
   }
 
-  /** The number of the line that was read last; the first is 1. */
-  long number() {
-    return number;
+  @Override
+  public String place() {
+    return "line " + number;
   }
 
-  /**
-   * The next line without its end; empty at the end of the input.
-   *
-   * @throws BadLineException when it is too long; the next call reads the line after it
-   */
-  Optional<byte[]> next() throws IOException, BadLineException {
+  @Override
+  public Optional<byte[]> next() throws IOException, BadLineException {
     if (!fill()) {
       return Optional.empty();
     }
@@ -87,8 +64,7 @@ final class LineReader implements Closeable {
       position += complete ? 1 : 0;
     }
     if (tooLong) {
-      throw new BadLineException(
-          "longer than " + maxLineBytes + " bytes, which is more than can be sent");
+      throw InputReader.tooLong(maxLineBytes);
     }
     return Optional.of(withoutReturn(line.toByteArray()));
   }
@@ -106,10 +82,5 @@ final class LineReader implements Closeable {
       end = Math.max(0, in.read(buffer, 0, buffer.length));
     }
     return end > 0;
-  }
-
-  @Override
-  public void close() throws IOException {
-    in.close();
   }
 }

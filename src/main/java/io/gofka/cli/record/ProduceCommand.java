@@ -4,21 +4,25 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.StandardStreams;
+import io.gofka.cli.record.JsonLines.MissingValue;
 import io.gofka.cli.topic.TopicLookup;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.inspect.DataFormat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,7 +30,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code gofka produce}: sends each line of its input as a record. */
+/**
+ * {@code gofka produce}: sends the lines or JSON objects of its input as records, or all of it as
+ * one.
+ */
 @Command(
     name = "produce",
     description = ProduceCommand.SUMMARY,
@@ -34,13 +41,14 @@ import picocli.CommandLine.Spec;
     optionListHeading = "%nOptions:%n",
     footer = {
       "",
-      "With --json, each line is an object as 'gofka consume --json' prints it. Its",
-      "fields key, value, headers and timestamp are used, and partition with",
-      "--keep-partitions.",
+      "With --json, the input is objects as 'gofka consume --json', 'kcat -J' and",
+      "'rpk topic consume' print them, or an array of them. Their key, value, headers",
+      "and timestamp are used, and their partition with --keep-partitions.",
       "",
       "Examples:",
       "  echo hello | gofka produce greetings",
       "  gofka produce orders orders.txt --key-separator :",
+      "  gofka produce pictures logo.png --whole --key logo",
       "  gofka consume orders --json | gofka produce copy --json"
     })
 public final class ProduceCommand implements Callable<Integer> {
@@ -54,6 +62,8 @@ public final class ProduceCommand implements Callable<Integer> {
   @Mixin private RecordOptions all;
   @Spec private CommandSpec spec;
 
+  private InputReader reader;
+
   @Parameters(index = "0", paramLabel = "TOPIC", description = "Where to send the records.")
   private String topic;
 
@@ -61,13 +71,13 @@ public final class ProduceCommand implements Callable<Integer> {
       index = "1",
       arity = "0..1",
       paramLabel = "FILE",
-      description = "A file with lines. Default: the standard input.")
+      description = "What to send. Default: the standard input.")
   private Path file;
 
   @Option(
       names = {"-k", "--key"},
       paramLabel = "KEY",
-      description = "The key of all lines.")
+      description = "The key of all records.")
   private String key;
 
   @Option(
@@ -88,10 +98,24 @@ public final class ProduceCommand implements Callable<Integer> {
       description = "Send each JSON line to the partition that it names.")
   private boolean keepPartitions;
 
+  @Option(
+      names = "--whole",
+      description = "Send the whole input as the value of one record, byte for byte.")
+  private boolean whole;
+
+  @Option(
+      names = "--missing-value",
+      paramLabel = "MEANING",
+      description = "What a JSON object without a value is: tombstone or empty. Default: an error.")
+  private MissingValue missingValue;
+
   @Override
   public Integer call() {
-    if (key != null && (connection.json() || formats.separator().isPresent())) {
+    if (key != null && (readsJson() || formats.separator().isPresent())) {
       throw connection.mistake("--key is for lines that have no keys of their own: leave it out");
+    }
+    if (whole && formats.separator().isPresent()) {
+      throw connection.mistake("--whole sends one value: give its key by --key");
     }
     Map<String, Object> properties = new TreeMap<>(compression.property());
     properties.put("delivery.timeout.ms", connection.timeout().toMillis());
@@ -105,15 +129,46 @@ public final class ProduceCommand implements Callable<Integer> {
 
   private int produce(Gofka kafka, InputStream in) {
     TopicDescription existing = TopicLookup.find(connection, kafka, topic);
-    LineFormat format = all.applyTo(format(), connection, existing);
+    SendReport report = new SendReport(spec.commandLine(), connection, topic);
+    LineFormat format =
+        all.applyTo(format(why -> report.warn(reader.place(), why)), connection, existing);
+    warnOfIdleOptions(report);
     if (file == null && !connection.json() && StandardStreams.isTyped()) {
-      spec.commandLine().getErr().println("Each line is a record; Ctrl-D ends.");
+      String each = whole ? "All that you type is one record" : "Each line is a record";
+      spec.commandLine().getErr().println(each + "; Ctrl-D ends.");
     }
     try {
-      return send(kafka, LineReader.of(in, Optional.ofNullable(charset)), format);
+      reader = reader(in);
     } catch (IOException unreadable) {
       return connection.fail(unreadable("The input", unreadable));
     }
+    return send(new SendRun(kafka, report), format, report);
+  }
+
+  /** With {@code --whole}, {@code --json} is only about what is printed. */
+  private boolean readsJson() {
+    return connection.json() && !whole;
+  }
+
+  private void warnOfIdleOptions(SendReport report) {
+    List<String> idle =
+        readsJson()
+            ? List.of("--key-separator", "--null")
+            : List.of("--keep-partitions", "--missing-value");
+    for (String option : idle) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        String input = readsJson() ? "lines of text" : "records in JSON";
+        report.warn("the command line", option + " has no effect: it is for " + input);
+      }
+    }
+  }
+
+  private InputReader reader(InputStream in) throws IOException {
+    Optional<Charset> given = Optional.ofNullable(charset);
+    if (whole) {
+      return new WholeReader(given.isPresent() ? ToUtf8.of(in, given) : in);
+    }
+    return readsJson() ? new JsonReader(ToUtf8.of(in, given)) : LineReader.of(in, given);
   }
 
   private static CommandError unreadable(String what, IOException cause) {
@@ -136,51 +191,65 @@ public final class ProduceCommand implements Callable<Integer> {
     return Files.newInputStream(file);
   }
 
-  private LineFormat format() {
+  private LineFormat format(Consumer<String> warnings) {
     Topic<byte[], byte[]> target = Topic.of(topic, Codec.bytes(), Codec.bytes());
-    return connection.json()
-        ? new JsonLines(target, formats.key(), formats.value(), keepPartitions)
-        : new TextLines(
+    if (readsJson()) {
+      Optional<MissingValue> missing = Optional.ofNullable(missingValue);
+      return new JsonLines(
+          target, formats.key(), formats.value(), keepPartitions, missing, warnings);
+    }
+    TextLines lines =
+        new TextLines(
             target,
             formats.separator(),
             Optional.ofNullable(key),
             formats.key(),
             formats.value(),
-            formats.nullText());
+            formats.nullText(),
+            warnings);
+    if (!whole) {
+      return lines;
+    }
+    return input -> {
+      if (charset != null) {
+        LineFormat.text(input);
+      }
+      return lines.readWhole(input);
+    };
   }
 
   @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
-  private int send(Gofka kafka, LineReader lines, LineFormat format) {
-    SendReport report = new SendReport(spec.commandLine(), connection, topic);
-    SendRun run = new SendRun(kafka, report);
+  private int send(SendRun run, LineFormat format, SendReport report) {
     try (CtrlC unused = new CtrlC(() -> report.print(run, true))) {
-      sendAll(lines, format, run);
+      sendAll(format, run);
       if (run.isBroken()) {
-        report.stoppedAt(lines.number());
+        report.stoppedAt(reader.place());
       }
       return report.print(run, false);
     } catch (IOException unreadable) {
       report.print(run, false);
-      return connection.fail(unreadable("Line " + (lines.number() + 1), unreadable));
+      return connection.fail(unreadable("The input", unreadable));
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
       return report.print(run, true);
     }
   }
 
-  private static void sendAll(LineReader lines, LineFormat format, SendRun run)
-      throws IOException, InterruptedException {
-    while (!run.isBroken()) {
+  private void sendAll(LineFormat format, SendRun run) throws IOException, InterruptedException {
+    boolean check = reader instanceof LineReader && formats.value() == DataFormat.AUTO;
+    for (; !run.isBroken(); check = false) {
       try {
-        Optional<byte[]> line = lines.next();
+        Optional<byte[]> line = reader.next();
         if (line.isEmpty()) {
           return;
         }
-        if (line.get().length > 0 || format.hasEmptyLines()) {
-          run.send(lines.number(), line.get().length, format.read(line.get()));
+        Optional<String> refusal = check ? LineWarnings.ofFirstLine(line.get()) : Optional.empty();
+        if (refusal.isPresent()) {
+          throw connection.mistake("Nothing is sent, because line 1 " + refusal.get());
         }
+        run.send(reader.place(), line.get().length, format.read(line.get()));
       } catch (BadLineException bad) {
-        run.fail(lines.number(), bad);
+        run.fail(reader.place(), bad);
       }
     }
   }

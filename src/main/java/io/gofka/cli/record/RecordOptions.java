@@ -39,19 +39,16 @@ final class RecordOptions {
     checkPartition(connection, topic);
     List<Header> added = headers(connection);
     Optional<Instant> time = time(connection);
-    return new LineFormat() {
-      @Override
-      public boolean hasEmptyLines() {
-        return lines.hasEmptyLines();
-      }
-
-      @Override
-      public NewRecord read(byte[] line) throws BadLineException {
-        NewRecord record = lines.read(line).headers(added);
-        record = time.isPresent() ? record.timestamp(time.get()) : record;
-        return partition == null ? record : record.partition(partition);
-      }
+    return line -> {
+      NewRecord record = lines.read(line).headers(added);
+      record = time.isPresent() ? record.timestamp(time.get()) : record;
+      return partition == null ? record : record.partition(partition);
     };
+  }
+
+  /** Whether a record can have this time. */
+  static boolean isTimestamp(Instant time) {
+    return !time.isBefore(Instant.EPOCH) && !time.isAfter(Instant.ofEpochMilli(Long.MAX_VALUE));
   }
 
   private void checkPartition(ClientConnection connection, TopicDescription topic) {
@@ -79,7 +76,7 @@ final class RecordOptions {
       return Optional.empty();
     }
     Optional<Instant> time = Times.parse(timestamp, ZoneId.systemDefault());
-    if (time.isEmpty() || time.get().isBefore(Instant.EPOCH)) {
+    if (time.isEmpty() || !isTimestamp(time.get())) {
       throw connection.mistake(
           "--timestamp takes a time such as 2026-01-01T09:14; not '" + timestamp + "'");
     }

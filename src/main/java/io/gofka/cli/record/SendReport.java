@@ -4,11 +4,14 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.text.Counts;
+import io.gofka.cli.text.Sentences;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.util.HashSet;
+import java.util.Set;
 import picocli.CommandLine;
 
-/** Tells which lines were not sent, and at the end how many were. */
+/** Tells which lines were not sent or are doubtful, and at the end how many were sent. */
 final class SendReport implements SendRun.Complaints {
   /** Whoever presses Ctrl-C doesn't want to wait for a cluster that is away. */
   private static final long PATIENCE_AT_CTRL_C_MS = 5_000;
@@ -19,6 +22,8 @@ final class SendReport implements SendRun.Complaints {
   private final CommandLine command;
   private final ClientConnection connection;
   private final String topic;
+  private final Set<String> warned = new HashSet<>();
+  private volatile CommandError lastError;
   private boolean printed;
 
   SendReport(CommandLine command, ClientConnection connection, String topic) {
@@ -28,19 +33,35 @@ final class SendReport implements SendRun.Complaints {
   }
 
   @Override
-  public void add(long line, Throwable cause) {
+  public void add(String place, Throwable cause) {
     CommandError error =
         cause instanceof BadLineException
             ? new CommandError("BAD_LINE", cause.getMessage())
             : connection.error(cause);
-    new CommandError(error.code(), "Line " + line + ": " + error.message())
-        .print(command.getErr(), connection.json());
+    print(new CommandError(error.code(), Sentences.begin(place) + ": " + error.message()));
   }
 
   /** The cluster has gone away while the input was read. */
-  void stoppedAt(long line) {
-    new CommandError("STOPPED", "Stopped: no line after line " + line + " was sent")
-        .print(command.getErr(), connection.json());
+  void stoppedAt(String place) {
+    print(new CommandError("STOPPED", "Stopped: nothing after " + place + " was sent"));
+  }
+
+  private void print(CommandError error) {
+    lastError = error;
+    error.print(command.getErr(), connection.json());
+  }
+
+  /** Prints each warning once, for the first place that it applies to. */
+  void warn(String place, String warning) {
+    if (warned.add(warning)) {
+      String message = Sentences.begin(place) + ": " + warning;
+      JsonObject json = new JsonObject().put("warning", new JsonObject().put("message", message));
+      command.getErr().println(connection.json() ? json.encode() : "Warning: " + message);
+      command.getErr().flush();
+      if (connection.json() && lastError != null) { // Programs find it in the last line.
+        print(lastError);
+      }
+    }
   }
 
   /**

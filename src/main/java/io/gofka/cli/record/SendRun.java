@@ -18,7 +18,7 @@ final class SendRun {
   /** Is told of each line that wasn't sent. */
   @FunctionalInterface
   interface Complaints {
-    void add(long line, Throwable cause);
+    void add(String place, Throwable cause);
   }
 
   private final Sender sender;
@@ -35,7 +35,7 @@ final class SendRun {
   }
 
   /** Waits for room, but not for the answer. */
-  void send(long line, int bytes, NewRecord record) throws InterruptedException {
+  void send(String place, int bytes, NewRecord record) throws InterruptedException {
     int needed = Math.min(MAX_BYTES_UNDERWAY, bytes + RECORD_OVERHEAD_BYTES);
     room.acquire(needed);
     open.incrementAndGet();
@@ -49,19 +49,19 @@ final class SendRun {
               room.release(needed);
             },
             failure -> {
-              fail(line, failure);
+              fail(place, failure);
               open.decrementAndGet();
               room.release(needed);
             });
   }
 
   /** Counts a line of which no record could be made, or that was refused. */
-  void fail(long line, Throwable cause) {
+  void fail(String place, Throwable cause) {
     failed.incrementAndGet();
     boolean away = cause instanceof GofkaException.Unavailable;
     // While the cluster is away, each line fails for the same reason: one complaint is enough.
     if (!away || !broken) {
-      complaints.add(line, cause);
+      complaints.add(place, cause);
     }
     broken |= away;
   }

@@ -4,8 +4,8 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.inspect.BadDataException;
 import io.gofka.client.inspect.DataFormat;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Lines with a value, or with a key, a separator, and a value.
@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param separator between key and value, where it occurs first; empty for lines without keys
  * @param key for all lines without a key of their own
  * @param nullText what stands for no key or no value; empty when nothing does
+ * @param warnings is told of what is sent as text, but seems to be something else
  */
 record TextLines(
     Topic<byte[], byte[]> topic,
@@ -20,23 +21,14 @@ record TextLines(
     Optional<String> key,
     DataFormat keyFormat,
     DataFormat valueFormat,
-    Optional<String> nullText)
+    Optional<String> nullText,
+    Consumer<String> warnings)
     implements LineFormat {
   @Override
-  public boolean hasEmptyLines() {
-    return true;
-  }
-
-  @Override
   public NewRecord read(byte[] line) throws BadLineException {
-    if (!DataFormat.isUtf8(line)) {
-      throw new BadLineException("not UTF-8: say --charset, for instance windows-1252");
-    }
-    String text = new String(line, StandardCharsets.UTF_8);
+    String text = LineFormat.text(line);
     if (separator.isEmpty()) {
-      return topic.record(
-          key.isPresent() ? data("key", keyFormat, key.get()) : null,
-          data("value", valueFormat, text));
+      return topic.record(givenKey(), data("value", valueFormat, text));
     }
     int at = text.indexOf(separator.get());
     if (at < 0) {
@@ -47,9 +39,22 @@ record TextLines(
         data("value", valueFormat, text.substring(at + separator.get().length())));
   }
 
+  /** A record whose value isn't a line, and may be binary. */
+  NewRecord readWhole(byte[] input) throws BadLineException {
+    return topic.record(givenKey(), LineFormat.read(valueFormat, input));
+  }
+
+  private byte[] givenKey() throws BadLineException {
+    DataFormat format = keyFormat == DataFormat.AUTO ? DataFormat.TEXT : keyFormat;
+    return key.isPresent() ? data("key", format, key.get()) : null;
+  }
+
   private byte[] data(String what, DataFormat format, String text) throws BadLineException {
     if (nullText.isPresent() && nullText.get().equals(text)) {
       return null;
+    }
+    if (format == DataFormat.AUTO) {
+      LineWarnings.of(what, text).ifPresent(warnings);
     }
     try {
       return format.read(text);

@@ -15,6 +15,7 @@ import io.gofka.client.inspect.JsonPrinter;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,8 +23,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class JsonLinesTest {
-  private static final JsonLines LINES =
-      new JsonLines(TOPIC, DataFormat.AUTO, DataFormat.AUTO, false);
+  private static final JsonLines LINES = lines(false);
+
+  private static JsonLines lines(boolean keepPartitions) {
+    return new JsonLines(
+        TOPIC, DataFormat.AUTO, DataFormat.AUTO, keepPartitions, Optional.empty(), warning -> {});
+  }
 
   private static EncodedRecord read(String line) throws BadLineException {
     return sent(LINES.read(utf8(line)));
@@ -112,9 +117,7 @@ class JsonLinesTest {
   void partitionsAreKeptOnlyOnDemand() throws BadLineException {
     byte[] line = utf8("{\"value\":\"a\",\"partition\":2}");
     assertEquals(-1, sent(LINES.read(line)).partition());
-    assertEquals(
-        2,
-        sent(new JsonLines(TOPIC, DataFormat.AUTO, DataFormat.AUTO, true).read(line)).partition());
+    assertEquals(2, sent(lines(true).read(line)).partition());
   }
 
   @ParameterizedTest

@@ -20,11 +20,10 @@ class LineReaderTest {
 
   private static List<String> lines(byte[] file, Optional<Charset> charset) throws Exception {
     List<String> lines = new ArrayList<>();
-    try (LineReader reader = LineReader.of(new ByteArrayInputStream(file), charset)) {
-      for (var line = reader.next(); line.isPresent(); line = reader.next()) {
-        lines.add(new String(line.get(), UTF_8));
-        assertEquals(lines.size(), reader.number());
-      }
+    LineReader reader = LineReader.of(new ByteArrayInputStream(file), charset);
+    for (var line = reader.next(); line.isPresent(); line = reader.next()) {
+      lines.add(new String(line.get(), UTF_8));
+      assertEquals("line " + lines.size(), reader.place());
     }
     return lines;
   }
@@ -72,20 +71,19 @@ class LineReaderTest {
     LineReader reader = LineReader.of(new ByteArrayInputStream(file), Optional.empty(), 5);
     assertEquals("12345", new String(reader.next().orElseThrow(), UTF_8));
     assertThrows(BadLineException.class, reader::next);
-    assertEquals(2, reader.number());
+    assertEquals("line 2", reader.place());
     assertThrows(BadLineException.class, reader::next);
     assertEquals("last", new String(reader.next().orElseThrow(), UTF_8));
-    assertEquals(4, reader.number());
+    assertEquals("line 4", reader.place());
   }
 
   /** Otherwise somebody who types lines would see the first one sent when he types the second. */
   @Test
   void typedLineIsReadWithoutWaitingForTheNextOne() throws Exception {
     for (String typed : List.of("\n", "a\n", "ab\n", "abcd\n")) {
-      try (LineReader reader = LineReader.of(new Typed(typed), Optional.empty())) {
-        String line = new String(reader.next().orElseThrow(), UTF_8);
-        assertEquals(typed, line + "\n");
-      }
+      LineReader reader = LineReader.of(new Typed(typed), Optional.empty());
+      String line = new String(reader.next().orElseThrow(), UTF_8);
+      assertEquals(typed, line + "\n");
     }
   }
 

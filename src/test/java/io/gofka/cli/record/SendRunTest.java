@@ -40,9 +40,9 @@ class SendRunTest {
 
   @Test
   void onlyWhatIsAcknowledgedCountsAsSent() throws InterruptedException {
-    run.send(1, 10, RECORD);
-    run.send(2, 10, RECORD);
-    run.send(3, 10, RECORD);
+    run.send("1", 10, RECORD);
+    run.send("2", 10, RECORD);
+    run.send("3", 10, RECORD);
     answers.get(1).complete(ANSWER);
     answers.get(0).fail(new GofkaException.Refused("too large", "MESSAGE_TOO_LARGE"));
     assertEquals(List.of(1L, 1L, 1L), List.of(run.sent(), run.failed(), run.open()));
@@ -57,7 +57,7 @@ class SendRunTest {
   @Test
   void clusterThatIsAwayIsToldOnce() throws InterruptedException {
     for (int line = 1; line <= 3; line++) {
-      run.send(line, 10, RECORD);
+      run.send("" + line, 10, RECORD);
     }
     answers.forEach(answer -> answer.fail(new GofkaException.Unavailable("away", null, true)));
     assertEquals(List.of("1 away"), complaints);

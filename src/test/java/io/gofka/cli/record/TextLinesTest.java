@@ -18,7 +18,8 @@ class TextLinesTest {
   private static final Optional<String> COLON = Optional.of(":");
 
   private static TextLines lines(Optional<String> separator, DataFormat key, DataFormat value) {
-    return new TextLines(TOPIC, separator, Optional.empty(), key, value, Optional.of("NULL"));
+    return new TextLines(
+        TOPIC, separator, Optional.empty(), key, value, Optional.of("NULL"), warning -> {});
   }
 
   private static String mistake(TextLines lines, String line) {
@@ -62,7 +63,7 @@ class TextLinesTest {
   void textInAnotherCharsetIsRefusedAndNotStoredBroken() {
     TextLines lines = lines(Optional.empty(), DataFormat.AUTO, DataFormat.AUTO);
     assertEquals(
-        "not UTF-8: say --charset, for instance windows-1252",
+        "not UTF-8: say its --charset, for instance windows-1252, or send a binary file with --whole",
         assertThrows(BadLineException.class, () -> lines.read(new byte[] {'a', (byte) 0xFC}))
             .getMessage());
   }

@@ -12,6 +12,7 @@ import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.cli.demo.DemoCommand;
 import io.gofka.cli.group.GroupsCommand;
 import io.gofka.cli.perf.PerfCommand;
+import io.gofka.cli.profile.ProfilesCommand;
 import io.gofka.cli.record.ConsumeCommand;
 import io.gofka.cli.record.ProduceCommand;
 import io.gofka.cli.streams.StreamsCommand;
@@ -43,6 +44,7 @@ enum CommandList {
   ACLS(AclsCommand.class, AclsCommand.SUMMARY),
   QUOTAS(QuotasCommand.class, QuotasCommand.SUMMARY),
   PERF(PerfCommand.class, PerfCommand.SUMMARY),
+  PROFILES(ProfilesCommand.class, ProfilesCommand.SUMMARY),
   COMPLETION(CompletionCommand.class, CompletionCommand.SUMMARY),
   CLUSTER(ClusterCommand.class, ClusterCommand.SUMMARY),
   BROKERS(BrokersCommand.class, BrokersCommand.SUMMARY),

@@ -17,19 +17,19 @@ import java.util.stream.Stream;
  */
 public record Listing<T>(String kind, List<T> items, Function<T, JsonObject> json) {
   /** Prints one name a line, each name once. */
-  public int printNames(ConnectionOptions options, Function<T, Stream<String>> names) {
+  public int printNames(CommandOutput options, Function<T, Stream<String>> names) {
     return print(
         options, (all, out) -> all.stream().flatMap(names).distinct().forEach(out::println));
   }
 
   /** Prints a table, or a sentence in place of an empty one. */
   public int printTable(
-      ConnectionOptions options, BiConsumer<List<T>, PrintWriter> table, String whenEmpty) {
+      CommandOutput options, BiConsumer<List<T>, PrintWriter> table, String whenEmpty) {
     return print(options, items.isEmpty() ? (none, out) -> out.println(whenEmpty) : table);
   }
 
   /** Prints the details of each, with empty lines between them. */
-  public int printEach(ConnectionOptions options, BiConsumer<T, PrintWriter> details) {
+  public int printEach(CommandOutput options, BiConsumer<T, PrintWriter> details) {
     return print(
         options,
         (all, out) -> {
@@ -42,7 +42,7 @@ public record Listing<T>(String kind, List<T> items, Function<T, JsonObject> jso
         });
   }
 
-  public int print(ConnectionOptions options, BiConsumer<List<T>, PrintWriter> text) {
+  public int print(CommandOutput options, BiConsumer<List<T>, PrintWriter> text) {
     if (options.json()) {
       JsonArray all = new JsonArray(items.stream().map(json).toList());
       options.out().println(new JsonObject().put(kind, all).encodePrettily());

@@ -73,6 +73,7 @@ public final class PlanOptions {
    */
   public boolean confirms(ConnectionOptions connection, Consumer<PrintWriter> show) {
     if (!connection.json()) {
+      connection.nameProfile();
       show.accept(connection.out());
       connection.out().flush();
     }

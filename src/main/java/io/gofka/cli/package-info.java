@@ -7,9 +7,10 @@
  * something is done that can't be undone.
  *
  * <p>{@code topic}, {@code group}, {@code transaction}, {@code streams}, {@code config}, {@code
- * perf}, {@code chaos}, {@code certs}, {@code demo} and {@code completion} have the commands of
- * these names; {@code record} produces and consumes; {@code cluster} has the commands about nodes,
- * with their plan in {@code balance}; {@code access} those about users, ACLs and quotas. {@code
- * login} reads TLS and login options, and {@code text} writes amounts and times.
+ * perf}, {@code chaos}, {@code certs}, {@code profile}, {@code demo} and {@code completion} have
+ * the commands of these names; {@code record} produces and consumes; {@code cluster} has the
+ * commands about nodes, with their plan in {@code balance}; {@code access} those about users, ACLs
+ * and quotas. {@code login} reads addresses, TLS, logins and profiles, and {@code text} writes
+ * amounts and times.
  */
 package io.gofka.cli;

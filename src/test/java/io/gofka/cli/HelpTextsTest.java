@@ -49,9 +49,19 @@ class HelpTextsTest {
       boolean asksPage = command.getCommandSpec().qualifiedName().startsWith("gofka chaos ");
       Set<String> wanted =
           asksPage
-              ? Set.of("--page", "--json", "--help")
-              : Set.of("--bootstrap", "--bootstrap-server", "--timeout", "--json", "--help");
-      if (!LOCAL.contains(command.getCommandName()) && !options.containsAll(wanted)) {
+              ? Set.of("--page", "--profile", "--json", "--help")
+              : Set.of(
+                  "-b",
+                  "--profile",
+                  "--bootstrap",
+                  "--bootstrap-server",
+                  "--timeout",
+                  "--json",
+                  "--help");
+      boolean aboutProfiles = command.getCommandSpec().qualifiedName().startsWith("gofka profiles");
+      if (!LOCAL.contains(command.getCommandName())
+          && !aboutProfiles
+          && !options.containsAll(wanted)) {
         lacking.add(command.getCommandSpec().qualifiedName());
       }
     }

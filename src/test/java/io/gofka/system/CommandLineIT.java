@@ -151,6 +151,28 @@ class CommandLineIT {
   }
 
   @Test
+  void profileNamesTheClusterAndFileAndArgumentsArriveUnchangedInAnyLocale() throws Exception {
+    String topic = topic("whole");
+    Files.writeString(shell.folder().resolve("order.json"), "{\r\n  \"a\": 1\r\n}\r\n");
+    String script =
+        """
+        export XDG_CONFIG_HOME=$PWD/config GOFKA_PROFILE=here LC_ALL=C
+        loaded_gofka profiles add here -b PLAINTEXT://%s >/dev/null
+        loaded_gofka produce %s order.json
+        loaded_gofka produce %2$s order.json --whole -k $'Zo\\xc3\\xab' -H @@a=b
+        """;
+
+    var produced = shell.run(script.formatted(FIXTURE.bootstrap(), topic));
+
+    assertTrue(produced.err().startsWith("Nothing is sent, because line 1"), produced.all());
+    assertEquals("1 record sent to " + topic + ".\n", produced.out());
+    var record = all(topic).get(0);
+    assertArrayEquals(KafkaClients.bytes("Zoë"), record.key());
+    assertArrayEquals(Files.readAllBytes(shell.folder().resolve("order.json")), record.value());
+    assertEquals("@@a", record.headers().toArray()[0].key());
+  }
+
+  @Test
   void closedPipeEndsQuietly() throws Exception {
     String topic = numbers("pipe", 200_000);
     var head = shell.run("gofka consume " + topic + " | head -2; echo ${PIPESTATUS[0]}");

@@ -24,6 +24,8 @@ final class CompletionWords {
           Map.entry("GROUP", "@groups"),
           Map.entry("TRANSACTION", "@transactions"),
           Map.entry("APP", "@streams"),
+          Map.entry("PROFILE", "@profiles"),
+          Map.entry("MEANING", "tombstone empty"),
           Map.entry("FILE", "@files"),
           Map.entry("KIND", "topic group broker"),
           Map.entry("SHELL", "bash"),

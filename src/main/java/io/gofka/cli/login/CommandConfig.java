@@ -14,8 +14,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The file of {@code --command-config}: properties of Kafka's clients, with Kafka's meaning. A
- * property about security that would have an effect there, and has none here, is refused.
+ * The file of {@code --command-config} or of a profile: properties of Kafka's clients, with Kafka's
+ * meaning. A property about security that would have an effect there, and has none here, is
+ * refused.
  */
 public final class CommandConfig {
   static final CommandConfig NONE = new CommandConfig("", Map.of());
@@ -24,8 +25,8 @@ public final class CommandConfig {
   private static final String MECHANISM = "sasl.mechanism";
   private static final String JAAS = "sasl.jaas.config";
   private static final String BOOTSTRAP = "bootstrap.servers";
-  private static final List<String> PROTOCOLS =
-      List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
+  private static final String PAGE = "gofka.page";
+  static final List<String> PROTOCOLS = List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
 
   private final String file;
   private final Map<String, String> values;
@@ -55,6 +56,42 @@ public final class CommandConfig {
     return value(BOOTSTRAP).map(text -> List.of(text.split("\\s*,\\s*", -1))).orElse(List.of());
   }
 
+  /** The address of the cluster's dashboard. */
+  public Optional<String> page() {
+    return value(PAGE);
+  }
+
+  /** As it is written, which may be wrong. */
+  public String shownProtocol() {
+    return value(PROTOCOL).orElse("PLAINTEXT");
+  }
+
+  public Optional<String> user() {
+    return value(JAAS).flatMap(JaasLogin::parse).map(Login::user);
+  }
+
+  boolean hasSecrets() {
+    return values.keySet().stream()
+        .anyMatch(name -> name.matches(".*\\.(password|key|jaas.config)"));
+  }
+
+  /** The properties of this file, with these in place of its own. */
+  Map<String, String> with(
+      Bootstrap bootstrap,
+      Optional<SslProperties> tls,
+      Optional<Login> login,
+      Optional<String> page) {
+    Map<String, String> all = new TreeMap<>(values);
+    all.keySet().removeIf(CommandConfig::isAboutSecurity);
+    all.put(BOOTSTRAP, bootstrap.text());
+    all.put(PROTOCOL, (login.isPresent() ? "SASL_" : "") + (tls.isPresent() ? "SSL" : "PLAINTEXT"));
+    tls.map(SslProperties::forAnyFolder).ifPresent(all::putAll);
+    login.map(JaasLogin::text).ifPresent(text -> all.put(JAAS, text));
+    login.flatMap(Login::mechanism).ifPresent(name -> all.put(MECHANISM, name));
+    page.ifPresent(address -> all.put(PAGE, address));
+    return all;
+  }
+
   /** The properties that the client takes as they are, such as {@code client.id}. */
   public Map<String, String> forClient() {
     Map<String, String> accepted = new TreeMap<>(values);
@@ -75,7 +112,7 @@ public final class CommandConfig {
         && values.keySet().stream().anyMatch(CommandConfig::isAboutSecurity)) {
       throw mistake(PROTOCOL + " is missing, so there would be neither TLS nor a login");
     }
-    String protocol = value(PROTOCOL).orElse("PLAINTEXT").toUpperCase(Locale.ROOT);
+    String protocol = shownProtocol().toUpperCase(Locale.ROOT);
     if (!PROTOCOLS.contains(protocol)) {
       throw mistake(PROTOCOL + " must be one of " + String.join(", ", PROTOCOLS));
     }

@@ -23,6 +23,21 @@ final class JaasLogin {
 
   private JaasLogin() {}
 
+  /** What {@link #parse} reads. */
+  static String text(Login login) {
+    boolean plain = login.mechanism().equals(Optional.of(Login.PLAIN));
+    return "org.apache.kafka.common.security.%sLoginModule required username=%s password=%s%s;"
+        .formatted(
+            plain ? "plain.Plain" : "scram.Scram",
+            quoted(login.user()),
+            quoted(login.password()),
+            login.isToken() ? " tokenauth=true" : "");
+  }
+
+  private static String quoted(String text) {
+    return '"' + text.replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+  }
+
   /** Empty when the text has another form. */
   static Optional<Login> parse(String text) {
     Matcher whole = WHOLE.matcher(text);

@@ -2,23 +2,30 @@ package io.gofka.cli.login;
 
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Login;
-import io.vertx.core.net.ClientSSLOptions;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import picocli.CommandLine.Option;
 
 /**
  * The options for TLS and login. An option takes precedence over its environment variable, and both
- * over the file of {@code --command-config}.
+ * over a profile or the file of {@code --command-config}. With {@code --profile}, variables don't
+ * count, but for a password that {@code --user} needs.
  */
 @SuppressWarnings("unused") // The values are read by name, since they may precede a subcommand.
 public final class LoginOptions {
   public static final String HEADING =
       "%nLogin and TLS (--tls-ca is also the variable GOFKA_TLS_CA, and so on):%n";
 
+  public static final String BOOTSTRAP = "--bootstrap";
+  public static final String PAGE = "--page";
+
+  private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
   private static final String USER = "--user";
   private static final String PASSWORD_FILE = "--password-file";
   private static final String MECHANISM = "--sasl-mechanism";
@@ -26,7 +33,7 @@ public final class LoginOptions {
   private static final String CA = "--tls-ca";
   private static final String CERTIFICATE = "--tls-cert";
   private static final String KEY = "--tls-key";
-  private static final String CONFIG = "--command-config";
+  static final String CONFIG = "--command-config";
   private static final String PASSWORD_VARIABLE = "GOFKA_PASSWORD";
 
   @Option(names = USER, paramLabel = "USER", description = "Log in as this user.")
@@ -62,42 +69,137 @@ public final class LoginOptions {
       description = "Properties of Kafka's clients, as for Kafka's tools.")
   private String config;
 
+  static String variableOf(String option) {
+    return "GOFKA" + option.substring(1).replace('-', '_').toUpperCase(Locale.ROOT);
+  }
+
   /** The values of the options. */
   public static final class Given {
     private final Function<String, Optional<String>> options;
     private final Map<String, String> environment;
+    private final Optional<String> profile;
     private final CommandConfig config;
 
     /**
      * @param options gives the value of an option that is in the command line
      */
     public Given(Function<String, Optional<String>> options, Map<String, String> environment) {
+      this(options, environment, ProfileOption.choose(options, environment, BOOTSTRAP));
+    }
+
+    private Given(
+        Function<String, Optional<String>> options,
+        Map<String, String> environment,
+        Optional<String> profile) {
       this.options = options;
       this.environment = environment;
-      this.config = value(CONFIG).map(Path::of).map(CommandConfig::read).orElse(CommandConfig.NONE);
+      this.profile = profile;
+      this.config =
+          profile
+              .map(name -> Profiles.of(environment).read(name))
+              .or(() -> value(CONFIG).map(Path::of).map(CommandConfig::read))
+              .orElse(CommandConfig.NONE);
+    }
+
+    /** For a command that talks to the dashboard. */
+    public static Given forPage(
+        Function<String, Optional<String>> options, Map<String, String> environment) {
+      return new Given(options, environment, ProfileOption.choose(options, environment, PAGE));
+    }
+
+    /** Takes nothing from other profiles, and no dashboard from the environment. */
+    public static Given forNewProfile(
+        Function<String, Optional<String>> options, Map<String, String> environment) {
+      Map<String, String> variables = new HashMap<>(environment);
+      variables.remove(variableOf(PAGE));
+      return new Given(options, variables, Optional.empty());
     }
 
     public CommandConfig config() {
       return config;
     }
 
+    /** The name of the profile that is used. */
+    public Optional<String> profile() {
+      return profile;
+    }
+
+    public Bootstrap bootstrap() {
+      Optional<String> option = options.apply(BOOTSTRAP);
+      if (option.isEmpty() && !config.bootstrap().isEmpty()) {
+        return Bootstrap.parse(config.bootstrap());
+      }
+      String text =
+          option.orElse(environment.getOrDefault(variableOf(BOOTSTRAP), DEFAULT_BOOTSTRAP));
+      return Bootstrap.parse(List.of(text.split(",", 0)));
+    }
+
+    /** The address of the dashboard. */
+    public Optional<String> page() {
+      return value(PAGE).or(config::page);
+    }
+
     private Optional<String> value(String option) {
-      String name = "GOFKA" + option.substring(1).replace('-', '_').toUpperCase(Locale.ROOT);
-      return options.apply(option).or(() -> variable(name));
+      boolean named = options.apply(ProfileOption.OPTION).isPresent();
+      return options
+          .apply(option)
+          .or(() -> named ? Optional.empty() : variable(variableOf(option)));
     }
 
     private Optional<String> variable(String name) {
       return Optional.ofNullable(environment.get(name)).filter(text -> !text.isEmpty());
     }
 
-    /** May ask for the password. */
+    /** For Kafka's protocol. May ask for the password. */
     public ClientSecurity security() {
-      ClientSecurity encrypted =
-          tls().map(ClientSecurity.NONE::withTls).orElse(ClientSecurity.NONE);
-      return login().map(encrypted::withLogin).orElse(encrypted);
+      return security(clusterTls(), this::clusterLogin);
     }
 
-    private Optional<ClientSSLOptions> tls() {
+    /** For the dashboard, to which the protocol of the brokers' address doesn't apply. */
+    public ClientSecurity pageSecurity() {
+      return security(tls(), this::login);
+    }
+
+    private static ClientSecurity security(
+        Optional<SslProperties> tls, Supplier<Optional<Login>> login) {
+      ClientSecurity encrypted =
+          tls.map(SslProperties::options)
+              .map(ClientSecurity.NONE::withTls)
+              .orElse(ClientSecurity.NONE);
+      return login.get().map(encrypted::withLogin).orElse(encrypted);
+    }
+
+    /** All that is given, as the file of a profile. May ask for the password. */
+    public Map<String, String> asProperties() {
+      Optional<SslProperties> tls = clusterTls();
+      tls.ifPresent(SslProperties::options); // Its files are checked before they are relied on.
+      return config.with(bootstrap(), tls, clusterLogin(), page());
+    }
+
+    private Optional<SslProperties> clusterTls() {
+      String protocol = bootstrap().protocol().orElse("");
+      Optional<SslProperties> tls = tls();
+      if (protocol.endsWith("PLAINTEXT") && tls.isPresent()) {
+        throw new IllegalArgumentException(
+            "The address has %s://, but TLS is asked for, too: leave out one of them"
+                .formatted(protocol));
+      }
+      return protocol.endsWith("SSL")
+          ? tls.or(() -> Optional.of(new SslProperties(Map.of())))
+          : tls;
+    }
+
+    private Optional<Login> clusterLogin() {
+      String protocol = bootstrap().protocol().orElse("");
+      Optional<Login> login = login();
+      if (protocol.startsWith("SASL_") && login.isEmpty()) {
+        throw new IllegalArgumentException(
+            "An address with %s:// needs a login: give %s".formatted(protocol, USER));
+      }
+      return login;
+    }
+
+    private Optional<SslProperties> tls() {
       Optional<SslProperties> ofFile = config.tls();
       Optional<String> own =
           value(CERTIFICATE).map(file -> value(KEY).map(key -> key + "," + file).orElse(file));
@@ -112,7 +214,7 @@ public final class LoginOptions {
       SslProperties properties = ofFile.orElseGet(() -> new SslProperties(Map.of()));
       value(CA).ifPresent(file -> properties.replace("ssl.truststore", CA, file));
       own.ifPresent(files -> properties.replace("ssl.keystore", CERTIFICATE, files));
-      return Optional.of(properties.options());
+      return Optional.of(properties);
     }
 
     private Optional<Login> login() {

@@ -4,12 +4,15 @@ import io.gofka.platform.security.tls.FileTls;
 import io.gofka.platform.security.tls.TlsException;
 import io.gofka.platform.security.tls.TlsSettings;
 import io.vertx.core.net.ClientSSLOptions;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** The properties {@code ssl.*} of Kafka's clients, and the options that take their place. */
 final class SslProperties {
@@ -38,6 +41,21 @@ final class SslProperties {
     values.keySet().removeIf(name -> name.startsWith(store));
     values.put(store + ".location", files);
     optionNames.put(store + ".location", option);
+  }
+
+  /** The properties, with absolute paths. */
+  Map<String, String> forAnyFolder() {
+    Map<String, String> own = new HashMap<>(values);
+    own.keySet().retainAll(names());
+    own.replaceAll((name, value) -> name.endsWith(".location") ? absolute(value) : value);
+    return own;
+  }
+
+  private static String absolute(String files) {
+    return Arrays.stream(files.split(",", -1))
+        .filter(file -> !file.isBlank())
+        .map(file -> Path.of(file.strip()).toAbsolutePath().toString())
+        .collect(Collectors.joining(","));
   }
 
   /** Reads the files. */

@@ -48,14 +48,18 @@ _gofka_value() {
   esac
 }
 
-# The names of all topics, groups, applications or open transactions, asked for once in half a minute.
+# The names of all profiles; or of topics, groups, applications or open transactions, asked for once in half a minute.
 _gofka_names() {
   local kind=$1 bootstrap=()
-  if [[ $COMP_LINE =~ --bootstrap(-server)?[=\ ]+([^ ]+) ]]; then
-    bootstrap=(--bootstrap "${BASH_REMATCH[2]}")
+  if [[ $kind == profiles ]]; then
+    REPLY=$(gofka profiles --names 2>/dev/null </dev/null)
+    return
+  fi
+  if [[ $COMP_LINE =~ \ (-b[=\ ]*|--bootstrap(-server)?[=\ ]+)([^ ]+) ]]; then
+    bootstrap=(--bootstrap "${BASH_REMATCH[3]}")
   fi
   local option
-  for option in user password-file sasl-mechanism tls-ca tls-cert tls-key command-config; do
+  for option in profile user password-file sasl-mechanism tls-ca tls-cert tls-key command-config; do
     if [[ $COMP_LINE =~ --${option}[=\ ]+([^ ]+) ]]; then
       bootstrap+=("--$option" "${BASH_REMATCH[1]/#\~/$HOME}")
     fi
@@ -63,7 +67,7 @@ _gofka_names() {
   if [[ $COMP_LINE == *' --tls '* ]]; then
     bootstrap+=(--tls)
   fi
-  local question="$kind ${bootstrap[*]}"
+  local question="$kind ${bootstrap[*]} ${GOFKA_PROFILE-}"
   if [[ $question != "$_gofka_asked" || $((SECONDS - _gofka_asked_at)) -gt 30 ]]; then
     _gofka_found=$(gofka "$kind" --names --timeout 3 ${bootstrap[@]+"${bootstrap[@]}"} 2>/dev/null </dev/null)
     _gofka_asked=$question

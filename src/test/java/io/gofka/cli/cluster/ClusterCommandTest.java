@@ -422,7 +422,7 @@ class ClusterCommandTest {
     List<String> lines = err.toString().lines().toList();
     assertTrue(lines.get(1).startsWith("Usage: gofka cluster balance "), lines.get(1));
     assertTrue(lines.get(1).contains("--drain=BROKER"), lines.get(1));
-    assertTrue(lines.get(1).contains("--bootstrap=HOST:PORT[,HOST:PORT...]"), lines.get(1));
+    assertTrue(lines.get(1).contains("-b=HOST:PORT[,HOST:PORT...]"), lines.get(1));
     assertEquals("Try 'gofka cluster balance --help'.", lines.get(2));
   }
 

@@ -1,0 +1,140 @@
+package io.gofka.cli.login;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.login.LoginOptions.Given;
+import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.Login;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Which cluster a command talks to, and what it sends there. */
+class ProfilesTest {
+  private static final String PASSWORD = " a\\\"; b=ü€\\";
+
+  @TempDir Path home;
+
+  private Profiles profiles;
+  private Path file;
+
+  @BeforeEach
+  void addDefaultProfile() {
+    profiles = Profiles.of(environment(""));
+    Map<String, String> variables = environment("");
+    variables.put("GOFKA_PASSWORD", PASSWORD);
+    Given given =
+        Given.forNewProfile(options("--bootstrap=SASL_SSL://prod:1 --user=ann"), variables);
+    file = profiles.add("prod", given.asProperties());
+    profiles.setDefault(Optional.of("prod"));
+  }
+
+  /** Options and variables are written {@code NAME=VALUE}, with spaces between them. */
+  private Map<String, String> environment(String words) {
+    Map<String, String> values = new HashMap<>(Map.of("HOME", home.toString()));
+    for (String word : words.split(" ", -1)) {
+      values.put(word.replaceFirst("=.*", ""), word.replaceFirst("[^=]*=", ""));
+    }
+    return values;
+  }
+
+  private Function<String, Optional<String>> options(String words) {
+    return name -> Optional.ofNullable(environment(words).get(name));
+  }
+
+  private Given given(String words) {
+    return new Given(options(words), environment(words));
+  }
+
+  private static void assertRefused(String why, Executable call) {
+    String message = assertThrows(IllegalArgumentException.class, call).getMessage();
+    assertTrue(message.contains(why), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                                                  | prod:1 TLS ann
+          GOFKA_PROFILE=prod                                  | prod:1 TLS ann
+          --profile=prod GOFKA_BOOTSTRAP=a:1 GOFKA_USER=bob   | prod:1 TLS ann
+          --profile=prod --bootstrap=a:1                      | a:1 TLS ann
+          --bootstrap=a:1                                     | a:1
+          --bootstrap=a:1 GOFKA_PROFILE=prod                  | a:1
+          GOFKA_BOOTSTRAP=a:1                                 | a:1
+          --bootstrap=PLAINTEXT://a:1,plaintext://[::1]:2     | a:1,[::1]:2
+          --bootstrap=SSL://a:1,b:2 GOFKA_TLS=false           | a:1,b:2 TLS
+          GOFKA_BOOTSTRAP=SSL://a:1                           | a:1 TLS
+          --bootstrap=SASL_PLAINTEXT://a:1 --user=bob GOFKA_PASSWORD=b | a:1 bob
+          """)
+  void loginOfAProfileGoesToAnotherAddressOnlyOnDemand(String words, String expected) {
+    ClientSecurity security = given(words).security();
+    assertEquals(
+        expected,
+        given(words).bootstrap().text()
+            + security.tls().map(tls -> " TLS").orElse("")
+            + security.login().map(login -> " " + login.user()).orElse(""));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          --bootstrap=INTERNAL://a:1                 | INTERNAL:// doesn't say whether to encrypt
+          --bootstrap=SSL://a:1,PLAINTEXT://b:1      | both SSL:// and PLAINTEXT://
+          --bootstrap=SASL_SSL://a:1                 | needs a login
+          --profile=prod --bootstrap=PLAINTEXT://a:1 | but TLS is asked for
+          GOFKA_PROFILE=prod GOFKA_BOOTSTRAP=a:1     | Both GOFKA_PROFILE and GOFKA_BOOTSTRAP
+          --profile=prod --command-config=a          | Give either
+          --profile=prd                              | There is no profile 'prd'; there are prod
+          --profile=../prod                          | The name of a profile has
+          """)
+  void whatContradictsItselfIsRefused(String words, String why) {
+    assertRefused(why, () -> given(words).security());
+  }
+
+  @Test
+  void dashboardAtAnotherAddressGetsNoLogin() {
+    for (String words : List.of("--page=a:1", "GOFKA_PAGE=a:1")) {
+      assertEquals(
+          ClientSecurity.NONE, Given.forPage(options(words), environment(words)).pageSecurity());
+    }
+  }
+
+  @Test
+  void passwordIsKeptExactlyAndOnlyForItsOwner() throws IOException {
+    assertEquals(Optional.of(new Login("ann", PASSWORD)), given("").security().login());
+    assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+
+    Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
+
+    assertRefused("chmod 600 " + file, () -> given(""));
+  }
+
+  @Test
+  void profileIsNotOverwrittenAndTakesItsDefaultWithIt() {
+    assertRefused("already", () -> profiles.add("prod", Map.of()));
+    assertEquals(List.of("prod"), profiles.names());
+
+    profiles.remove("prod");
+
+    assertEquals(List.of(), profiles.names());
+    assertEquals("127.0.0.1:9092", given("").bootstrap().text());
+  }
+}

@@ -1,8 +1,8 @@
-// The chart of the last minute: one bar a second, in above the line and out below it.
+// The chart of the last 15 minutes: one bar for 5 seconds, in above the line and out below it.
 import { html, svg } from '/lib/lit-html/lit-html.js';
 import { megabytes, size } from '../format.js';
 
-const SECONDS = 60;
+const STEPS = 180;
 const HEIGHT = 38;
 
 /** The next of 1, 2, 5, 10, 20 … so that the scale seldom changes. */
@@ -12,16 +12,16 @@ export function scaleFor(most) {
   return [1, 2, 5, 10].map(step => step * ten).find(step => step >= most);
 }
 
-/** Paths of the bars, for seconds that are numbered since 1970; `last` is the newest one. */
-export function bars(seconds, last) {
-  const known = Object.entries(seconds).filter(([second]) => last - second < SECONDS && second <= last);
+/** Paths of the bars, for steps that are numbered since 1970; `last` is the newest one. */
+export function bars(steps, last) {
+  const known = Object.entries(steps).filter(([step]) => last - step < STEPS && step <= last);
   const scale = scaleFor(Math.max(0, ...known.flatMap(([, bytes]) => bytes)));
   let above = '', below = '';
-  for (const [second, [inBytes, outBytes]] of known) {
-    const x = (SECONDS - 1 - (last - second)) * 10 + 1;
+  for (const [step, [inBytes, outBytes]] of known) {
+    const x = (STEPS - 1 - (last - step)) * 10;
     const [up, down] = [inBytes, outBytes].map(bytes => (bytes ? Math.max(1, bytes / scale * HEIGHT) : 0).toFixed(1));
-    above += `M${x} 40v-${up}h7v${up}z`;
-    below += `M${x} 44v${down}h7v-${down}z`;
+    above += `M${x} 40v-${up}h10v${up}z`;
+    below += `M${x} 44v${down}h10v-${down}z`;
   }
   return { above, below, scale };
 }
@@ -35,17 +35,17 @@ function figure(bytes) {
 }
 
 /** The panel, from the part `traffic` of the view `now`. */
-export function traffic({ in: inBytes, out: outBytes, p99, seconds }) {
-  const last = Math.max(0, ...Object.keys(seconds).map(Number));
-  const { above, below, scale } = bars(seconds, last);
+export function traffic({ in: inBytes, out: outBytes, p99, steps }) {
+  const last = Math.max(0, ...Object.keys(steps).map(Number));
+  const { above, below, scale } = bars(steps, last);
   const one = (label, key, [number, unit]) => html`<dl class="fig"><dt>${key}${label}</dt><dd>${number} <small>${unit}</small></dd></dl>`;
-  return html`<section class="panel traffic" aria-label="Traffic in the last minute">
+  return html`<section class="panel traffic" aria-label="Traffic in the last 15 minutes">
     ${one('In', html`<i class="key"></i>`, figure(inBytes))}
     ${one('Out', html`<i class="key out"></i>`, figure(outBytes))}
     ${one('Produce p99', '', p99 ? [p99 < 100 ? p99.toFixed(1) : Math.round(p99), 'ms'] : ['–', 'ms'])}
     <figure class="chartbox">
-      <svg class="chart" viewBox="0 0 600 84" preserveAspectRatio="none" role="img" aria-label="Bytes in and out for each of the last 60 seconds">${svg`<path class="in" d=${above}/><path class="out" d=${below}/><path class="zero" d="M0 42H600" vector-effect="non-scaling-stroke"/>`}</svg>
-      <figcaption><span>1 min ago</span><span class="scale">${Object.values(seconds).some(([a, b]) => a || b) ? `full height: ${size(scale)}/s` : ''}</span><span>now</span></figcaption>
+      <svg class="chart" viewBox="0 0 1800 84" preserveAspectRatio="none" role="img" aria-label="Bytes in and out each second, in the last 15 minutes">${svg`<path class="in" d=${above}/><path class="out" d=${below}/><path class="zero" d="M0 42H1800" vector-effect="non-scaling-stroke"/>`}</svg>
+      <figcaption><span>15 min ago</span><span class="scale">${Object.values(steps).some(([a, b]) => a || b) ? `full height: ${size(scale)}/s` : ''}</span><span>now</span></figcaption>
     </figure>
   </section>`;
 }

@@ -106,11 +106,11 @@ tests['rows stay while they are held, and their values go on'] = () => {
   equal('b3', show([['b', 3]], false));
 };
 
-tests['the chart has a scale of 1, 2 and 5, and leaves gaps where nobody looked'] = () => {
+tests['the chart has a scale of 1, 2 and 5, and leaves gaps where nothing was measured'] = () => {
   equal([1, 1, 2, 5, 10, 2_000_000], [0, 1, 1.5, 2.1, 9, 1_234_567].map(traffic.scaleFor));
-  const { above, scale } = traffic.bars({ 100: [50, 0], 102: [100, 0], 30: [900, 0] }, 102);
+  const { above, scale } = traffic.bars({ 200: [50, 0], 202: [100, 0], 22: [900, 0] }, 202);
   equal(100, scale);
-  equal(['571', '591'], [...above.matchAll(/M(\d+) /g)].map(found => found[1]));
+  equal(['1770', '1790'], [...above.matchAll(/M(\d+) /g)].map(found => found[1]));
 };
 
 tests['names in sentences become links'] = () => {

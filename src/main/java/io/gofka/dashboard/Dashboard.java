@@ -2,6 +2,7 @@ package io.gofka.dashboard;
 
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.dashboard.area.figures.TrafficHistoryShell;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.NodeLinks;
@@ -24,6 +25,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private static final Logger LOG = Loggers.of(Dashboard.class);
 
   private final Vertx vertx;
+  private final TrafficHistoryShell traffic;
   private final Bus bus;
   private final LogShards shards;
   private final DashboardSettings settings;
@@ -52,6 +54,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     this.shards = shards;
     this.settings = settings;
     this.extension = extension;
+    this.traffic = new TrafficHistoryShell(vertx, bus);
   }
 
   /** To be called before the first request: how to reach the dashboards of other nodes. */
@@ -62,6 +65,13 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   /** What the node remembers of the cluster before somebody looks. */
   ClusterMemory memory() {
     return memory;
+  }
+
+  /** A broker notes its traffic before somebody looks. */
+  void noteTraffic() {
+    if (security.isBroker()) {
+      traffic.start();
+    }
   }
 
   @Override
@@ -133,7 +143,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
                               memory,
                               extension.get(),
                               logins())
-                          .start())
+                          .start(traffic))
               .onFailure(cause -> LOG.error("The dashboard did not start because of a bug", cause));
     }
     return loaded;

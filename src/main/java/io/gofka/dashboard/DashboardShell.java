@@ -7,6 +7,7 @@ import io.gofka.dashboard.call.Rights;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.dashboard.cluster.NodeLinks;
+import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
@@ -59,8 +60,13 @@ final class DashboardShell {
             extension);
   }
 
-  DashboardShell start() {
-    cluster.start(all(Area::sources), all(Area::calls));
+  /**
+   * @param traffic has been measuring since the node's start
+   */
+  DashboardShell start(ReportSource<?> traffic) {
+    List<ReportSource<?>> sources = new ArrayList<>(all(Area::sources));
+    sources.add(traffic);
+    cluster.start(sources, all(Area::calls));
     return this;
   }
 

@@ -37,6 +37,7 @@ public final class DashboardVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    dashboard.noteTraffic();
     return otherNodes.isEmpty() ? remember() : remember().compose(done -> answerOthers());
   }
 

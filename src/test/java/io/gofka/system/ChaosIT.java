@@ -119,6 +119,8 @@ class ChaosIT {
           return !story[0].getString("outcome", "").isEmpty();
         });
     assertEquals("recovered", story[0].getString("outcome"), story[0]::encodePrettily);
+    JsonObject killed = ask(to("/views/chaos")).getJsonObject("nodes").getJsonObject(leader);
+    assertTrue(killed.getInteger("leads") > 0, story[0]::encodePrettily);
     JsonObject figures = story[0].getJsonObject("figures");
     assertEquals(0, figures.getLong("lost"));
     assertTrue(figures.getLong("leaders") >= figures.getLong("noticed"), figures::encode);

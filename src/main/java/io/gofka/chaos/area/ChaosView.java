@@ -7,6 +7,7 @@ import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
+import io.gofka.metadata.image.PartitionCount;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -19,13 +20,13 @@ import java.util.function.Supplier;
 /** The page Chaos: what can be broken, and a story; the latest one unless another is asked for. */
 final class ChaosView implements View {
   private final Cluster cluster;
-  private final Supplier<Map<Integer, Integer>> led;
+  private final Supplier<Map<Integer, PartitionCount>> led;
   private final Optional<String> wanted;
 
   /**
    * @param led number of partitions that each broker leads
    */
-  ChaosView(Cluster cluster, Supplier<Map<Integer, Integer>> led, Query query) {
+  ChaosView(Cluster cluster, Supplier<Map<Integer, PartitionCount>> led, Query query) {
     this.cluster = cluster;
     this.led = led;
     this.wanted = query.text("story");
@@ -35,7 +36,7 @@ final class ChaosView implements View {
   public JsonObject show() {
     Map<String, NodeState> nodes = cluster.nodes();
     JsonObject targets = new JsonObject();
-    Map<Integer, Integer> leads = led.get();
+    Map<Integer, PartitionCount> leads = led.get();
     nodes.forEach(
         (name, node) -> {
           if (!node.roles().equals(Set.of(Role.VISUALIZER))) { // Not a part of the cluster.
@@ -77,7 +78,7 @@ final class ChaosView implements View {
   }
 
   private JsonObject target(
-      NodeState node, Map<Integer, Integer> leads, Map<String, NodeState> nodes) {
+      NodeState node, Map<Integer, PartitionCount> leads, Map<String, NodeState> nodes) {
     boolean broker = node.roles().contains(Role.BROKER);
     return new JsonObject()
         .put("id", node.id())
@@ -85,7 +86,7 @@ final class ChaosView implements View {
         .put("role", (broker ? Role.BROKER : Role.CONTROLLER).name().toLowerCase(Locale.ROOT))
         .put("controller", node.roles().contains(Role.CONTROLLER))
         .put("active", node.id() == cluster.image().controllerId())
-        .put("leads", leads.getOrDefault(node.id(), 0))
+        .put("leads", leads.getOrDefault(node.id(), PartitionCount.NONE).own())
         .put("allowed", node.section(Abilities.SECTION).allowed())
         .put("processes", !Abilities.ownersOf(cluster, node.nodeId()).isEmpty())
         .put("lost", node.lost().orElse(""));

@@ -11,6 +11,7 @@ import io.gofka.dashboard.report.DemoClients.Group;
 import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionCount;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import java.util.Collection;
@@ -25,6 +26,9 @@ import java.util.OptionalDouble;
  * counted only when the metadata has changed.
  */
 final class MomentReader {
+  /** When the dashboard's producers pause for so long, the records of all clients are counted. */
+  private static final long PAUSE_MS = 2_000;
+
   private final Cluster cluster;
   private final Map<String, Long> ackedByNode = new HashMap<>();
   private long countedOffset;
@@ -32,6 +36,7 @@ final class MomentReader {
   private Partitions partitions;
   private double records;
   private long lastMs;
+  private long sendingUntilMs;
 
   MomentReader(Cluster cluster) {
     this.cluster = cluster;
@@ -44,6 +49,7 @@ final class MomentReader {
     OptionalDouble p99 = OptionalDouble.empty();
     Optional<Check> check = Optional.empty();
     double stored = 0;
+    long acked = 0;
     for (NodeState node : cluster.nodes().values()) {
       if (node.lost().isPresent()) {
         continue; // Its last report is no news.
@@ -58,16 +64,17 @@ final class MomentReader {
       if (clients.checker().isPresent()) {
         DemoClients.Check checker = clients.checker().get();
         check = Optional.of(add(check, read(checker, clients.groupsById().values(), nowMs)));
-        records += newlyAcked(node.nodeId(), checker.acked());
+        acked += newlyAcked(node.nodeId(), checker.acked());
         double latency = (double) checker.p99();
         if (latency > 0) {
           p99 = OptionalDouble.of(Math.max(latency, p99.orElse(0)));
         }
       }
     }
-    if (check.isEmpty()) {
-      records += stored;
+    if (acked > 0 || check.filter(known -> known.pendingMs() > 0).isPresent()) {
+      sendingUntilMs = nowMs + PAUSE_MS;
     }
+    records += nowMs < sendingUntilMs ? acked : stored;
     return new Moment(nowMs, partitions(), records, p99, check);
   }
 
@@ -128,18 +135,23 @@ final class MomentReader {
   static Partitions count(ClusterImage image) {
     int leaderless = 0;
     int behind = 0;
-    Map<Integer, Integer> led = new HashMap<>();
+    Map<Integer, PartitionCount> led = new HashMap<>();
+    Map<Integer, PartitionCount> displaced = new HashMap<>();
     for (TopicImage topic : image.topicsByName().values()) {
+      PartitionCount one = PartitionCount.one(topic.name());
       for (PartitionImage partition : topic.partitions()) {
-        if (partition.leader() == PartitionImage.NO_LEADER) {
-          leaderless++;
+        if (partition.hasLeader()) {
+          led.merge(partition.leader(), one, PartitionCount::plus);
         } else {
-          led.merge(partition.leader(), 1, Integer::sum);
+          leaderless++;
         }
-        behind += partition.isr().size() < partition.replicas().size() ? 1 : 0;
+        if (partition.leader() != partition.preferredLeader()) {
+          displaced.merge(partition.preferredLeader(), one, PartitionCount::plus);
+        }
+        behind += partition.isUnderReplicated() ? 1 : 0;
       }
     }
     int fenced = (int) image.brokers().values().stream().filter(BrokerImage::fenced).count();
-    return new Partitions(leaderless, behind, fenced, image.controllerId() >= 0, led);
+    return new Partitions(leaderless, behind, fenced, image.controllerId() >= 0, led, displaced);
   }
 }

@@ -12,6 +12,7 @@ import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.Section;
+import io.gofka.metadata.image.PartitionCount;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -101,8 +102,8 @@ final class StoriesShell {
     return all;
   }
 
-  /** Number of partitions that each broker leads. */
-  Map<Integer, Integer> ledPartitions() {
+  /** The partitions that each broker leads. */
+  Map<Integer, PartitionCount> ledPartitions() {
     return quiet.isEmpty() ? Map.of() : quiet.getLast().partitions().led();
   }
 
@@ -196,7 +197,7 @@ final class StoriesShell {
   }
 
   private List<Scenario.Target> targets() {
-    Map<Integer, Integer> led = quiet.getLast().partitions().led();
+    Map<Integer, PartitionCount> led = quiet.getLast().partitions().led();
     List<Scenario.Target> targets = new ArrayList<>();
     for (NodeState node : cluster.nodes().values()) {
       if (node.lost().isEmpty()) {
@@ -205,7 +206,7 @@ final class StoriesShell {
                 node.nodeId(),
                 node.roles().contains(Role.BROKER),
                 node.roles().contains(Role.CONTROLLER),
-                led.getOrDefault(node.id(), 0),
+                led.getOrDefault(node.id(), PartitionCount.NONE).all(),
                 faults.canKill(node.nodeId())));
       }
     }

@@ -48,7 +48,7 @@ final class Figures {
   /** Partitions that this broker leads may need another leader. */
   void addVictim(int brokerId) {
     victims.add(brokerId);
-    leadersMissed |= before.led().getOrDefault(brokerId, 0) > 0;
+    leadersMissed |= before.ledBy(brokerId).all() > 0;
   }
 
   void onEvent(ClusterEvent event) {
@@ -75,7 +75,7 @@ final class Figures {
       notice(now.atMs());
     }
     leadersMissed |= partitions.leaderless() > before.leaderless();
-    int stillLed = victims.stream().mapToInt(id -> partitions.led().getOrDefault(id, 0)).sum();
+    int stillLed = victims.stream().mapToInt(id -> partitions.ledBy(id).all()).sum();
     if (leadersMissed
         && leadersMs.isEmpty()
         && noticedMs.isPresent()

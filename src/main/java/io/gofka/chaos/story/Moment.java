@@ -1,5 +1,6 @@
 package io.gofka.chaos.story;
 
+import io.gofka.metadata.image.PartitionCount;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -22,12 +23,34 @@ public record Moment(
    * @param behind partitions with a copy that isn't in sync
    * @param fenced brokers that are registered and out of service
    * @param controller whether the controllers have a leader
-   * @param led number of partitions that each broker leads
+   * @param led the partitions that each broker leads
+   * @param displaced by preferred leader, its partitions that it doesn't lead
    */
   public record Partitions(
-      int leaderless, int behind, int fenced, boolean controller, Map<Integer, Integer> led) {
+      int leaderless,
+      int behind,
+      int fenced,
+      boolean controller,
+      Map<Integer, PartitionCount> led,
+      Map<Integer, PartitionCount> displaced) {
     public Partitions {
       led = Map.copyOf(led);
+      displaced = Map.copyOf(displaced);
+    }
+
+    public PartitionCount ledBy(int brokerId) {
+      return led.getOrDefault(brokerId, PartitionCount.NONE);
+    }
+
+    /** The partitions of the brokers that have lost leaders since then. */
+    PartitionCount displacedSince(Partitions before) {
+      return displaced.entrySet().stream()
+          .filter(
+              now ->
+                  now.getValue().all()
+                      > before.displaced.getOrDefault(now.getKey(), PartitionCount.NONE).all())
+          .map(Map.Entry::getValue)
+          .reduce(PartitionCount.NONE, PartitionCount::plus);
     }
 
     boolean isWhole() {

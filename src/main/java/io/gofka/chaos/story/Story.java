@@ -1,6 +1,7 @@
 package io.gofka.chaos.story;
 
 import io.gofka.dashboard.cluster.ClusterEvent;
+import io.gofka.metadata.image.PartitionCount;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
@@ -18,7 +19,8 @@ import java.util.TreeMap;
  *
  * <pre>
  * BROKEN     → RECOVERING   the last fault has ended
- * RECOVERING → CHECKING     everything has been as it should be for a second
+ * RECOVERING → CHECKING     all replicas have been in sync for a second, and the leaders are back
+ *                           or have had a minute
  * CHECKING   → OVER         it is known whether records were lost, or nobody can know
  * any        → BROKEN       another fault begins
  * RECOVERING → OVER         the cluster has not recovered in ten minutes
@@ -52,6 +54,10 @@ public final class Story {
   static final long STEADY_MS = 1_000;
   static final long PATIENCE_MS = 600_000;
   static final long CHECK_MS = 60_000;
+
+  /** Leaders may stay away: by the controller's settings, or because their broker flaps. */
+  static final long LEADERS_MS = 60_000;
+
   static final int MAX_LINES = 100;
 
   /** Producers notice that an answer takes so long. */
@@ -85,12 +91,15 @@ public final class Story {
   private final Map<String, Fault> faults = new TreeMap<>();
   private final Curve curve = new Curve();
   private final Figures figures;
+  private final Moment before;
   private final Optional<Moment.Check> checkBefore;
   private State state = State.BROKEN;
   private Outcome outcome = Outcome.BROKEN;
   private Moment latest;
   private long calmSinceMs;
+  private long checkingSinceMs;
   private Optional<Long> lost = Optional.empty();
+  private long leadersAwayMs;
   private long waitingSinceMs;
   private boolean outageTold;
   private int stuck;
@@ -107,6 +116,7 @@ public final class Story {
     this.calmSinceMs = beginMs;
     this.figures = new Figures(beginMs, quiet);
     this.latest = quiet.get(quiet.size() - 1);
+    this.before = latest;
     this.checkBefore = latest.check();
     quiet.forEach(moment -> curve.add(moment.atMs(), moment.records()));
   }
@@ -146,14 +156,15 @@ public final class Story {
   public void onFault(String faultId, String text, OptionalInt broker, String by, long orderedMs) {
     long atMs = faults.isEmpty() ? beginMs : orderedMs; // The story begins with the first one.
     broker.ifPresent(figures::addVictim);
-    int led = broker.isPresent() ? latest.partitions().led().getOrDefault(broker.getAsInt(), 0) : 0;
+    PartitionCount led =
+        broker.isPresent() ? latest.partitions().ledBy(broker.getAsInt()) : PartitionCount.NONE;
     faults.put(faultId, new Fault(text, atMs, OptionalLong.empty()));
     state = State.BROKEN;
     outageTold = false;
     add(
         atMs,
         "fault",
-        text + ", by " + by + "." + (led == 0 ? "" : " It led " + counted(led, "partition") + "."));
+        text + ", by " + by + "." + (led.all() == 0 ? "" : " It led " + led.text() + "."));
   }
 
   /**
@@ -205,15 +216,35 @@ public final class Story {
       state = State.RECOVERING;
     }
     if (state == State.RECOVERING) {
-      if (isCalm(now.atMs()) && !moreToCome) {
+      boolean awaitsLeaders = displaced().all() > 0 && now.atMs() - calmSinceMs < LEADERS_MS;
+      leadersAwayMs = awaitsLeaders ? now.atMs() : leadersAwayMs;
+      if (isCalm(now.atMs()) && !moreToCome && !awaitsLeaders) {
         state = State.CHECKING;
+        checkingSinceMs = now.atMs();
         add(now.atMs(), "ok", "Every partition has a leader and all its replicas in sync.");
-      } else if (now.atMs() - lastEndMs() > PATIENCE_MS) {
+        tellLeadersThatStayAway(now.atMs());
+      } else if (!(awaitsLeaders && isCalm(now.atMs())) && now.atMs() - lastEndMs() > PATIENCE_MS) {
         finish(Outcome.BROKEN, "bad", "The cluster has not recovered in 10 minutes.");
       }
     }
     if (state == State.CHECKING) {
       check(now);
+    }
+  }
+
+  private PartitionCount displaced() {
+    return latest.partitions().displacedSince(before.partitions());
+  }
+
+  private void tellLeadersThatStayAway(long atMs) {
+    if (displaced().all() > 0) {
+      add(
+          atMs,
+          "warn",
+          "After a minute, the preferred leaders are not back for "
+              + displaced().text()
+              + ". A broker that keeps failing waits longer; see also auto.leader.rebalance.enable"
+              + " and leader.imbalance.check.interval.seconds.");
     }
   }
 
@@ -251,11 +282,8 @@ public final class Story {
         now.check().map(Moment.Check::acked).orElse(0L)
             - checkBefore.map(Moment.Check::acked).orElse(0L);
     if (now.check().isEmpty() || acked <= 0) {
-      finish(
-          Outcome.UNCHECKED,
-          "info",
-          "Nobody has counted lost records: no producer of the dashboard was sending.");
-    } else if (now.check().get().sureUntilMs() > calmSinceMs) {
+      finish(Outcome.UNCHECKED, "info", whyUnchecked(now));
+    } else if (now.check().get().sureUntilMs() > Math.max(calmSinceMs, leadersAwayMs)) {
       long missing = now.check().get().lost() - checkBefore.map(Moment.Check::lost).orElse(0L);
       lost = missing < 0 ? Optional.empty() : Optional.of(missing);
       if (missing < 0) {
@@ -279,13 +307,24 @@ public final class Story {
                 + (missing == 1 ? "is" : "are")
                 + " lost.");
       }
-    } else if (now.atMs() - calmSinceMs > CHECK_MS) {
+    } else if (now.atMs() - checkingSinceMs > CHECK_MS) {
       finish(
           Outcome.UNCHECKED,
           "warn",
           "It is not known whether records were lost: the checker could not read them in a"
               + " minute.");
     }
+  }
+
+  private String whyUnchecked(Moment now) {
+    long ackedBefore = checkBefore.map(Moment.Check::acked).orElse(0L);
+    if (now.check().map(Moment.Check::acked).orElse(0L) < ackedBefore) {
+      return "Lost records were not counted: the checker was stopped meanwhile.";
+    }
+    return (now.records() > before.records()
+            ? "Records arrived, but lost ones were not counted"
+            : "Lost records were not counted")
+        + ": the checker follows only the producers that are started on the page Flow.";
   }
 
   private void finish(Outcome found, String level, String text) {
@@ -333,6 +372,10 @@ public final class Story {
   }
 
   private String said() {
+    String whole =
+        displaced().all() > 0
+            ? "All replicas are in sync, without the preferred leaders"
+            : "The cluster recovered";
     return switch (state) {
       case BROKEN ->
           faults.values().stream()
@@ -342,15 +385,16 @@ public final class Story {
                   .orElse("Something is about to be broken")
               + ", on purpose.";
       case RECOVERING -> "The fault is over; the cluster recovers.";
-      case CHECKING -> "The cluster recovered.";
+      case CHECKING -> whole + ".";
       case OVER ->
           switch (outcome) {
-            case RECOVERED -> "The cluster recovered. No record was lost.";
+            case RECOVERED -> whole + ". No record was lost.";
             case LOST ->
-                "The cluster recovered, but "
+                whole
+                    + ", but "
                     + counted(lost.orElse(0L), "record")
                     + (lost.orElse(0L) == 1 ? " is lost." : " are lost.");
-            case UNCHECKED -> "The cluster recovered.";
+            case UNCHECKED -> whole + ".";
             case BROKEN -> "The cluster has not recovered.";
           };
     };
@@ -359,7 +403,10 @@ public final class Story {
   private String rest() {
     return switch (state) {
       case BROKEN -> "The cluster writes down how it copes.";
-      case RECOVERING -> "Replicas catch up with what they have missed.";
+      case RECOVERING ->
+          figures.fullMs().isPresent() && displaced().all() > 0
+              ? "All replicas are in sync; the leaders have yet to return."
+              : "Replicas catch up with what they have missed.";
       case CHECKING -> "Each acknowledged record is looked for.";
       case OVER ->
           outcome == Outcome.UNCHECKED

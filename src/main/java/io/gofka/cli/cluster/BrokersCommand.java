@@ -37,7 +37,7 @@ public final class BrokersCommand implements Callable<Integer> {
   private record Line(int id, Optional<String> name, Broker broker, BrokerLoad load) {
     /** A broker without replicas doesn't matter: it may have left for good. */
     boolean isInSync() {
-      return load.replicas() == 0 || (load.outOfSync() == 0 && !broker.fenced());
+      return load.replicas().all() == 0 || (load.outOfSync().all() == 0 && !broker.fenced());
     }
   }
 
@@ -116,11 +116,14 @@ public final class BrokersCommand implements Callable<Integer> {
           line.broker.address(),
           line.broker.rack().orElse("-"),
           line.broker.fenced() ? "fenced" : "active",
-          line.load.leaders(),
-          line.load.replicas(),
-          line.load.outOfSync());
+          line.load.leaders().cell(),
+          line.load.replicas().cell(),
+          line.load.outOfSync().cell());
     }
     table.print(out);
+    if (lines.stream().anyMatch(line -> line.load.replicas().internal() > 0)) {
+      out.println("After a +: partitions of internal topics.");
+    }
   }
 
   private static JsonObject json(Line line) {
@@ -131,8 +134,8 @@ public final class BrokersCommand implements Callable<Integer> {
         .put("port", line.broker.address().port())
         .put("rack", line.broker.rack().orElse(null))
         .put("fenced", line.broker.fenced())
-        .put("leaders", line.load.leaders())
-        .put("replicas", line.load.replicas())
-        .put("outOfSync", line.load.outOfSync());
+        .put("leaders", line.load.leaders().all())
+        .put("replicas", line.load.replicas().all())
+        .put("outOfSync", line.load.outOfSync().all());
   }
 }

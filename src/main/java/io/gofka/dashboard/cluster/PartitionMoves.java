@@ -1,13 +1,14 @@
 package io.gofka.dashboard.cluster;
 
+import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.cluster.ClusterEvent.Level;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.PartitionCount;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -28,8 +29,8 @@ final class PartitionMoves {
   private static final class Movement {
     private final long number;
     private final SortedSet<Integer> to = new TreeSet<>();
-    private String first = "";
-    private int partitions;
+    private TopicPartition first;
+    private PartitionCount partitions = PartitionCount.NONE;
     private long lastMs;
 
     Movement(long number) {
@@ -55,7 +56,7 @@ final class PartitionMoves {
           PartitionImage was = old.partitions().get(index);
           PartitionImage is = topic.partitions().get(index);
           if (was.partitionEpoch() != is.partitionEpoch()) {
-            compare(topic.name() + '-' + index, was, is, atMs, touched);
+            compare(new TopicPartition(topic.name(), index), was, is, atMs, touched);
           }
         }
       }
@@ -64,7 +65,11 @@ final class PartitionMoves {
   }
 
   private void compare(
-      String name, PartitionImage was, PartitionImage is, long atMs, Map<Kind, Movement> touched) {
+      TopicPartition name,
+      PartitionImage was,
+      PartitionImage is,
+      long atMs,
+      Map<Kind, Movement> touched) {
     if (was.leader() != is.leader()) {
       Kind kind =
           is.hasLeader()
@@ -76,26 +81,26 @@ final class PartitionMoves {
       }
     }
     for (int broker : was.isr()) {
-      if (!is.isr().contains(broker) && is.replicas().contains(broker)) {
+      if (is.isOutOfSync(broker)) {
         add(new Kind(ClusterEvent.Type.COPIES_BEHIND, broker), name, atMs, touched);
       }
     }
     for (int broker : is.isr()) {
-      if (!was.isr().contains(broker) && was.replicas().contains(broker)) {
+      if (was.isOutOfSync(broker)) {
         add(new Kind(ClusterEvent.Type.COPIES_IN_SYNC, broker), name, atMs, touched);
       }
     }
   }
 
-  private Movement add(Kind kind, String name, long atMs, Map<Kind, Movement> touched) {
+  private Movement add(Kind kind, TopicPartition name, long atMs, Map<Kind, Movement> touched) {
     Movement movement =
         open.computeIfAbsent(
             kind,
             same -> new Movement(log.add(atMs, kind.type(), Level.INFO, "", new JsonObject())));
-    if (movement.partitions == 0) {
+    if (movement.partitions.all() == 0) {
       movement.first = name;
     }
-    movement.partitions++;
+    movement.partitions = movement.partitions.plus(PartitionCount.one(name.topic()));
     movement.lastMs = atMs;
     touched.put(kind, movement);
     return movement;
@@ -103,19 +108,18 @@ final class PartitionMoves {
 
   private void write(ClusterImage image, Kind kind, Movement movement) {
     String what =
-        movement.partitions == 1
-            ? movement.first
-            : String.format(Locale.ROOT, "%,d partitions", movement.partitions);
-    JsonObject about = new JsonObject().put("partitions", movement.partitions);
+        movement.partitions.all() == 1 ? movement.first.toString() : movement.partitions.text();
+    JsonObject about = new JsonObject().put("partitions", movement.partitions.all());
+    if (movement.partitions.internal() > 0) {
+      about.put("internal", movement.partitions.internal());
+    }
     if (kind.broker() != PartitionImage.NO_LEADER) {
       about.put("broker", kind.broker());
     }
-    if (movement.partitions == 1) {
-      int dash = movement.first.lastIndexOf('-');
-      about.put("topic", movement.first.substring(0, dash));
-      about.put("partition", Integer.parseInt(movement.first.substring(dash + 1)));
+    if (movement.partitions.all() == 1) {
+      about.put("topic", movement.first.topic()).put("partition", movement.first.partition());
     }
-    boolean one = movement.partitions == 1;
+    boolean one = movement.partitions.all() == 1;
     switch (kind.type()) {
       case LEADERS_LOST ->
           log.update(

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.report;
 
 import io.gofka.dashboard.cluster.Section;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -20,4 +21,7 @@ public record ReportedTraffic(
     Optional<Double> produceP50,
     Optional<Double> produceP99) {
   public static final Section<ReportedTraffic> SECTION = new Section<>("traffic") {};
+
+  /** The last steps, by their number. */
+  public static final Section<Map<Long, TrafficStep>> HISTORY = new Section<>("trafficSteps") {};
 }

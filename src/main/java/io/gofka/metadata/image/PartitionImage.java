@@ -92,9 +92,15 @@ public record PartitionImage(
     return replicas.size() - addingReplicas.size();
   }
 
+  public int outOfSyncCount() {
+    return isr.size() == replicas.size()
+        ? 0
+        : (int) replicas.stream().filter(this::isOutOfSync).count();
+  }
+
   /** Whether any replica {@link #isOutOfSync}. */
   public boolean isUnderReplicated() {
-    return isr.size() < replicas.size() && replicas.stream().anyMatch(this::isOutOfSync);
+    return outOfSyncCount() > 0;
   }
 
   private static void requireSubset(String what, List<Integer> some, List<Integer> replicas) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.common.Role;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.dashboard.feed.Query;
+import io.gofka.metadata.image.PartitionCount;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
 import java.util.Set;
@@ -75,6 +76,6 @@ class ChaosReportsTest {
            "old": {"title": "Election", "at": 5, "outcome": "", "said": "It votes."}},
          "story": %s}"""
             .formatted(new JsonObject(STORY).put("id", "new")),
-        new ChaosView(cluster, () -> Map.of(1, 3), Query.parse("")).show());
+        new ChaosView(cluster, () -> Map.of(1, new PartitionCount(3, 17)), Query.parse("")).show());
   }
 }

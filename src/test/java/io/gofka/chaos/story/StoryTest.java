@@ -9,6 +9,7 @@ import io.gofka.chaos.story.Moment.Partitions;
 import io.gofka.dashboard.cluster.ClusterEvent;
 import io.gofka.dashboard.cluster.ClusterEvent.Level;
 import io.gofka.dashboard.cluster.RecordJson;
+import io.gofka.metadata.image.PartitionCount;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +21,13 @@ import org.junit.jupiter.api.Test;
 /** Stories in virtual time. */
 class StoryTest {
   private static final long BEGIN = 1_000_000;
-  private static final Partitions WHOLE = new Partitions(0, 0, 0, true, Map.of(1, 8, 2, 8, 3, 8));
-  private static final Partitions LED_BY_OTHERS =
-      new Partitions(0, 24, 1, true, Map.of(1, 12, 3, 12));
-  private static final Partitions BACK = new Partitions(0, 8, 0, true, Map.of(1, 12, 3, 12));
+  private static final PartitionCount THIRD = new PartitionCount(8, 17);
+  private static final PartitionCount HALF = new PartitionCount(12, 25);
+  private static final Partitions WHOLE =
+      new Partitions(0, 0, 0, true, Map.of(1, THIRD, 2, THIRD, 3, THIRD), Map.of());
+  private static final Partitions LED_BY_OTHERS = withoutBroker2(74, 1);
+  private static final Partitions BACK = withoutBroker2(8, 0);
+  private static final Partitions IN_SYNC = withoutBroker2(0, 0);
 
   private Partitions partitions = WHOLE;
   private boolean checked = true;
@@ -33,6 +37,10 @@ class StoryTest {
   private double p99 = 4;
   private long nowMs = BEGIN - 2_000;
   private final Story story = new Story("s", "kill, broker 2, 10 s", BEGIN, List.of(quiet()));
+
+  private static Partitions withoutBroker2(int behind, int fenced) {
+    return new Partitions(0, behind, fenced, true, Map.of(1, HALF, 3, HALF), Map.of(2, THIRD));
+  }
 
   private Moment quiet() {
     Moment moment = moment();
@@ -106,7 +114,7 @@ class StoryTest {
     playKill(20);
     assertEquals(
         List.of(
-            "0.0 Broker 2 was killed, by you. It led 8 partitions.",
+            "0.0 Broker 2 was killed, by you. It led 8 partitions and 17 internal ones.",
             "0.7 Producers get no answer for some records and try again.",
             "1.0 Controller 101 fenced broker 2.",
             "1.0 Brokers 1 and 3 lead 4 more partitions each.",
@@ -141,7 +149,7 @@ class StoryTest {
              "rest": "The cluster writes down how it copes.",
              "lines": {
                "1": {"at": 0, "level": "fault",
-                     "text": "Broker 2 was killed, by you. It led 8 partitions."},
+                     "text": "Broker 2 was killed, by you. It led 8 partitions and 17 internal ones."},
                "2": {"at": 500, "level": "warn", "text": "Broker 2 is fenced."},
                "3": {"at": 500, "level": "info", "text": "Broker 2 starts again."},
                "4": {"at": 500, "level": "fault", "text": "Broker 3 was killed, by you."}},
@@ -185,6 +193,40 @@ class StoryTest {
     assertEquals(Story.Outcome.UNCHECKED, story.outcome());
     assertFalse(json().getJsonObject("figures").containsKey("lost"));
     assertFalse(json().encode().contains("No record was lost"));
+  }
+
+  @Test
+  void recordsOfOutsideClientsAreNotDenied() {
+    checked = false;
+    Story outside = new Story("s", "fence", nowMs, List.of(moment()));
+    outside.onFault("f", "Broker 2 was fenced", OptionalInt.empty(), "you", nowMs);
+    outside.onFaultEnded("f", "Broker 2 is back", nowMs);
+    while (!outside.isOver()) {
+      nowMs += 250;
+      outside.onMoment(moment());
+    }
+    assertTrue(outside.report().lines().get(4).text().startsWith("Records arrived, but"));
+  }
+
+  @Test
+  void clusterHasRecoveredOnlyWhenTheLeadersAreBack() {
+    playKill(13);
+    partitions = IN_SYNC;
+    passUntil(30);
+    assertEquals("The fault is over; the cluster recovers.", json().getString("said"));
+    partitions = WHOLE;
+    passUntil(31);
+    assertEquals("The cluster recovered. No record was lost.", json().getString("said"));
+  }
+
+  @Test
+  void leadersThatStayAwayAreNamedAndTheStoryEnds() {
+    playKill(13);
+    partitions = IN_SYNC;
+    passUntil(80);
+    assertEquals(Story.Outcome.RECOVERED, story.outcome());
+    assertFalse(json().getString("said").contains("recovered"));
+    assertTrue(json().encode().contains("are not back for 8 partitions and 17 internal ones"));
   }
 
   @Test

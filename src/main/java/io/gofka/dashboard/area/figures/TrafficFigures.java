@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** The sections {@code traffic} and {@code requests}, from the counters of all event loops. */
 final class TrafficFigures {
@@ -33,22 +34,32 @@ final class TrafficFigures {
     sums.forEach(
         (api, sum) ->
             byApi.computeIfAbsent(api, first -> new RequestFigures()).measured(sum, nowMs));
-    long received = sums.containsKey(PRODUCE) ? sums.get(PRODUCE).receivedBytes() : 0;
-    long sent =
-        FETCHES.stream()
-            .filter(sums::containsKey)
-            .mapToLong(api -> sums.get(api).sentBytes())
-            .sum();
     long appended = shards.stream().mapToLong(Appended::records).sum();
     Optional<ReportedRequests> produce =
         Optional.ofNullable(byApi.get(PRODUCE)).map(RequestFigures::describe);
     return new ReportedTraffic(
         loops.stream().mapToInt(Traffic::open).sum(),
-        in.nextIfKnown(received, nowMs),
-        out.nextIfKnown(sent, nowMs),
+        in.nextIfKnown(inBytes(loops), nowMs),
+        out.nextIfKnown(outBytes(loops), nowMs),
         records.nextIfKnown(appended, nowMs),
         produce.flatMap(ReportedRequests::p50),
         produce.flatMap(ReportedRequests::p99));
+  }
+
+  /** Of all produce requests since the start. */
+  static long inBytes(List<Traffic> loops) {
+    return requestsOf(loops, List.of(PRODUCE)).mapToLong(Requests::receivedBytes).sum();
+  }
+
+  /** Of all answers to fetches since the start. */
+  static long outBytes(List<Traffic> loops) {
+    return requestsOf(loops, FETCHES).mapToLong(Requests::sentBytes).sum();
+  }
+
+  private static Stream<Requests> requestsOf(List<Traffic> loops, List<String> apis) {
+    return loops.stream()
+        .flatMap(loop -> loop.requests().stream())
+        .filter(each -> apis.contains(each.api()));
   }
 
   private static Requests plus(Requests one, Requests other) {

@@ -44,32 +44,27 @@ final class TrafficShell implements ReportSource<ReportedTraffic> {
   }
 
   private Future<ReportedTraffic> measure(NodeParts known) {
-    List<Future<Traffic>> loops = ask(known, Latency.MEASURE);
+    Future<List<Traffic>> loops = ask(bus, known, Latency.MEASURE);
     Future<List<Appended>> appended =
         shards.ask(LogAddresses.LOG_COUNT_APPENDS, new CountAppends());
-    return Future.all(Future.all(loops), appended)
-        .map(
-            all ->
-                figures.measured(
-                    loops.stream().map(Future::result).toList(),
-                    appended.result(),
-                    Clock.SYSTEM.nowMs()));
+    return Future.all(loops, appended)
+        .map(all -> figures.measured(loops.result(), appended.result(), Clock.SYSTEM.nowMs()));
   }
 
-  private List<Future<Traffic>> ask(NodeParts known, Latency latency) {
+  static Future<List<Traffic>> ask(Bus bus, NodeParts known, Latency latency) {
     List<Future<Traffic>> loops = new ArrayList<>();
     for (int loop = 0; loop < known.dataLoops(); loop++) {
       loops.add(
           bus.request(
               NetworkAddresses.TRAFFIC_MEASURE.at(loop), new MeasureTraffic(latency, false)));
     }
-    return loops;
+    return Future.all(loops).map(all -> all.list());
   }
 
   @Override
   public void rest() {
     figures = new TrafficFigures();
-    parts.get().onSuccess(known -> ask(known, Latency.STOP));
+    parts.get().onSuccess(known -> ask(bus, known, Latency.STOP));
   }
 
   /** The section {@code requests}, which comes from the same measurements. */

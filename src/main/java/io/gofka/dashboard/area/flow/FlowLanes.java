@@ -78,7 +78,7 @@ final class FlowLanes {
     if (partition.leader() == PartitionImage.NO_LEADER) {
       return 2;
     }
-    return partition.isr().size() < partition.replicas().size() ? 1 : 0;
+    return partition.isUnderReplicated() ? 1 : 0;
   }
 
   /** Some seconds more or less don't matter: each step is twice as long. */

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.node;
 
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionCount;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import java.util.Map;
@@ -8,8 +9,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * How a cluster's partitions are, counted from its metadata. Internal topics count only where
- * something is wrong, because users know how many partitions they have created.
+ * How a cluster's partitions are, counted from its metadata. Internal topics are left out, or
+ * counted apart where something is wrong; see {@link PartitionCount}.
  */
 public final class Placement {
   /** Copies of partitions on one broker, without those of internal topics. */
@@ -83,9 +84,9 @@ public final class Placement {
   private int topics;
   private int partitions;
   private int allPartitions;
-  private int withoutLeader;
-  private int belowMinimum;
-  private int withFewerCopies;
+  private PartitionCount withoutLeader = PartitionCount.NONE;
+  private PartitionCount belowMinimum = PartitionCount.NONE;
+  private PartitionCount withFewerCopies = PartitionCount.NONE;
   private final SortedMap<Integer, Integer> wanted = new TreeMap<>();
   private final SortedMap<String, Integer> shortOf = new TreeMap<>();
 
@@ -101,26 +102,29 @@ public final class Placement {
 
   private void add(TopicImage topic) {
     boolean internal = topic.internal();
+    PartitionCount one = PartitionCount.one(topic.name());
     topics += internal ? 0 : 1;
     for (PartitionImage partition : topic.partitions()) {
       allPartitions++;
-      judge(partition);
+      judge(partition, one);
       if (!internal) {
         partitions++;
-        wanted.merge(partition.replicas().size(), 1, Integer::sum);
+        wanted.merge(partition.replicationFactor(), 1, Integer::sum);
         partition.replicas().forEach(broker -> count(partition, broker));
       }
     }
   }
 
-  private void judge(PartitionImage partition) {
-    int isr = partition.isr().size();
-    int replicas = partition.replicas().size() - partition.addingReplicas().size();
-    withoutLeader += partition.hasLeader() ? 0 : 1;
-    belowMinimum += partition.hasLeader() && !partition.elr().isEmpty() ? 1 : 0;
-    if (isr < replicas) {
-      withFewerCopies++;
-      shortOf.merge(isr + " of " + replicas, 1, Integer::sum);
+  private void judge(PartitionImage partition, PartitionCount one) {
+    if (!partition.hasLeader()) {
+      withoutLeader = withoutLeader.plus(one);
+    } else if (!partition.elr().isEmpty()) {
+      belowMinimum = belowMinimum.plus(one);
+    }
+    if (partition.isUnderReplicated()) {
+      int replicas = partition.replicationFactor();
+      withFewerCopies = withFewerCopies.plus(one);
+      shortOf.merge((replicas - partition.outOfSyncCount()) + " of " + replicas, 1, Integer::sum);
     }
   }
 
@@ -153,16 +157,16 @@ public final class Placement {
     return allPartitions;
   }
 
-  public int withoutLeader() {
+  public PartitionCount withoutLeader() {
     return withoutLeader;
   }
 
   /** With a leader, but so few copies in sync that records with {@code acks=all} are refused. */
-  public int belowMinimum() {
+  public PartitionCount belowMinimum() {
     return belowMinimum;
   }
 
-  public int withFewerCopies() {
+  public PartitionCount withFewerCopies() {
     return withFewerCopies;
   }
 

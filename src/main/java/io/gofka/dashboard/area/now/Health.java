@@ -4,6 +4,7 @@ import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
+import io.gofka.metadata.image.PartitionCount;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -59,7 +60,7 @@ record Health(Level level, String said, String rest, Optional<String> group) {
     if (now.brokers() == 0) {
       return new Health(Level.BAD, "No broker is up.", "Start one, and it appears here.");
     }
-    if (placement.withoutLeader() > 0) {
+    if (placement.withoutLeader().all() > 0) {
       return new Health(
           worse(now, Level.BAD),
           partitions(placement.withoutLeader(), placement, "has no leader.", "have no leader."),
@@ -74,14 +75,14 @@ record Health(Level level, String said, String rest, Optional<String> group) {
               + cause(now).map(why -> ": " + why).orElse("")
               + ".");
     }
-    if (placement.belowMinimum() > 0) {
+    if (placement.belowMinimum().all() > 0) {
       return new Health(
           worse(now, Level.BAD),
           partitions(placement.belowMinimum(), placement, "refuses", "refuse")
               + " records with acks=all.",
           "Too few replicas are in sync" + cause(now).map(why -> ": " + why).orElse("") + ".");
     }
-    if (placement.withFewerCopies() > 0) {
+    if (placement.withFewerCopies().all() > 0) {
       return fewerCopies(now);
     }
     return whole(now);
@@ -121,11 +122,12 @@ record Health(Level level, String said, String rest, Optional<String> group) {
 
   private static Health fewerCopies(Situation now) {
     Placement placement = now.placement();
-    int few = placement.withFewerCopies();
+    PartitionCount few = placement.withFewerCopies();
+    String some = few.internal() == 0 ? number(few.own()) : few.text();
     String who =
-        few == placement.allPartitions()
-            ? (few == 1 ? "It runs" : "All run")
-            : few + (few == 1 ? " runs" : " run");
+        few.all() == placement.allPartitions()
+            ? (few.all() == 1 ? "It runs" : "All run")
+            : some + (few.all() == 1 ? " runs" : " run");
     String copies =
         placement.copiesInSync().isEmpty()
             ? "fewer replicas than wanted"
@@ -216,11 +218,13 @@ record Health(Level level, String said, String rest, Optional<String> group) {
   }
 
   /** As the begin of a sentence. */
-  private static String partitions(int part, Placement placement, String one, String many) {
-    if (part == 1) {
-      return (placement.allPartitions() == 1 ? "The" : "1") + " partition " + one;
+  private static String partitions(
+      PartitionCount part, Placement placement, String one, String many) {
+    boolean all = part.all() == placement.allPartitions();
+    if (part.all() == 1) {
+      return (all ? "The partition" : part.text()) + " " + one;
     }
-    return (part == placement.allPartitions() ? "All " : "") + number(part) + " partitions " + many;
+    return (all ? "All " : "") + part.text() + " " + many;
   }
 
   private static String number(long count) {

@@ -49,8 +49,7 @@ final class PartitionsView implements View {
     for (TopicImage topic : image.topicsByName().values()) {
       int index = 0;
       for (PartitionImage partition : topic.partitions()) {
-        boolean unwell =
-            !partition.hasLeader() || partition.isr().size() < partition.replicas().size();
+        boolean unwell = !partition.hasLeader() || partition.isUnderReplicated();
         if (unwell == trouble && (unwell || !topic.internal())) {
           if (count / PAGE == page) {
             rows.put(Integer.toString(count), row(topic, index, partition));

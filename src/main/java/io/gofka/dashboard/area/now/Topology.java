@@ -81,7 +81,7 @@ final class Topology {
 
   private static boolean isWell(TopicImage topic) {
     for (PartitionImage partition : topic.partitions()) {
-      if (!partition.hasLeader() || partition.isr().size() < partition.replicas().size()) {
+      if (!partition.hasLeader() || partition.isUnderReplicated()) {
         return false;
       }
     }

@@ -16,13 +16,14 @@ final class TrafficMinute {
   static final int SECONDS = 60;
 
   private final SortedMap<Long, JsonArray> seconds = new TreeMap<>();
+  private final TrafficSteps steps = new TrafficSteps();
 
   /**
    * Takes what the nodes have reported.
    *
-   * @return {@code {in, out, p99, seconds: {second: [in, out]}}}: bytes each second, the slowest
-   *     broker's milliseconds, and bytes by second since 1970. The first three are missing while
-   *     nothing has been measured
+   * @return {@code {in, out, p99, seconds: {second: [in, out]}, steps}}: bytes each second, the
+   *     slowest broker's milliseconds, and bytes by second since 1970. The first three are missing
+   *     while nothing has been measured. See {@link TrafficSteps} for the last
    */
   JsonObject add(Collection<NodeState> nodes, long nowMs) {
     double in = 0;
@@ -48,7 +49,8 @@ final class TrafficMinute {
     }
     JsonObject minute = new JsonObject();
     seconds.forEach((at, bytes) -> minute.put(Long.toString(at), bytes));
-    JsonObject traffic = new JsonObject().put("seconds", minute);
+    JsonObject traffic =
+        new JsonObject().put("seconds", minute).put("steps", steps.add(nodes, nowMs));
     return measured
         ? traffic
             .put("in", Math.round(in))

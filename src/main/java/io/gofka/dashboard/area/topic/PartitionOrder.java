@@ -67,8 +67,6 @@ record PartitionOrder(String sort, int page) {
 
   /** Copies that are not in sync; without a leader, more than all. */
   private static int missing(PartitionImage partition) {
-    return partition.hasLeader()
-        ? partition.replicas().size() - partition.isr().size()
-        : Integer.MAX_VALUE;
+    return partition.hasLeader() ? partition.outOfSyncCount() : Integer.MAX_VALUE;
   }
 }

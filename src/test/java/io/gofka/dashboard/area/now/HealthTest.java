@@ -195,7 +195,7 @@ class HealthTest {
                 List.of(Placements.partition(List.of(2), List.of()))));
     assertSays(
         Level.BAD,
-        "1 partition has no leader. Broker 2 has not answered for 14 s.",
+        "1 internal partition has no leader. Broker 2 has not answered for 14 s.",
         of(image, SILENT));
   }
 

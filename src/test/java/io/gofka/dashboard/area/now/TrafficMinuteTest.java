@@ -31,7 +31,8 @@ class TrafficMinuteTest {
             .put("in", 150L)
             .put("out", 50L)
             .put("p99", 4.0)
-            .put("seconds", new JsonObject().put("70", new JsonArray().add(150L).add(50L))),
+            .put("seconds", new JsonObject().put("70", new JsonArray().add(150L).add(50L)))
+            .put("steps", new JsonObject().put("14", new JsonArray().add(150L).add(50L))),
         minute.add(cluster.nodes.values(), 70_500));
   }
 
@@ -46,11 +47,34 @@ class TrafficMinuteTest {
     assertEquals("40", seconds.fieldNames().iterator().next());
   }
 
+  private void noted(int id, String steps) {
+    JsonObject report =
+        new JsonObject().put("trafficSteps", new JsonObject(steps.replace('\'', '"')));
+    cluster.node("gofka-" + id, id, Set.of(Role.BROKER), report);
+  }
+
+  private String steps(long nowMs) {
+    return minute
+        .add(cluster.nodes.values(), nowMs)
+        .getJsonObject("steps")
+        .encode()
+        .replace('"', '\'');
+  }
+
+  @Test
+  void firstVisitHasWhatTheBrokersNotedAndKeepsItForFifteenMinutesWhenOneRestarts() {
+    noted(1, "{'100':{'in':5,'out':1},'101':{'in':6,'out':2}}");
+    noted(2, "{'101':{'in':10,'out':20}}");
+    assertEquals("{'100':[5,1],'101':[16,22]}", steps(510_000));
+    noted(2, "{}");
+    assertEquals("{'101':[16,22]}", steps(1_400_000));
+  }
+
   @Test
   void secondsWithoutAMeasurementAreLeftOut() {
     cluster.node("gofka-1", 1, Set.of(Role.BROKER), new JsonObject());
     assertEquals(
-        new JsonObject().put("seconds", new JsonObject()),
+        new JsonObject().put("seconds", new JsonObject()).put("steps", new JsonObject()),
         minute.add(cluster.nodes.values(), 70_500));
   }
 }

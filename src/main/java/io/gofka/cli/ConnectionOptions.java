@@ -20,7 +20,7 @@ public class ConnectionOptions extends CommandOutput {
       paramLabel = "HOST:PORT",
       split = ",",
       description =
-          "Nodes of the cluster, also after PLAINTEXT://, SSL:// and so on. Default: the variable"
+          "Nodes of the cluster, with or without their protocol. Default: the variable"
               + " GOFKA_BOOTSTRAP, a profile, or 127.0.0.1:9092.")
   @SuppressWarnings("unused") // Its value is read by its name.
   private List<String> bootstrap;

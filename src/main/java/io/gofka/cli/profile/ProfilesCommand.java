@@ -130,8 +130,9 @@ public final class ProfilesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
       Path file = output.checked(this::add);
+      String addresses = String.join(",", profiles().peek(name).bootstrap());
       output.print(
-          "Profile '%s' is saved in %s.".formatted(name, file),
+          "Profile '%s' for %s is saved in %s.".formatted(name, addresses, file),
           new JsonObject().put("profile", name).put("file", file.toString()));
       return 0;
     }

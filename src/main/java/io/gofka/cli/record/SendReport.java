@@ -4,7 +4,6 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.text.Counts;
-import io.gofka.cli.text.Sentences;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.HashSet;
@@ -38,12 +37,16 @@ final class SendReport implements SendRun.Complaints {
         cause instanceof BadLineException
             ? new CommandError("BAD_LINE", cause.getMessage())
             : connection.error(cause);
-    print(new CommandError(error.code(), Sentences.begin(place) + ": " + error.message()));
+    print(new CommandError(error.code(), about(place, error.message())));
   }
 
   /** The cluster has gone away while the input was read. */
   void stoppedAt(String place) {
     print(new CommandError("STOPPED", "Stopped: nothing after " + place + " was sent"));
+  }
+
+  private static String about(String place, String message) {
+    return Character.toUpperCase(place.charAt(0)) + place.substring(1) + ": " + message;
   }
 
   private void print(CommandError error) {
@@ -54,7 +57,7 @@ final class SendReport implements SendRun.Complaints {
   /** Prints each warning once, for the first place that it applies to. */
   void warn(String place, String warning) {
     if (warned.add(warning)) {
-      String message = Sentences.begin(place) + ": " + warning;
+      String message = about(place, warning);
       JsonObject json = new JsonObject().put("warning", new JsonObject().put("message", message));
       command.getErr().println(connection.json() ? json.encode() : "Warning: " + message);
       command.getErr().flush();

@@ -2,6 +2,7 @@
 // happen, and one button whose label is the whole command. An error takes the well's place.
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { connection, events } from './feed.js';
+import { hasLongName } from './parts.js';
 import { rights } from './rights.js';
 
 let box;
@@ -87,10 +88,10 @@ export function openForm(form) {
     const said = rights.commands ? form.say(now) : { ...form.say(now), bad: `Nothing can be changed from here. ${rights.remedy}`, hard: true };
     const bad = failed || said.failed || ((tried || said.hard) && said.bad) || '';
     render(html`<form novalidate @input=${changed} @submit=${submit}>
-      <header><h2>${form.title}</h2><button class="btn bare tiny push" type="button" @click=${closeForm}>Close <kbd>Esc</kbd></button></header>
+      <header><h2 class=${hasLongName(form.title) ? 'long' : nothing}>${form.title}</h2><button class="btn bare tiny push" type="button" @click=${closeForm}>Close <kbd>Esc</kbd></button></header>
       <div class="pad">${form.fields(now)}<div class="picture">${said.picture ?? nothing}</div>
         <div class="say ${bad ? 'bad' : ''}" aria-live="polite">${bad ? sentences(bad) : typeof said.text === 'string' ? sentences(said.text) : said.text}</div></div>
-      <footer class="bar"><button class="btn main ${form.breaks ? 'break' : ''}" ?disabled=${busy || Boolean(said.hard) || !connection.live}>${said.go}</button></footer></form>`, place);
+      <footer class="bar"><button class="btn main ${form.breaks ? 'break' : ''}" ?disabled=${busy || Boolean(said.hard) || !connection.live}><span>${said.go}</span></button></footer></form>`, place);
     return said;
   }
 

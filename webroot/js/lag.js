@@ -18,7 +18,7 @@ export function reachOf(ages) {
 }
 
 /** An axis; with `few`, names only these ages. */
-export const axis = (reach = DAY, few) => html`<div class="axis" aria-hidden="true">${marks.filter(([age]) => age <= reach && (!few || few.includes(age))).map(([age, name]) => html`<span ${css({ '--x': place(age, reach).toFixed(4) })}>${name}</span>`)}</div>`;
+export const axis = (reach = DAY, few) => html`<div class="axis" role="img" aria-label="Time axis">${marks.filter(([age]) => age <= reach && (!few || few.includes(age))).map(([age, name]) => html`<span ${css({ '--x': place(age, reach).toFixed(4) })}>${name}</span>`)}</div>`;
 
 /** How far behind, as a line from now on. */
 export const stretch = (kind, seconds, reach) => html`<div class="lol ${kind}" ${css({ '--x': place(seconds, reach).toFixed(4) })}></div>`;

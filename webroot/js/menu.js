@@ -39,8 +39,8 @@ export function openMenu(element, { node, name, role, leads, owned }) {
     menu.addEventListener('keydown', move);
     menu.addEventListener('click', event => { if (event.target.closest('a')) menu.hidePopover(); });
     menu.addEventListener('toggle', event => { if (event.newState === 'closed' && menu.contains(document.activeElement)) opener?.focus(); });
-    document.body.append(menu);
   }
+  element.closest('main').append(menu); // Screen readers find it in the page that it belongs to.
   opener = element;
   const kinds = ['fence', ...(owned ? ['pause', 'kill'] : []), ...(leads ? ['election'] : [])];
   menu.setAttribute('aria-label', name);

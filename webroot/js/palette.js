@@ -28,8 +28,8 @@ function draw() {
     <input placeholder="Topic, group, node or action" aria-label="Search" role="combobox" aria-expanded="true" aria-controls="places" aria-activedescendant="place${chosen}"
       autocomplete="off" spellcheck="false" .value=${typed} @input=${event => { typed = event.target.value; chosen = 0; ask(); draw(); }} @keydown=${key}>
     <ul id="places" role="listbox">${places.map((place, i) => html`
-      <li id="place${i}" role="option" aria-selected=${i === chosen} class=${i === chosen ? 'on' : ''}><a href=${place.path} tabindex="-1" @click=${() => dialog.close()}><span>${place.name}</span><span class="quiet small">${place.kind}</span></a></li>`)}
-      ${places.length ? '' : html`<li class="pad quiet">Nothing is named “${typed}”.</li>`}</ul>`, dialog);
+      <li role="none" class=${i === chosen ? 'on' : ''}><a id="place${i}" role="option" aria-selected=${i === chosen} href=${place.path} tabindex="-1" @click=${() => dialog.close()}><span class="clip" title=${place.name}>${place.name}</span><span class="quiet small">${place.kind}</span></a></li>`)}</ul>
+    ${places.length ? '' : html`<p class="pad quiet" role="status">Nothing is named “${typed}”.</p>`}`, dialog);
 }
 
 function ask() {

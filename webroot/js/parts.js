@@ -36,12 +36,15 @@ const glyphs = {
 /** The shape of a level of health, for {@link health} and for lists. */
 export const glyph = level => html`<svg class="glyph" viewBox="0 0 24 24" aria-hidden="true">${glyphs[level]}</svg>`;
 
+/** Whether a text or template has a name that would fill the screen in the size of a heading. */
+export const hasLongName = text => (typeof text === 'string' ? /\S{60}/.test(text) : Array.isArray(text) ? text.some(hasLongName) : Array.isArray(text?.values) && hasLongName(text.values));
+
 /**
  * The sentence that each page begins with: what counts, then the rest in grey. `level` is ok, warn, bad or fault,
  * or undefined for a page that is not about health. While there is no news from the node, the shell says so here.
  */
 export const health = (level, said, rest = '') => html`
-  <h1 class="health" data-level=${level ?? nothing}>${level ? html`${glyph(level)}<span class="unknown">${glyph('bad')}</span>` : nothing}
+  <h1 class="health ${hasLongName([said, rest]) ? 'long' : ''}" data-level=${level ?? nothing}>${level ? html`${glyph(level)}<span class="unknown">${glyph('bad')}</span>` : nothing}
     <span class="told"><span class="said">${said}</span> <span class="rest">${rest}</span></span><span class="nonews"></span></h1>`;
 
 /** A state: shape, colour and word. Kinds: ok, warn, bad, fault, info. */

@@ -51,7 +51,7 @@ export function drawRail(page = current) {
     </ul></nav>
     <div class="feed ${!connection.live ? 'lost' : live.paused ? 'paused' : ''}">
       <div><b><i class="pulse"></i><span class="word">${word()}</span></b><span class="where">${live.paused && live.waiting ? `${plural(live.waiting, 'change')} since then` : cluster.node ? `from ${cluster.node}` : '\u00a0'}</span></div>
-      ${cluster.user ? html`<div class="me"><span>${cluster.user}</span><button class="btn bare tiny" type="button" @click=${logOut}>Log out</button></div>` : nothing}
+      ${cluster.user ? html`<div class="me"><span title=${cluster.user}>${cluster.user}</span><button class="btn bare tiny" type="button" @click=${logOut}>Log out</button></div>` : nothing}
       <div class="row">
         <button class="btn bare tiny narrow" type="button" aria-label="Jump to a page, topic, group, node or action" @click=${openPalette}>${icon('search')}</button>
         <button class="btn bare tiny" type="button" data-do="pause" aria-pressed=${live.paused} aria-label=${live.paused ? 'Resume live updates' : 'Pause live updates'} @click=${() => pause(!live.paused)}>${icon(live.paused ? 'play' : 'pause')}<span>${live.paused ? 'Resume' : 'Pause'}</span></button>

@@ -13,7 +13,7 @@ export function open({ topic = '' }) {
     title: topic ? `Delete ${topic}` : 'Delete a topic',
     fields: () => field(topic ? 'Type its name' : 'Name', html`<input name="typed" autocomplete="off" spellcheck="false">`),
     say({ typed }) {
-      const name = topic || typed, readers = Object.keys(what?.readers ?? {}).length;
+      const name = topic || typed, readers = what?.readerCount;
       return {
         go: name ? `Delete ${name}` : 'Delete topic',
         bad: !name ? 'No topic was deleted. Type its name first.' : typed === name ? '' : typed ? `${name} was not deleted. You typed “${typed}”.` : `${name} was not deleted. Type its name first.`,

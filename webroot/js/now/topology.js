@@ -24,10 +24,10 @@ const cell = (topic, index, letter) => html`<span class="cell ${copies[letter][0
 const byName = topics => Object.entries(topics).sort(([a], [b]) => (a < b ? -1 : 1));
 
 function topicMap(name, topic) {
-  if (topic.cells !== undefined) return html`<div><h3>${name}</h3><div class="cells">${[...topic.cells].map((letter, index) => cell(name, index, letter))}</div></div>`;
+  if (topic.cells !== undefined) return html`<div><h3 title=${name}>${name}</h3><div class="cells">${[...topic.cells].map((letter, index) => cell(name, index, letter))}</div></div>`;
   const all = topic.leads + topic.follows;
   const unwell = Object.entries(topic.unwell);
-  return html`<div class="tbar"><h3>${name}</h3><span class="split" title="leads ${topic.leads}, follows ${topic.follows}" ${css({ '--x': all ? topic.leads / all : 0 })}>${all ? html`<i></i>` : nothing}</span><span class="n">${count(all)}</span>
+  return html`<div class="tbar"><h3 title=${name}>${name}</h3><span class="split" title="leads ${topic.leads}, follows ${topic.follows}" ${css({ '--x': all ? topic.leads / all : 0 })}>${all ? html`<i></i>` : nothing}</span><span class="n">${count(all)}</span>
     ${unwell.length ? html`<div class="cells">${unwell.map(([index, letter]) => cell(name, index, letter))}${topic.more ? html`<span class="small quiet">+${count(topic.more)}</span>` : nothing}</div>` : nothing}</div>`;
 }
 
@@ -48,12 +48,12 @@ function broker([id, node]) {
   const fault = node.level === 'fault' ? faultOf(node.node, 'broker') : undefined;
   const out = node.level === 'fault' || node.level === 'bad';
   const sum = out && !node.leads ? 'serves nothing' : `leads ${count(node.leads)}, follows ${count(node.follows)}`;
-  return html`<article class="node ${node.level === 'fault' ? 'down' : node.level === 'bad' ? 'away' : ''}" data-node=${id} tabindex="0" role="button" aria-haspopup="menu" aria-label="Broker ${id}, ${node.word}, ${sum}">
-    <header><div><b>Broker ${id}</b><span class="small quiet addr">${address(node.address)}</span></div>${condition(node)}</header>
+  return html`<div class="node ${node.level === 'fault' ? 'down' : node.level === 'bad' ? 'away' : ''}" data-node=${id} tabindex="0" role="button" aria-haspopup="menu" aria-label="Broker ${id}, ${node.word}, ${sum}">
+    <div class="top"><div><b>Broker ${id}</b><span class="small quiet addr">${address(node.address)}</span></div>${condition(node)}</div>
     <div class="io">${rates(node, fault)}</div>
     ${Object.keys(node.topics).length ? html`<div class="map">${byName(node.topics).map(([name, topic]) => topicMap(name, topic))}</div>` : nothing}
     <div class="small quiet sum">${sum}</div>
-  </article>`;
+  </div>`;
 }
 
 /** One row for a broker of a large cluster. */

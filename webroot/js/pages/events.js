@@ -135,7 +135,7 @@ export function open(main, { query }) {
 
   function table() {
     const inside = (from, to) => all().filter(event => event.at >= from && event.at < to).length;
-    return html`<div class="scroll"><table><thead><tr><th>From, ${zone()}</th><th class="num">Records a second</th><th class="num">Events</th></tr></thead>
+    return html`<div class="scroll pad"><table><thead><tr><th>From, ${zone()}</th><th class="num">Records a second</th><th class="num">Events</th></tr></thead>
       <tbody>${Object.entries(view.bars).reverse().slice(0, BARS).map(([number, records]) => {
         const from = Number(number) * view.width;
         return html`<tr><td><button type="button" class="btn bare tiny" @click=${() => go(from + view.width / 2)}>${listedTime(from)}</button></td><td class="num">${count(records)}</td><td class="num">${inside(from, from + view.width) || nothing}</td></tr>`;

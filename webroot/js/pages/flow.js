@@ -111,7 +111,7 @@ export function open(main, place) {
       ${side('to', 'Consumer groups', 'group', scene.readers, reader)}
       <div class="legend"><span><i class="rec hollow"></i>on the leader only</span><span><i class="rec"></i>on all in-sync replicas</span><span><i class="hwkey"></i>high watermark</span><span><i class="flag">A</i>how far a group has read</span>
         <span>1 mark = ${plural(scene.perMark, 'record')}</span><button class="btn bare tiny push" type="button" data-table aria-pressed=${Boolean(query.table)} @click=${() => set({ table: query.table ? '' : '1' })}>${query.table ? 'Picture' : 'Table'} <kbd>T</kbd></button></div>
-      <div class="twin">${table()}</div></section>
+      <div class="twin" role="region" tabindex="0" aria-label="Partitions and how far each group is behind">${table()}</div></section>
     ${life.panel(scene, query.key, html`<label class="field push" id="follow"><span>Follow key</span><input data-search size="13" autocomplete="off" spellcheck="false" .value=${query.key ?? ''} @input=${typeKey}></label>`)}`;
 
   function sentence() {
@@ -190,8 +190,8 @@ export function open(main, place) {
     }).sort((a, b) => (a[0] < b[0] ? -1 : 1)).map(([id, x, behind]) => html`<i class="flag" title=${`${id}, ${span(behind)} behind`} ${css({ '--x': x.toFixed(4) })}>${names[id]}</i>`);
   }
 
-  const table = () => html`<table><thead><tr><th>Partition</th><th>Leader</th><th class="num">Log end</th><th class="num">High watermark</th>${scene.readers.order.map(id => html`<th class="num">${id}</th>`)}</tr></thead>
-    <tbody>${scene.order.map(p => [p, scene.lanes[p]]).map(([p, one]) => html`<tr><td>${scene.topic}-${p}</td><td>${one.leader < 0 ? 'none' : `★ broker ${one.leader}`}</td><td class="num">${one.end === undefined ? '–' : count(one.end)}</td><td class="num">${one.hw === undefined ? '–' : count(one.hw)}</td>
+  const table = () => html`<table><thead><tr><th>Partition</th><th>Leader</th><th class="num">Log end</th><th class="num">High watermark</th>${scene.readers.order.map(id => html`<th class="num clip" title=${id}>${id}</th>`)}</tr></thead>
+    <tbody>${scene.order.map(p => [p, scene.lanes[p]]).map(([p, one]) => html`<tr><td class="named"><span><span class="clip" title=${scene.topic}>${scene.topic}</span>-${p}</span></td><td>${one.leader < 0 ? 'none' : `★ broker ${one.leader}`}</td><td class="num">${one.end === undefined ? '–' : count(one.end)}</td><td class="num">${one.hw === undefined ? '–' : count(one.hw)}</td>
       ${scene.readers.order.map(id => html`<td class="num">${one.groups[id] ? span(one.groups[id].behind) : '–'}</td>`)}</tr>`)}</tbody></table>`;
 
   // ---- time

@@ -13,7 +13,7 @@ import { traffic } from '../now/traffic.js';
 
 export const title = 'Now';
 
-const laggard = group => html`<li><a class="lagrow" href="/groups/${encodeURIComponent(group.group)}"><b>${group.group}</b><span class="t">${span(group.behindMs / 1000)}</span>
+const laggard = group => html`<li><a class="lagrow" href="/groups/${encodeURIComponent(group.group)}"><b title=${group.group}>${group.group}</b><span class="t">${span(group.behindMs / 1000)}</span>
   ${state(group.level, group.word)}<span class="small">${plural(group.records, 'record')}</span></a></li>`;
 
 export function open(main, { query }) {

@@ -98,7 +98,7 @@ export function open(main, { query }) {
     const why = answer.super ? `${who} may do everything.` : rule ? `${nameOf(rule.user)} ${said(rule)}.`
       : allowed ? `No rule names ${asked.name}, so everybody may.` : `No rule lets ${who} ${what}.`;
     return html`${state(allowed ? 'ok' : 'bad', allowed ? 'Yes' : 'No')}<p>${why}</p>
-      ${view.mayChange && rights.commands && (rule || !allowed) ? html`<button class="btn" type="button" @click=${change}>${rule ? 'Remove that rule' : `Let ${who} ${what}`}</button>` : nothing}`;
+      ${view.mayChange && rights.commands && (rule || !allowed) ? html`<button class="btn" type="button" @click=${change}><span class="clip">${rule ? 'Remove that rule' : `Let ${who} ${what}`}</span></button>` : nothing}`;
   }
 
   const option = (value, text, chosen) => html`<option value=${value} .selected=${chosen}>${text}</option>`;
@@ -106,7 +106,7 @@ export function open(main, { query }) {
   const asking = asked => html`<section class="panel ask">
     <form class="asked" @input=${choose} @submit=${event => event.preventDefault()}><span>May</span>
       <label class="field"><select name="who" aria-label="User">${people().map(({ principal }) => option(nameOf(principal), nameOf(principal), principal === asked.user))}</select></label>
-      <label class="field"><select name="what" aria-label="Action">${askable[asked.kind].map(one => option(one, verb(one), one === asked.operation))}</select></label>
+      <label class="field verb"><select name="what" aria-label="Action">${askable[asked.kind].map(one => option(one, verb(one), one === asked.operation))}</select></label>
       <label class="field"><select name="thing" aria-label="Topic or group">${['topic', 'group'].map(kind => html`<optgroup label="${kind}s">
         ${view[`${kind}s`].map(name => option(`${kind} ${name}`, name, kind === asked.kind && name === asked.name))}</optgroup>`)}</select></label><span>?</span></form>
     <div class="answer" role="status">${answer ? answered() : nothing}</div></section>`;

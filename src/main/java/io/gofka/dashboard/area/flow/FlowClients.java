@@ -96,8 +96,11 @@ final class FlowClients {
     Comparator<String> worst =
         Comparator.comparingLong(
             name -> byName.containsKey(name) ? -byName.get(name).steadyMs() : 0);
+    // Groups that were left long ago are the furthest behind, and must not hide those that read.
+    Comparator<String> unusedLast =
+        Comparator.comparing(name -> !demo.containsKey(name) && byName.get(name).members() == 0);
     JsonObject of = new JsonObject();
-    for (String name : order(readerOrder, names, worst)) {
+    for (String name : order(readerOrder, names, unusedLast.thenComparing(worst))) {
       GroupLag group = byName.get(name);
       JsonObject shown =
           group == null

@@ -64,6 +64,11 @@ final class TopicUse {
     return new JsonObject(worst);
   }
 
+  /** How many readers there are, with those that {@link #readers} leaves out. */
+  long readerCount(Caller caller) {
+    return lags.readersOf(topic).stream().filter(group -> caller.seesGroup(group.group())).count();
+  }
+
   /** Only what is in this topic counts, not the group's other ones. */
   private JsonObject behind(GroupLag group) {
     long records = 0;

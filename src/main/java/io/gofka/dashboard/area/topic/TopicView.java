@@ -78,6 +78,7 @@ final class TopicView implements View {
         .put("page", Math.min(order.page(), PartitionOrder.pages(topic)))
         .put("pages", PartitionOrder.pages(topic))
         .put("writers", caller.mayOnCluster(Operation.DESCRIBE) ? use.writers() : new JsonObject())
+        .put("readerCount", use.readerCount(caller))
         .put("readers", use.readers(caller));
     if (caller.may(Operation.DESCRIBE_CONFIGS, ResourceType.TOPIC, name)) {
       state

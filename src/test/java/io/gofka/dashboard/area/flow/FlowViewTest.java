@@ -53,6 +53,17 @@ class FlowViewTest {
   }
 
   @Test
+  void groupWithMembersIsShownBeforeManyWithout() {
+    world.rate(10).log("orders", 0, 0, 50);
+    for (int i = 0; i < FlowClients.MAX; i++) {
+      world.commit("left-" + i, "orders", 0, 0);
+    }
+    world.commit("reading", "orders", 0, 50).members("reading", 1).pass(60_000);
+    JsonObject readers = view("orders").show().getJsonObject("readers");
+    assertEquals("reading", readers.getJsonArray("order").getString(0));
+  }
+
+  @Test
   void clientsOfADemoAreShownWhileTheyAreStopped() {
     world.section(
         "producers",

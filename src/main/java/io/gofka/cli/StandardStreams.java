@@ -29,7 +29,16 @@ public final class StandardStreams {
 
   /** Whether somebody types the input. */
   public static boolean isTyped() {
-    return kind(0).filter(kind -> kind.matches("/dev/(pts/|tty|console).*")).isPresent();
+    return isTerminal(0);
+  }
+
+  /** Whether the output goes to a terminal. */
+  public static boolean isShown() {
+    return isTerminal(1);
+  }
+
+  private static boolean isTerminal(int descriptor) {
+    return kind(descriptor).filter(kind -> kind.matches("/dev/(pts/|tty|console).*")).isPresent();
   }
 
   /** Whether the input is known not to be typed. */

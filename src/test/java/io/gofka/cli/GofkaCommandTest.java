@@ -117,6 +117,10 @@ class GofkaCommandTest {
           reset             | There is no command 'gofka reset'; did you mean 'gofka groups reset'?
           records delete t --before=soon | --before takes earliest, latest, an offset such as 4711, an age such as 1h, or a time such as 2026-01-01T09:14; not 'soon'
           consume t --zookeeper=x | Unknown option: '--zookeeper'; write --bootstrap HOST:PORT instead
+          consume t --csv --format=%s | --csv and --format don't go together: leave one out
+          consume t -f %s   | '%s' is no topic; write --format before it
+          consume t --pattern=t | Name topics or give --pattern, not both
+          consume t -g g --last=1 | A group reads committed records from where it is: leave out --group, or --last
           consume t --follow --to=5 | --follow has no end: leave out --to
           configs orders x  | 'orders' has no settings; write for instance 'gofka configs topic orders'
           cluster blance    | There is no command 'gofka cluster blance'; did you mean 'gofka cluster balance'?

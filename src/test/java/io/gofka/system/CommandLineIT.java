@@ -173,6 +173,41 @@ class CommandLineIT {
   }
 
   @Test
+  void openTransactionIsNamedAndItsRecordsCanBeFiltered() throws Exception {
+    String topic = topic("held");
+    String id = fresh("import");
+    try (var producer =
+        KafkaClients.producer(FIXTURE.bootstrap(), Map.of("transactional.id", id))) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      for (int i = 0; i < 20; i++) {
+        String city = i % 2 == 0 ? "Москва" : "Минск";
+        producer.send(
+            new ProducerRecord<>(topic, 1, null, "{\"n\":" + i + ",\"city\":\"" + city + "\"}"));
+      }
+      producer.flush();
+
+      var committed = shell.run("gofka consume " + topic);
+      String uncommitted =
+          shell.out(
+              "gofka consume --pattern '"
+                  + topic
+                  + "|none' --isolation-level read_uncommitted --search москва"
+                  + " --filter 'value.n < 9' --last 2 --format '%p@%o %{value.n};'");
+
+      assertEquals(List.of(0, ""), List.of(committed.exitCode(), committed.out()));
+      assertTrue(
+          committed
+              .err()
+              .startsWith(
+                  "Records of " + topic + "-1 are held back by the open transaction '" + id + "'"),
+          committed.err());
+      assertEquals("1@6 6;1@8 8;", uncommitted);
+      producer.abortTransaction();
+    }
+  }
+
+  @Test
   void closedPipeEndsQuietly() throws Exception {
     String topic = numbers("pipe", 200_000);
     var head = shell.run("gofka consume " + topic + " | head -2; echo ${PIPESTATUS[0]}");

@@ -5,7 +5,7 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /** The options that say how keys and values are written; the same for both directions. */
-final class FormatOptions {
+public final class FormatOptions {
   @Option(
       names = {"-K", "--key-separator"},
       paramLabel = "TEXT",
@@ -34,19 +34,19 @@ final class FormatOptions {
       description = "What stands for no key, or for no value, as in a tombstone.")
   private String nullText;
 
-  Optional<String> separator() {
+  public Optional<String> separator() {
     return Optional.ofNullable(separator).map(text -> text.replace("\\t", "\t"));
   }
 
-  DataFormat key() {
+  public DataFormat key() {
     return key;
   }
 
-  DataFormat value() {
+  public DataFormat value() {
     return value;
   }
 
-  Optional<String> nullText() {
+  public Optional<String> nullText() {
     return Optional.ofNullable(nullText);
   }
 }

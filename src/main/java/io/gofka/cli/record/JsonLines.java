@@ -1,11 +1,11 @@
 package io.gofka.cli.record;
 
-import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.JsonPrinter;
+import io.gofka.client.inspect.TimeText;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -181,7 +181,7 @@ record JsonLines(
     Optional<Instant> time =
         Character.isDigit(json.written().charAt(0))
             ? Optional.of(sinceEpoch(json, knownUnit))
-            : Times.parse(json.text(), ZoneId.systemDefault());
+            : TimeText.parse(json.text(), ZoneId.systemDefault());
     if (time.isEmpty() || !RecordOptions.isTimestamp(time.get())) {
       throw new BadLineException(
           "the timestamp is neither a time such as 2026-01-01T09:14:00Z nor a number of"

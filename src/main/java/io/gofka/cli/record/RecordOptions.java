@@ -2,10 +2,10 @@ package io.gofka.cli.record;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.text.Sentences;
-import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.NewRecord;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.inspect.TimeText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -75,7 +75,7 @@ final class RecordOptions {
     if (timestamp == null) {
       return Optional.empty();
     }
-    Optional<Instant> time = Times.parse(timestamp, ZoneId.systemDefault());
+    Optional<Instant> time = TimeText.parse(timestamp, ZoneId.systemDefault());
     if (time.isEmpty() || !isTimestamp(time.get())) {
       throw connection.mistake(
           "--timestamp takes a time such as 2026-01-01T09:14; not '" + timestamp + "'");

@@ -1,6 +1,7 @@
 package io.gofka.cli.text;
 
 import io.gofka.client.Position;
+import io.gofka.client.inspect.TimeText;
 import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Optional;
@@ -27,7 +28,7 @@ public final class PositionText {
               ? Optional.of(Position.offset(Long.parseLong(text)))
               : Ages.parse(text)
                   .map(Position::ago)
-                  .or(() -> Times.parse(text, ZoneId.systemDefault()).map(Position::at));
+                  .or(() -> TimeText.parse(text, ZoneId.systemDefault()).map(Position::at));
     };
   }
 }

@@ -117,6 +117,11 @@ public final class Cluster {
     }
   }
 
+  /** The address that a node has advertised, if it is known. */
+  public Optional<HostPort> knownAddress(int nodeId) {
+    return addresses.of(nodeId);
+  }
+
   /** Whether the node was among those that were alive last. */
   public boolean knows(int nodeId) {
     return addresses.of(nodeId).isPresent();

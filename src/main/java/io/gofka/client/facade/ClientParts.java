@@ -3,6 +3,7 @@ package io.gofka.client.facade;
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.fetch.FetchSettings;
+import io.gofka.client.fetch.Reader;
 import io.gofka.client.group.GroupSettings;
 import io.gofka.client.send.SendSettings;
 import io.gofka.client.transaction.TransactionSettings;
@@ -19,6 +20,7 @@ import java.util.Set;
 public record ClientParts(
     Cluster cluster,
     Dependents dependents,
+    Reader reader,
     SendSettings sending,
     FetchSettings fetching,
     GroupSettings groups,

@@ -74,6 +74,7 @@ final class GofkaClient implements Gofka {
         new ClientParts(
             cluster,
             new Dependents(loop),
+            reader,
             config.sending(),
             config.consuming(),
             config.groups(),

@@ -7,10 +7,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
-import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -20,36 +17,30 @@ import java.util.OptionalInt;
  * @param partition empty for all
  * @param to empty for no end
  */
-record ReadRange(String topic, OptionalInt partition, Place from, Optional<Place> to) {
-  /**
-   * The range in each partition.
-   *
-   * @param ends {@link RecordMixer#NO_END} for no end
-   */
-  record Offsets(Map<TopicPartition, Long> starts, Map<TopicPartition, Long> ends) {}
-
-  /** Whether partitions that are added to the topic later belong to it. */
-  boolean grows() {
-    return partition.isEmpty() && to.isEmpty();
+record ReadRange(String topic, OptionalInt partition, Place from, Optional<Place> to)
+    implements Range {
+  @Override
+  public Optional<String> growingTopic() {
+    return partition.isEmpty() && to.isEmpty() ? Optional.of(topic) : Optional.empty();
   }
 
-  /**
-   * Finds the offsets as they are now.
-   *
-   * <p>Fails with UNKNOWN_TOPIC_OR_PARTITION when there is no such topic or partition.
-   */
-  Future<Offsets> find(Cluster cluster, OffsetLookup lookup) {
+  /** Fails with UNKNOWN_TOPIC_OR_PARTITION when there is no such topic or partition. */
+  @Override
+  public Future<OffsetRanges> find(Cluster cluster, OffsetLookup lookup) {
     return cluster
         .refreshNow(topic)
         .map(layout -> partitions(layout.partitions()))
         .compose(
             partitions ->
-                ends(lookup, partitions)
-                    .compose(
-                        ends ->
-                            lookup
-                                .find(partitions, from)
-                                .map(starts -> new Offsets(starts, ends))));
+                to.isEmpty()
+                    ? lookup.find(partitions, from).map(OffsetRanges::withoutEnd)
+                    : lookup
+                        .findEnd(partitions, to.get())
+                        .compose(
+                            ends ->
+                                lookup
+                                    .find(partitions, from)
+                                    .map(starts -> new OffsetRanges(starts, ends))));
   }
 
   private List<TopicPartition> partitions(List<PartitionLayout> all) {
@@ -67,15 +58,5 @@ record ReadRange(String topic, OptionalInt partition, Place from, Optional<Place
                   all.size() == 1 ? "only partition 0" : "only 0 to " + (all.size() - 1)));
     }
     return List.of(all.get(index).partition());
-  }
-
-  private Future<Map<TopicPartition, Long>> ends(
-      OffsetLookup lookup, Collection<TopicPartition> partitions) {
-    if (to.isEmpty()) {
-      Map<TopicPartition, Long> none = new HashMap<>();
-      partitions.forEach(one -> none.put(one, RecordMixer.NO_END));
-      return Future.succeededFuture(none);
-    }
-    return lookup.findEnd(partitions, to.get());
   }
 }

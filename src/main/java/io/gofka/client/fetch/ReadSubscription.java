@@ -44,7 +44,7 @@ final class ReadSubscription<T>
   private final Context context;
   private final Promise<Void> ended = Promise.promise();
   private final Set<ReadSubscription<?>> open;
-  private final ReadRange range;
+  private final Range range;
   private final Function<StoredRecord, T> toItem;
   private final Cluster cluster;
   private final OffsetLookup lookup;
@@ -67,7 +67,7 @@ final class ReadSubscription<T>
       FetchSettings settings,
       OffsetLookup lookup,
       Set<ReadSubscription<?>> open,
-      ReadRange range,
+      Range range,
       Function<StoredRecord, T> toItem,
       MultiSubscriber<? super T> subscriber) {
     this.cluster = cluster;
@@ -117,11 +117,11 @@ final class ReadSubscription<T>
             });
   }
 
-  private void onOffsets(ReadRange.Offsets offsets) {
+  private void onOffsets(OffsetRanges offsets) {
     mixer = new RecordMixer(this, offsets.ends());
     offsets.starts().forEach(mixer::onPosition);
     starts = offsets.starts();
-    if (range.grows()) {
+    if (range.growingTopic().isPresent()) {
       partitionTimer = loop.vertx().setPeriodic(PARTITIONS_CHECK_MS, due -> findNewPartitions());
     }
     handOver();
@@ -130,7 +130,7 @@ final class ReadSubscription<T>
   /** Partitions that are added to the topic are read from their beginning. */
   private void findNewPartitions() {
     cluster
-        .refresh(range.topic())
+        .refresh(range.growingTopic().orElseThrow())
         .onSuccess(
             topic -> {
               for (PartitionLayout layout : topic.partitions()) {

@@ -1,5 +1,6 @@
 package io.gofka.client.fetch;
 
+import io.gofka.client.Codec;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
@@ -39,7 +40,15 @@ public final class Reader {
    */
   public <K, V> Multi<KafkaRecord<K, V>> read(
       TypedTopic<K, V> topic, OptionalInt partition, Place from, Optional<Place> to) {
-    ReadRange range = new ReadRange(topic.name(), partition, from, to);
+    return read(new ReadRange(topic.name(), partition, from, to), topic.key(), topic.value());
+  }
+
+  /** Reads offsets that are known already, with one connection to each leader. */
+  public Multi<KafkaRecord<byte[], byte[]>> read(OffsetRanges ranges) {
+    return read(ranges, Codec.bytes(), Codec.bytes());
+  }
+
+  private <K, V> Multi<KafkaRecord<K, V>> read(Range range, Codec<K> key, Codec<V> value) {
     return new AbstractMulti<>() {
       @Override
       public void subscribe(MultiSubscriber<? super KafkaRecord<K, V>> subscriber) {
@@ -49,7 +58,7 @@ public final class Reader {
                 lookup,
                 open,
                 range,
-                stored -> new TypedRecord<>(stored, topic.key(), topic.value()),
+                stored -> new TypedRecord<>(stored, key, value),
                 subscriber)
             .begin();
       }

@@ -27,7 +27,7 @@ public record FieldValue(String text, boolean isJson) {
     return NUMBER.matcher(text).matches() ? Optional.of(new BigDecimal(text)) : Optional.empty();
   }
 
-  String json() {
+  public String json() {
     return isJson ? text : JsonText.quoted(text);
   }
 }

@@ -16,24 +16,24 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /** Records as they are read, and what becomes of lines. */
-final class Records {
+public final class Records {
   static final Topic<byte[], byte[]> TOPIC = Topic.of("copy", Codec.bytes(), Codec.bytes());
   static final long NOW = 1_767_258_840_000L;
 
   private Records() {}
 
-  static KafkaRecord<byte[], byte[]> read(byte[] key, byte[] value, Header... headers) {
+  public static KafkaRecord<byte[], byte[]> read(byte[] key, byte[] value, Header... headers) {
     return new TypedRecord<>(
         new StoredRecord("orders", 3, 4711, NOW, key, value, List.of(headers)),
         Codec.bytes(),
         Codec.bytes());
   }
 
-  static byte[] utf8(String text) {
+  public static byte[] utf8(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  static String printed(RecordPrinter printer, KafkaRecord<byte[], byte[]> record) {
+  public static String printed(RecordPrinter printer, KafkaRecord<byte[], byte[]> record) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
       printer.print(record, out);

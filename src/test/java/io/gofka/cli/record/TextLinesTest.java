@@ -1,7 +1,6 @@
 package io.gofka.cli.record;
 
 import static io.gofka.cli.record.Records.TOPIC;
-import static io.gofka.cli.record.Records.printed;
 import static io.gofka.cli.record.Records.sent;
 import static io.gofka.cli.record.Records.utf8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -9,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.client.Header;
 import io.gofka.client.inspect.DataFormat;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -66,22 +64,5 @@ class TextLinesTest {
         "not UTF-8: say its --charset, for instance windows-1252, or send a binary file with --whole",
         assertThrows(BadLineException.class, () -> lines.read(new byte[] {'a', (byte) 0xFC}))
             .getMessage());
-  }
-
-  @Test
-  void recordsArePrintedAsTheirLinesWere() {
-    var record = Records.read(utf8("ann"), new byte[] {0, 1}, new Header("source", utf8("web")));
-    assertEquals("AAE=\n", printed(printer(Optional.empty(), DataFormat.AUTO, false), record));
-    assertEquals("ann:0001\n", printed(printer(COLON, DataFormat.HEX, false), record));
-    assertEquals("ann:AAE=\n", printed(printer(COLON, DataFormat.INT64, false), record));
-    assertEquals(
-        "null:null\n", printed(printer(COLON, DataFormat.AUTO, false), Records.read(null, null)));
-    String detailed = printed(printer(COLON, DataFormat.HEX, true), record);
-    assertEquals("  orders-3@4711  ann:0001  [source=web]\n", detailed.substring(23));
-  }
-
-  private static TextPrinter printer(
-      Optional<String> separator, DataFormat value, boolean details) {
-    return new TextPrinter(DataFormat.AUTO, value, separator, details, "null");
   }
 }

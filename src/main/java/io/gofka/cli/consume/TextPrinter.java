@@ -1,9 +1,10 @@
-package io.gofka.cli.record;
+package io.gofka.cli.consume;
 
 import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.RecordPrinter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -49,16 +50,20 @@ record TextPrinter(
     }
     write(out, valueFormat, record.value());
     if (details && !record.headers().isEmpty()) {
-      write(
-          out,
-          record.headers().stream()
-              .map(this::text)
-              .collect(Collectors.joining(", ", GAP + "[", "]")));
+      write(out, GAP + "[" + headers(record, ", ") + "]");
     }
     out.write('\n');
   }
 
-  private void write(OutputStream out, DataFormat format, byte[] data) throws IOException {
+  RecordDecoder decoder() {
+    return new RecordDecoder(keyFormat, valueFormat);
+  }
+
+  String headers(KafkaRecord<byte[], byte[]> record, String between) {
+    return record.headers().stream().map(this::text).collect(Collectors.joining(between));
+  }
+
+  void write(OutputStream out, DataFormat format, byte[] data) throws IOException {
     if (data == null) {
       write(out, nullText);
     } else if (format.chosenFor(data) == DataFormat.TEXT) {

@@ -1,8 +1,9 @@
-package io.gofka.cli.record;
+package io.gofka.cli.consume;
 
 import io.gofka.cli.CtrlC;
 import io.gofka.client.Delivery;
 import io.gofka.client.Gofka;
+import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.RecordPrinter;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.io.OutputStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Writes records as they come, and acknowledges them when they have left this process. */
 final class PrintRun {
@@ -27,12 +29,19 @@ final class PrintRun {
   private static final int RECORD_OVERHEAD_BYTES = 200;
 
   private final RecordPrinter printer;
+  private final Predicate<KafkaRecord<byte[], byte[]>> filter;
   private final OutputStream out;
   private final long limit;
   private final List<Delivery<KafkaRecord<byte[], byte[]>>> unwritten = new ArrayList<>();
   private long unwrittenBytes;
+  private long printed;
 
-  PrintRun(RecordPrinter printer, OutputStream out, long limit) {
+  PrintRun(
+      RecordPrinter printer,
+      Predicate<KafkaRecord<byte[], byte[]>> filter,
+      OutputStream out,
+      long limit) {
+    this.filter = filter;
     this.printer = printer;
     this.out = out;
     this.limit = limit;
@@ -41,16 +50,21 @@ final class PrintRun {
   /**
    * Runs until the source is done, the limit is reached, or Ctrl-C is pressed.
    *
+   * @return whether the source is done
    * @throws IOException when the output can't be written
    */
   @SuppressWarnings("try") // What happens at Ctrl-C isn't called here.
-  void run(RecordSource source, Gofka kafka) throws IOException {
-    try (var reader = new WaitingReader<>(PrintRun::size);
+  boolean run(RecordSource source, Gofka kafka) throws IOException {
+    try (var reader =
+            new WaitingReader<Delivery<KafkaRecord<byte[], byte[]>>>(it -> size(it.item()));
         CtrlC unused = new CtrlC(() -> end(reader, kafka))) {
-      source.records(kafka).subscribe().withSubscriber(reader);
+      printer.begin(out);
+      source.records().subscribe().withSubscriber(reader);
       print(source, reader);
+      return printed < limit && !reader.isAbandoned();
     } catch (InterruptedException stopped) {
       Thread.currentThread().interrupt();
+      return false;
     }
   }
 
@@ -58,7 +72,8 @@ final class PrintRun {
       RecordSource source, WaitingReader<Delivery<KafkaRecord<byte[], byte[]>>> reader)
       throws IOException, InterruptedException {
     try {
-      for (long printed = 0; printed < limit && !reader.isAtEnd(); ) {
+      long idleMs = 0;
+      while (printed < limit && !reader.isAtEnd()) {
         var next = reader.next(0);
         if (next.isEmpty()) {
           flush();
@@ -66,10 +81,13 @@ final class PrintRun {
         }
         if (next.isPresent()) {
           print(next.get());
-          source.onPrinted(next.get().item());
-          printed++;
-        } else if (source.isDone()) {
-          return;
+          source.onRead(next.get().item());
+          idleMs = 0;
+        } else if (!reader.isAtEnd()) {
+          idleMs += IDLE_MS;
+          if (source.isDone(Duration.ofMillis(idleMs))) {
+            return;
+          }
         }
       }
     } finally {
@@ -78,9 +96,12 @@ final class PrintRun {
   }
 
   private void print(Delivery<KafkaRecord<byte[], byte[]>> record) throws IOException {
-    printer.print(record.item(), out);
+    if (filter.test(record.item())) {
+      printer.print(record.item(), out);
+      printed++;
+    }
     unwritten.add(record);
-    unwrittenBytes += size(record);
+    unwrittenBytes += size(record.item());
     if (unwritten.size() >= MAX_UNWRITTEN || unwrittenBytes >= MAX_UNWRITTEN_BYTES) {
       flush();
     }
@@ -93,10 +114,16 @@ final class PrintRun {
     unwrittenBytes = 0;
   }
 
-  private static int size(Delivery<KafkaRecord<byte[], byte[]>> delivery) {
-    byte[] key = delivery.item().key();
-    byte[] value = delivery.item().value();
+  /** About how much memory a record takes. */
+  static int size(KafkaRecord<byte[], byte[]> record) {
+    byte[] key = record.key();
+    byte[] value = record.value();
+    int headerBytes = 0;
+    for (Header header : record.headers()) {
+      headerBytes += RECORD_OVERHEAD_BYTES + (header.value() == null ? 0 : header.value().length);
+    }
     return RECORD_OVERHEAD_BYTES
+        + headerBytes
         + (key == null ? 0 : key.length)
         + (value == null ? 0 : value.length);
   }

@@ -1,4 +1,4 @@
-package io.gofka.cli.record;
+package io.gofka.cli.consume;
 
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -93,6 +93,10 @@ final class WaitingReader<T> implements Subscriber<T>, AutoCloseable {
     }
     request(item);
     return Optional.of(item);
+  }
+
+  boolean isAbandoned() {
+    return abandoned;
   }
 
   /** Whether nothing more comes from {@link #next}. */

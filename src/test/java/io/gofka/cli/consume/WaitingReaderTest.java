@@ -1,4 +1,4 @@
-package io.gofka.cli.record;
+package io.gofka.cli.consume;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;

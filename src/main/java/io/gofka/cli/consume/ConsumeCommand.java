@@ -1,0 +1,274 @@
+package io.gofka.cli.consume;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
+import io.gofka.cli.StandardStreams;
+import io.gofka.cli.record.FormatOptions;
+import io.gofka.client.Gofka;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.client.facade.ClientParts;
+import io.gofka.client.fetch.OffsetRanges;
+import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.client.inspect.RecordFilter;
+import io.gofka.client.inspect.RecordPrinter;
+import io.gofka.client.value.Place;
+import io.gofka.common.Clock;
+import io.gofka.common.HeapShare;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.subscription.Cancellable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code gofka consume}: prints the records of topics. */
+@Command(
+    name = "consume",
+    description = ConsumeCommand.SUMMARY,
+    abbreviateSynopsis = true,
+    optionListHeading = "%nOptions:%n",
+    footer = {
+      "",
+      "A POSITION is earliest, latest, an offset such as 4711, an age such as 1h, or a",
+      "time such as 2026-01-01T09:14. With --json, each record is an object in a line.",
+      "",
+      "Examples:",
+      "  gofka consume orders                          all records",
+      "  gofka consume orders --follow                 new records, until Ctrl-C",
+      "  gofka consume orders --last 10 --format '%%p@%%o %%k: %%s\\n'",
+      "  gofka consume orders --filter 'value.amount > 100' --csv",
+      "  gofka consume orders --from 1h --to 30m --json",
+      "  gofka consume orders --group billing          goes on where the group is"
+    })
+public final class ConsumeCommand implements Callable<Integer> {
+  public static final String SUMMARY =
+      "Print the records of a topic, those that are there or new ones.";
+
+  private static final String ISOLATION_LEVEL = "isolation.level";
+  private static final String READ_UNCOMMITTED = "read_uncommitted";
+  private static final long MAX_LAST_BYTES = HeapShare.HEAP_BYTES / 3;
+
+  @Mixin private ClientConnection connection;
+  @Mixin private FormatOptions formats;
+  @Mixin private TopicChoice topics;
+  @Mixin private OutputOptions output;
+
+  @Option(
+      names = "--from",
+      paramLabel = "POSITION",
+      description = "Where to begin. Default: earliest; with --follow, latest.")
+  private String from;
+
+  @Option(
+      names = "--to",
+      paramLabel = "POSITION",
+      description = "Where to end: the first position that isn't printed. Default: latest.")
+  private String to;
+
+  @Option(
+      names = {"-e", "--end"},
+      description = "End with the newest record that there is now. Only a group needs to be told.")
+  private boolean end;
+
+  @Option(
+      names = {"-f", "--follow"},
+      description = "Go on with new records, until Ctrl-C.")
+  private boolean follow;
+
+  @Option(
+      names = "--last",
+      paramLabel = "N",
+      description = "Only the last so many records, of all partitions together, oldest first.")
+  private Long last;
+
+  @Option(
+      names = {"-s", "--search"},
+      paramLabel = "WORDS",
+      description = "Only records that have all these words or \"phrases\", in any case.")
+  private String search = "";
+
+  @Option(
+      names = "--filter",
+      paramLabel = "CONDITION",
+      description =
+          "Only records for which this holds, such as 'value.status = FAILED and value.amount >"
+              + " 100'.")
+  private String filter = "";
+
+  @Option(
+      names = "--isolation-level",
+      paramLabel = "LEVEL",
+      description =
+          "read_committed, or read_uncommitted to get open and aborted transactions, too. Default:"
+              + " read_committed.")
+  private String isolationLevel;
+
+  @Option(
+      names = {"-n", "--limit"},
+      paramLabel = "N",
+      description = "End after so many records.")
+  private Long limit;
+
+  @Option(
+      names = {"-g", "--group"},
+      paramLabel = "GROUP",
+      description =
+          "Consume as a member of this group, until Ctrl-C: begins where the group is, or at --from"
+              + " when it is new. What is printed is committed.")
+  private String group;
+
+  private RecordPrinter printer;
+  private Predicate<KafkaRecord<byte[], byte[]>> wanted;
+
+  @Override
+  public Integer call() {
+    topics.check(connection);
+    checkCombinations();
+    printer = connection.checked(() -> output.printer(connection, formats));
+    var chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
+    var decoder = new RecordDecoder(formats.key(), formats.value());
+    wanted = record -> !chosen.filters() || chosen.matches(decoder.decode(record));
+    String byDefault = follow && last == null ? "latest" : "earliest";
+    Place start = Place.of(connection.position("--from", from == null ? byDefault : from));
+    Place stop = Place.of(connection.position("--to", to == null ? "latest" : to));
+    return connection.use(
+        isolationLevel == null ? Map.of() : Map.of(ISOLATION_LEVEL, isolationLevel),
+        kafka -> {
+          try {
+            return read(kafka, start, stop);
+          } catch (IOException failure) {
+            return StandardStreams.isClosedPipe(failure)
+                ? 0
+                : connection.fail(
+                    new CommandError(
+                        "UNWRITABLE_OUTPUT",
+                        "The output can't be written: " + failure.getMessage()));
+          }
+        });
+  }
+
+  private int read(Gofka kafka, Place start, Place stop) throws IOException {
+    Instant began = Instant.ofEpochMilli(Clock.SYSTEM.timestampMs());
+    var lookup = new PartitionOffsets.Lookup(connection, kafka, readsCommitted());
+    List<PartitionLayout> partitions = topics.find(connection, kafka);
+    PartitionOffsets found = lookup.find(partitions, start, stop);
+    OffsetRanges ranges = found.ranges();
+    boolean endless = follow || (group != null && !end);
+    // Without an end, an offline partition is waited for; a wrong address would never answer.
+    if (ranges.starts().isEmpty()
+        && (!endless || partitions.stream().anyMatch(PartitionLayout::hasLeader))) {
+      return connection.fail(found.error().orElseThrow());
+    }
+    var watch = new ReadWatch(lookup, topics, found);
+    RecordSource source;
+    if (group != null) {
+      source = member(kafka, start, ranges, watch);
+    } else if (follow) {
+      var added = new NewPartitions(lookup, partitions, fixed(start, began));
+      source =
+          RangeSource.of(
+              last == null ? List.of() : lastRecords(kafka, ranges),
+              added.follow(last == null ? ranges.starts() : ranges.ends(), watch.looks()));
+    } else {
+      source =
+          last == null
+              ? range(kafka, ranges)
+              : RangeSource.of(lastRecords(kafka, ranges), Multi.createFrom().empty());
+    }
+    long most = limit == null ? Long.MAX_VALUE : limit;
+    if (new PrintRun(printer, wanted, StandardStreams.out(), most).run(source, kafka)) {
+      watch.tellWhatIsHeldBack();
+      return found.error().map(connection::fail).orElse(0);
+    }
+    if (!endless) {
+      found.error().map(CommandError::message).ifPresent(connection.err()::println);
+    }
+    return 0;
+  }
+
+  /** The start as it was meant when the command began. */
+  private Place fixed(Place start, Instant began) {
+    if (last != null || start instanceof Place.Latest) {
+      return new Place.At(began);
+    }
+    return start instanceof Place.Ago ago ? new Place.At(began.minus(ago.duration())) : start;
+  }
+
+  private RecordSource range(Gofka kafka, OffsetRanges ranges) {
+    return RangeSource.of(ClientParts.of(kafka).reader(), ranges, connection.timeout());
+  }
+
+  private List<KafkaRecord<byte[], byte[]>> lastRecords(Gofka kafka, OffsetRanges ranges)
+      throws IOException {
+    var found = new LastRecords(ranges, last, MAX_LAST_BYTES);
+    var run =
+        new PrintRun(
+            (record, out) -> found.add(record),
+            wanted,
+            OutputStream.nullOutputStream(),
+            Long.MAX_VALUE);
+    for (var next = found.nextRanges(); next.isPresent(); next = found.nextRanges()) {
+      if (!run.run(range(kafka, next.get()), kafka)) {
+        return List.of(); // Ctrl-C
+      }
+    }
+    return found.takeAll();
+  }
+
+  private RecordSource member(Gofka kafka, Place start, OffsetRanges ranges, ReadWatch watch) {
+    var records = topics.consumer(kafka).group(group, start).stream();
+    if (end) {
+      return new GroupSource(records, Optional.of(new GroupEnd(connection, kafka, group, ranges)));
+    }
+    Cancellable looks = watch.looks().subscribe().with(partitions -> {}, closed -> {});
+    return new GroupSource(records.onTermination().invoke(looks::cancel), Optional.empty());
+  }
+
+  private boolean readsCommitted() {
+    String level =
+        isolationLevel == null
+            ? connection.clientProperties().get(ISOLATION_LEVEL)
+            : isolationLevel;
+    return group != null || !READ_UNCOMMITTED.equalsIgnoreCase(level);
+  }
+
+  private void checkCombinations() {
+    if (follow && (to != null || end)) {
+      throw connection.mistake("--follow has no end: leave out " + (end ? "--end" : "--to"));
+    }
+    if (group != null && (to != null || !topics.hasAllPartitions())) {
+      throw connection.mistake(
+          "A group reads all partitions to their end: leave out --group, or "
+              + (to == null ? "--partition" : "--to"));
+    }
+    if (group != null && (last != null || READ_UNCOMMITTED.equals(isolationLevel))) {
+      throw connection.mistake(
+          "A group reads committed records from where it is: leave out --group, or "
+              + (last == null ? "--isolation-level" : "--last"));
+    }
+    if (isolationLevel != null
+        && !List.of("read_committed", READ_UNCOMMITTED).contains(isolationLevel)) {
+      throw connection.mistake(
+          "--isolation-level takes read_committed or read_uncommitted; not '"
+              + isolationLevel
+              + "'");
+    }
+    checkPositive("--limit", limit);
+    checkPositive("--last", last);
+  }
+
+  private void checkPositive(String option, Long number) {
+    if (number != null && number < 1) {
+      throw connection.mistake(option + " takes a number from 1; not " + number);
+    }
+  }
+}

@@ -1,0 +1,94 @@
+package io.gofka.cli.consume;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.StandardStreams;
+import io.gofka.cli.record.FormatOptions;
+import io.gofka.client.inspect.CsvPrinter;
+import io.gofka.client.inspect.Field;
+import io.gofka.client.inspect.JsonPrinter;
+import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.client.inspect.RecordPrinter;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** The options that say how {@code consume} prints a record. */
+final class OutputOptions {
+  @Option(
+      names = {"-d", "--details"},
+      description = "Also print time, partition, offset and headers of each record.")
+  private boolean details;
+
+  @Option(
+      names = "--columns",
+      paramLabel = "FIELDS",
+      description =
+          "Print these fields with tabs between them, such as 'key,value.status'. Also with --csv"
+              + " and --json.")
+  private String columns;
+
+  @Option(names = "--csv", description = "Print CSV for a spreadsheet.")
+  private boolean csv;
+
+  @Option(
+      names = "--format",
+      paramLabel = "TEXT",
+      description =
+          "Print each record like this, such as '%%p@%%o %%k: %%s\\n'. %%s value, %%k key, %%h"
+              + " headers, %%t topic, %%p partition, %%o offset, %%T timestamp, %%S and %%K sizes,"
+              + " %%{value.status} a field.")
+  private String format;
+
+  /**
+   * @throws IllegalArgumentException when the options are wrong, or contradict each other
+   */
+  RecordPrinter printer(ClientConnection connection, FormatOptions formats) {
+    checkCombinations(connection.json(), formats);
+    var decoder = new RecordDecoder(formats.key(), formats.value());
+    List<Field> fields = columns == null ? List.of() : Field.list(columns);
+    if (csv) {
+      return new CsvPrinter(decoder, fields);
+    }
+    if (connection.json()) {
+      return columns == null ? new JsonPrinter(decoder) : ColumnPrinter.asJson(decoder, fields);
+    }
+    if (columns != null) {
+      return ColumnPrinter.withTabs(decoder, fields, formats.nullText().orElse(""));
+    }
+    String nullText = formats.nullText().orElse(format == null ? "null" : "");
+    var text =
+        new TextPrinter(formats.key(), formats.value(), formats.separator(), details, nullText);
+    if (format != null) {
+      return new FormatPrinter(format, text);
+    }
+    return details || StandardStreams.isShown()
+        ? text
+        : new LossWarning(text, formats.nullText().isPresent(), connection.err()::println);
+  }
+
+  private void checkCombinations(boolean json, FormatOptions formats) {
+    if (columns != null && columns.isBlank()) {
+      throw new IllegalArgumentException("--columns takes fields such as 'key,value.status'");
+    }
+    List<String> given = new ArrayList<>();
+    add(given, csv, "--csv");
+    add(given, format != null, "--format");
+    add(given, columns != null && !csv, "--columns");
+    if (!given.isEmpty()) {
+      add(given, json && !given.contains("--columns"), "--json");
+      add(given, details, "--details");
+      add(given, formats.separator().isPresent(), "--key-separator");
+      add(given, csv && formats.nullText().isPresent(), "--null");
+    }
+    if (given.size() > 1) {
+      throw new IllegalArgumentException(
+          given.get(0) + " and " + given.get(1) + " don't go together: leave one out");
+    }
+  }
+
+  private static void add(List<String> given, boolean isGiven, String option) {
+    if (isGiven) {
+      given.add(option);
+    }
+  }
+}

@@ -84,7 +84,7 @@ final class StoriesShell {
   private AutoCloseable watch = () -> {};
   private long timer = -1;
   private long tickedMs;
-  private long lastEvent;
+  private long lastEventBefore;
 
   StoriesShell(Vertx vertx, Cluster cluster, FaultsShell faults) {
     this.vertx = vertx;
@@ -278,7 +278,7 @@ final class StoriesShell {
     if (story.isEmpty()) {
       long nowMs = cluster.nowMs();
       story = Optional.of(new Story(id(nowMs), title, nowMs, List.copyOf(quiet)));
-      lastEvent = cluster.events().stream().mapToLong(ClusterEvent::number).max().orElse(0);
+      lastEventBefore = cluster.events().stream().mapToLong(ClusterEvent::number).max().orElse(0);
     }
     return story.get();
   }
@@ -353,8 +353,7 @@ final class StoriesShell {
 
   private void advance(Story current, Moment now) {
     for (ClusterEvent event : cluster.events()) {
-      if (event.number() > lastEvent) {
-        lastEvent = event.number();
+      if (event.number() > lastEventBefore) {
         current.onEvent(event);
       }
     }

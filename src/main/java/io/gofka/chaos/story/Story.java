@@ -5,6 +5,7 @@ import io.gofka.metadata.image.PartitionCount;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -59,6 +60,7 @@ public final class Story {
   static final long LEADERS_MS = 60_000;
 
   static final int MAX_LINES = 100;
+  private static final int NOT_TOLD = -1;
 
   /** Producers notice that an answer takes so long. */
   static final long WAITING_MS = 500;
@@ -80,7 +82,10 @@ public final class Story {
           ClusterEvent.Type.COPIES_IN_SYNC,
           ClusterEvent.Type.GROUP_CHANGED);
 
-  private record Line(long atMs, String level, String text) {}
+  /**
+   * @param growsUntilMs until when its event may take in more partitions
+   */
+  private record Line(long atMs, String level, String text, long growsUntilMs) {}
 
   private record Fault(String text, long beginMs, OptionalLong endMs) {}
 
@@ -88,6 +93,7 @@ public final class Story {
   private final String title;
   private final long beginMs;
   private final List<Line> lines = new ArrayList<>();
+  private final Map<Long, Integer> lineOfEvent = new HashMap<>();
   private final Map<String, Fault> faults = new TreeMap<>();
   private final Curve curve = new Curve();
   private final Figures figures;
@@ -189,15 +195,26 @@ public final class Story {
     return faults.values().stream().anyMatch(fault -> fault.endMs.isEmpty());
   }
 
+  /** Called with each event again and again, because one about partitions grows. */
   public void onEvent(ClusterEvent event) {
     if (isOver() || event.atMs() < beginMs || !TOLD.contains(event.type())) {
       return;
     }
-    figures.onEvent(event);
-    add(
-        event.atMs(),
-        event.level().name().toLowerCase(Locale.ROOT),
-        event.text().endsWith(".") ? event.text() : event.text() + ".");
+    String text = event.text().endsWith(".") ? event.text() : event.text() + ".";
+    boolean grows = event.about().containsKey("partitions");
+    Line line =
+        new Line(
+            event.atMs(),
+            event.level().name().toLowerCase(Locale.ROOT),
+            text,
+            grows ? Math.max(event.atMs(), latest.atMs()) + ClusterEvent.GROWS_MS : 0);
+    Integer index = lineOfEvent.get(event.number());
+    if (index == null) {
+      figures.onEvent(event);
+      lineOfEvent.put(event.number(), add(line) ? lines.size() - 1 : NOT_TOLD);
+    } else if (index != NOT_TOLD && !lines.get(index).text.equals(text)) {
+      lines.set(index, line);
+    }
   }
 
   /** How the cluster is now; called several times a second. */
@@ -334,13 +351,12 @@ public final class Story {
   }
 
   private void add(long atMs, String level, String text) {
-    Line last = lines.isEmpty() ? null : lines.get(lines.size() - 1);
-    if (last != null && last.text.equals(text)) {
-      return;
-    }
-    if (lines.size() < MAX_LINES || state == State.OVER) {
-      lines.add(new Line(atMs, level, text));
-    }
+    add(new Line(atMs, level, text, 0));
+  }
+
+  private boolean add(Line line) {
+    boolean repeats = !lines.isEmpty() && lines.get(lines.size() - 1).text.equals(line.text);
+    return !repeats && (lines.size() < MAX_LINES || state == State.OVER) && lines.add(line);
   }
 
   // ---- The page and the command line show this.
@@ -349,7 +365,9 @@ public final class Story {
     Map<Integer, StoryReport.Line> told = new TreeMap<>();
     for (Line line : lines.stream().sorted(Comparator.comparingLong(Line::atMs)).toList()) {
       long afterMs = Math.max(0, line.atMs - beginMs);
-      told.put(told.size() + 1, new StoryReport.Line(afterMs, line.level, line.text));
+      Optional<Boolean> growing =
+          !isOver() && latest.atMs() < line.growsUntilMs ? Optional.of(true) : Optional.empty();
+      told.put(told.size() + 1, new StoryReport.Line(afterMs, line.level, line.text, growing));
     }
     return new StoryReport(
         title,

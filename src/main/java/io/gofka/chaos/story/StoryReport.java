@@ -26,8 +26,12 @@ public record StoryReport(
     Optional<Recovery> figures,
     List<List<Long>> faults,
     Optional<Bars> curve) {
-  /** One thing that has happened. */
-  public record Line(long at, String level, String text) {}
+  /**
+   * One thing that has happened.
+   *
+   * @param growing true while its number of partitions may still grow; otherwise empty
+   */
+  public record Line(long at, String level, String text, Optional<Boolean> growing) {}
 
   /**
    * What has not happened yet, or is unknown, is empty.

@@ -15,11 +15,15 @@ final class StoryPrinter {
     this.out = out;
   }
 
-  /** Prints the lines that are new. */
+  /** Prints the lines that are new, once they are final. */
   void print(JsonObject story) {
     JsonObject lines = story.getJsonObject("lines");
     while (lines.containsKey(Integer.toString(printed + 1))) {
-      JsonObject line = lines.getJsonObject(Integer.toString(++printed));
+      JsonObject line = lines.getJsonObject(Integer.toString(printed + 1));
+      if (line.getBoolean("growing", false)) {
+        break;
+      }
+      printed++;
       out.printf(Locale.ROOT, "%8s  %s%n", seconds(line.getLong("at")), line.getString("text"));
     }
     out.flush();

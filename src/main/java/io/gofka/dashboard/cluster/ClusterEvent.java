@@ -13,6 +13,9 @@ import io.vertx.core.json.JsonObject;
  */
 public record ClusterEvent(
     long number, long atMs, Type type, Level level, String text, JsonObject about) {
+  /** An event about partitions takes in more of them until none has come for this time. */
+  public static final long GROWS_MS = 3_000;
+
   /** How much it matters. */
   public enum Level {
     INFO,

@@ -19,9 +19,6 @@ import java.util.stream.Collectors;
  * one event, also when the controller changes them in several steps.
  */
 final class PartitionMoves {
-  /** Steps of the same movement follow each other faster than this. */
-  private static final long TOGETHER_MS = 3_000;
-
   /** What happened to which broker; {@link PartitionImage#NO_LEADER} for none. */
   private record Kind(ClusterEvent.Type type, int broker) {}
 
@@ -46,7 +43,7 @@ final class PartitionMoves {
   }
 
   void onChange(ClusterImage before, ImageChange change, long atMs) {
-    open.values().removeIf(movement -> atMs - movement.lastMs > TOGETHER_MS);
+    open.values().removeIf(movement -> atMs - movement.lastMs > ClusterEvent.GROWS_MS);
     Map<Kind, Movement> touched = new LinkedHashMap<>();
     for (TopicImage topic : change.changedTopics()) {
       TopicImage old = before.topicsById().get(topic.id());

@@ -32,6 +32,7 @@ class StoryTest {
   private Partitions partitions = WHOLE;
   private boolean checked = true;
   private long lost;
+  private long events;
   private long lagMs = 300;
   private long pendingMs;
   private double p99 = 4;
@@ -68,7 +69,7 @@ class StoryTest {
   }
 
   private void event(ClusterEvent.Type type, Level level, String text) {
-    story.onEvent(new ClusterEvent(1, nowMs, type, level, text, new JsonObject()));
+    story.onEvent(new ClusterEvent(++events, nowMs, type, level, text, new JsonObject()));
   }
 
   private void kill() {
@@ -193,6 +194,22 @@ class StoryTest {
     assertEquals(Story.Outcome.UNCHECKED, story.outcome());
     assertFalse(json().getJsonObject("figures").containsKey("lost"));
     assertFalse(json().encode().contains("No record was lost"));
+  }
+
+  @Test
+  void lineGrowsWithItsEventAndSaysWhenItIsFinal() {
+    for (int count : List.of(5, 24)) {
+      JsonObject about = new JsonObject().put("partitions", count);
+      story.onEvent(
+          new ClusterEvent(
+              7, BEGIN, ClusterEvent.Type.COPIES_IN_SYNC, Level.OK, count + " in sync", about));
+      passUntil(2);
+    }
+    passUntil(4);
+    assertEquals(List.of("0.0 24 in sync."), lines());
+    assertEquals(Optional.of(true), story.report().lines().get(1).growing());
+    passUntil(5);
+    assertEquals(Optional.empty(), story.report().lines().get(1).growing());
   }
 
   @Test

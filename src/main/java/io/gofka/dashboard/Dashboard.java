@@ -2,7 +2,9 @@ package io.gofka.dashboard;
 
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
+import io.gofka.coordinator.group.message.FollowGroups.Followed;
 import io.gofka.dashboard.area.figures.TrafficHistoryShell;
+import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.NodeLinks;
@@ -17,6 +19,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 
@@ -100,6 +103,13 @@ public final class Dashboard implements Handler<HttpServerRequest> {
    */
   public void requireLogin(HttpServerRequest request, Runnable answer) {
     new MetricsLogin(logins()).accept(request, answer);
+  }
+
+  /** How far the groups of this broker are behind. The first group loads the dashboard. */
+  public Future<List<TopicLag>> lags(List<Followed> groups) {
+    return groups.isEmpty() && loaded == null
+        ? Future.succeededFuture(List.of())
+        : load().compose(shell -> shell.ownLags().measure(groups));
   }
 
   private LoginsShell logins() {

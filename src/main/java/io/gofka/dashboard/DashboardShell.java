@@ -1,6 +1,7 @@
 package io.gofka.dashboard;
 
 import io.gofka.dashboard.area.group.GroupLags;
+import io.gofka.dashboard.area.group.OwnLagsShell;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.CallsShell;
 import io.gofka.dashboard.call.Rights;
@@ -29,6 +30,7 @@ final class DashboardShell {
   private final List<Area> areas;
   private final LoginsShell logins;
   private final ClientsShell clients;
+  private final OwnLagsShell ownLags;
 
   DashboardShell(
       Vertx vertx,
@@ -43,6 +45,7 @@ final class DashboardShell {
     this.settings = settings;
     this.cluster = new ClusterShell(vertx, bus, settings.selfNodeId(), links, memory);
     this.logins = logins;
+    this.ownLags = new OwnLagsShell(vertx, bus, cluster);
     this.clients = new ClientsShell(vertx.getOrCreateContext(), cluster);
     cluster.knowCallers(logins.permissions());
     this.areas =
@@ -72,6 +75,10 @@ final class DashboardShell {
 
   ClusterShell cluster() {
     return cluster;
+  }
+
+  OwnLagsShell ownLags() {
+    return ownLags;
   }
 
   Future<Void> close() {

@@ -28,6 +28,7 @@
  * of {@code js/feed.js}.
  *
  * <p>All of it runs on the event loop of the HTTP server. Nothing is loaded before the first
- * browser connects, and nothing runs when the last one is gone.
+ * browser connects or the metrics need the lag of a group, and nothing runs when the last one is
+ * gone.
  */
 package io.gofka.dashboard;

@@ -212,6 +212,7 @@ final class NodeClients {
     BrokerContext context =
         new BrokerContext(node.vertx(), node.bus(), id, node.shards(), local::image, local::config)
             .withQuotas(quotas)
+            .withTraffic(traffic.topics(loop))
             .withAuthorizer(node.permissions().authorizer())
             .withAudit(audit);
     return node.stages()

@@ -197,7 +197,8 @@ final class NodeHttp {
         Optional.of(dashboard).filter(all -> config.get(NodeKeys.VISUALIZER_ENABLED));
     return server
         .verticle
-        .serve(new MetricsVerticle.Parts(count, sync, page.map(handler -> handler)))
+        .serve(
+            new MetricsVerticle.Parts(count, sync, page.map(handler -> handler), dashboard::lags))
         .map(serving -> page.map(enabled -> page(server.verticle.actualPort())));
   }
 

@@ -2,10 +2,11 @@ package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.network.MeasureTraffic;
-import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.dashboard.area.figures.FiguresArea;
 import io.gofka.dashboard.cluster.RecordJson;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
@@ -227,32 +229,37 @@ class ReportedFiguresTest {
   }
 
   @Test
-  void measuringEndsWithTheLastViewer() throws Exception {
-    create("quiet", 1);
+  void countingErrorsEndsWithTheLastViewer() throws Exception {
     read("traffic");
-    produce("quiet", 0, 1);
-    assertTrue(measuresLatency());
+    causeError();
+    assertTrue(countsErrors());
     page.run(
         () -> {
           sources.forEach(ReportSource::rest);
           return Future.succeededFuture();
         });
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (measuresLatency()) {
-      assertTrue(System.nanoTime() < deadline, "latencies are still measured");
+    while (countsErrors()) {
+      assertTrue(System.nanoTime() < deadline, "errors are still counted");
     }
-    produce("quiet", 0, 1);
-    assertFalse(measuresLatency());
+    causeError();
+    assertFalse(countsErrors());
   }
 
-  private static boolean measuresLatency() throws Exception {
+  private static void causeError() {
+    assertThrows(
+        ExecutionException.class,
+        () -> admin.describeTopics(List.of("missing")).allTopicNames().get());
+  }
+
+  private static boolean countsErrors() throws Exception {
     MeasureTraffic.Traffic traffic =
         await(
             node.bus()
                 .request(
                     NetworkAddresses.TRAFFIC_MEASURE.at(0),
-                    new MeasureTraffic(Latency.AS_BEFORE, false)));
-    return traffic.requests().stream().anyMatch(each -> each.latencies().count() > 0);
+                    new MeasureTraffic(Errors.AS_BEFORE, false)));
+    return traffic.requests().stream().anyMatch(each -> each.errors() > 0);
   }
 
   @Test

@@ -1,7 +1,6 @@
 package io.gofka.system;
 
 import io.gofka.system.process.ForkedProcess;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,13 +15,7 @@ final class Kcat {
 
   /** Whether the machine has kcat; says so on standard error when it has not. */
   static boolean isInstalled() {
-    boolean installed =
-        List.of(System.getenv("PATH").split(":")).stream()
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kcat")));
-    if (!installed) {
-      System.err.println("SKIPPED: kcat is not installed (apt-get install kcat)");
-    }
-    return installed;
+    return Programs.isInstalled("kcat", "kcat");
   }
 
   static ForkedProcess start(String bootstrap, Path in, String... args) {

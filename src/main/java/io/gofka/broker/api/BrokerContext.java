@@ -31,6 +31,7 @@ import java.util.function.Supplier;
  * @param authorizer who may do what; handlers ask it through {@link #may} and {@link #require}
  * @param audit is told what clients are refused
  * @param quotas shared by all data loops of the node
+ * @param traffic of this loop
  */
 public record BrokerContext(
     Vertx vertx,
@@ -42,7 +43,8 @@ public record BrokerContext(
     EndpointType endpointType,
     Authorizer authorizer,
     RequestAudit audit,
-    ClientQuotas quotas) {
+    ClientQuotas quotas,
+    TopicTraffic traffic) {
   /** An event loop that is blocked for longer doesn't delay the answers of others. */
   private static final int MAX_DELIVERY_MS = 1_000;
 
@@ -64,7 +66,8 @@ public record BrokerContext(
         EndpointType.BROKERS,
         Authorizer.ALLOW_ALL,
         RequestAudit.NONE,
-        ClientQuotas.none());
+        ClientQuotas.none(),
+        new TopicTraffic());
   }
 
   /**
@@ -102,25 +105,62 @@ public record BrokerContext(
         EndpointType.CONTROLLERS,
         authorizer,
         audit,
-        quotas);
+        quotas,
+        traffic);
   }
 
   /** The same node with these quotas. */
   public BrokerContext withQuotas(ClientQuotas other) {
     return new BrokerContext(
-        vertx, bus, brokerId, shards, image, config, endpointType, authorizer, audit, other);
+        vertx,
+        bus,
+        brokerId,
+        shards,
+        image,
+        config,
+        endpointType,
+        authorizer,
+        audit,
+        other,
+        traffic);
   }
 
   /** The same node, where somebody else says who may do what. */
   public BrokerContext withAuthorizer(Authorizer other) {
     return new BrokerContext(
-        vertx, bus, brokerId, shards, image, config, endpointType, other, audit, quotas);
+        vertx, bus, brokerId, shards, image, config, endpointType, other, audit, quotas, traffic);
   }
 
   /** The same node with an audit log. */
   public BrokerContext withAudit(RequestAudit other) {
     return new BrokerContext(
-        vertx, bus, brokerId, shards, image, config, endpointType, authorizer, other, quotas);
+        vertx,
+        bus,
+        brokerId,
+        shards,
+        image,
+        config,
+        endpointType,
+        authorizer,
+        other,
+        quotas,
+        traffic);
+  }
+
+  /** The same loop with counters that others read. */
+  public BrokerContext withTraffic(TopicTraffic other) {
+    return new BrokerContext(
+        vertx,
+        bus,
+        brokerId,
+        shards,
+        image,
+        config,
+        endpointType,
+        authorizer,
+        audit,
+        quotas,
+        other);
   }
 
   /**

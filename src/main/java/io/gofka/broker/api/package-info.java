@@ -5,7 +5,7 @@
  * ApiVersions is made from the same list. A handler's javadoc begins with its key, its versions and
  * what each version added. {@link RequestContext} says who asks and in which version, {@link
  * ShardRequests} sends a request's partitions to the log shards, {@link ApiHandler} is what to
- * implement for a new API.
+ * implement for a new API. {@link TopicTraffic} counts what is produced and fetched.
  *
  * <p>A handler asks with {@link BrokerContext#may} whether the client may do what it wants, before
  * it looks anything up; to filter a list, it uses {@link BrokerContext#mayQuietly}. What each API

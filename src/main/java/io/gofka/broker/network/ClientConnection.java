@@ -175,9 +175,6 @@ final class ClientConnection implements RequestMemory.Reader, FrameDecoder.Owner
       String name = hello.clientSoftwareName() + " " + hello.clientSoftwareVersion();
       software = ClientName.shown(name.strip());
     }
-    if (loop.traffic().measuresLatency()) {
-      pending.arrived();
-    }
   }
 
   /** For people. */

@@ -1,5 +1,7 @@
 package io.gofka.broker.network;
 
+import java.util.Arrays;
+
 /**
  * How many requests took how long. Times are sorted into steps that differ by at most an eighth, so
  * that memory doesn't depend on the number of requests.
@@ -17,17 +19,21 @@ public final class Latencies {
   private static final double MICROS_PER_MS = 1_000;
 
   private final long[] counts;
+  private long sumMicros;
 
   Latencies() {
-    this(new long[SIZE]);
+    this(new long[SIZE], 0);
   }
 
-  private Latencies(long[] counts) {
+  private Latencies(long[] counts, long sumMicros) {
     this.counts = counts;
+    this.sumMicros = sumMicros;
   }
 
   void add(long nanos) {
-    counts[stepOf(nanos / NANOS_PER_MICRO)]++;
+    long micros = nanos / NANOS_PER_MICRO;
+    counts[stepOf(micros)]++;
+    sumMicros += micros;
   }
 
   private static int stepOf(long micros) {
@@ -49,7 +55,7 @@ public final class Latencies {
   }
 
   Latencies copy() {
-    return new Latencies(counts.clone());
+    return new Latencies(counts.clone(), sumMicros);
   }
 
   public Latencies plus(Latencies other) {
@@ -57,7 +63,7 @@ public final class Latencies {
     for (int i = 0; i < SIZE; i++) {
       sum[i] += other.counts[i];
     }
-    return new Latencies(sum);
+    return new Latencies(sum, sumMicros + other.sumMicros);
   }
 
   /** Those that were added after {@code earlier} was copied. */
@@ -66,16 +72,22 @@ public final class Latencies {
     for (int i = 0; i < SIZE; i++) {
       added[i] -= earlier.counts[i];
     }
-    return new Latencies(added);
+    return new Latencies(added, sumMicros - earlier.sumMicros);
   }
 
   /** The number of requests. */
   public long count() {
-    long sum = 0;
-    for (long count : counts) {
-      sum += count;
-    }
-    return sum;
+    return Arrays.stream(counts).sum();
+  }
+
+  /** The number of requests that took less than this time; exact for a power of two. */
+  public long countBelow(long micros) {
+    return Arrays.stream(counts, 0, stepOf(micros)).sum();
+  }
+
+  /** The time of all requests together. */
+  public long sumMicros() {
+    return sumMicros;
   }
 
   /**

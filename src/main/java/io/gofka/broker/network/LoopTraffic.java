@@ -2,7 +2,7 @@ package io.gofka.broker.network;
 
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.network.MeasureTraffic.Connected;
-import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.protocol.ApiKey;
@@ -14,18 +14,17 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Counts the requests on one data loop, whatever their listener, and measures how long they take
- * while somebody wants to know. Confined to that loop.
+ * Counts the requests on one data loop, whatever their listener, and how long they take. Looking
+ * for errors in all responses costs more, and is done only while somebody wants to know. Confined
+ * to that loop.
  */
 public final class LoopTraffic {
-  /** Latencies are measured no more when nobody has asked for them for this time. */
+  /** Errors are counted no more when nobody has asked for them for this time. */
   static final long PATIENCE_MS = 10_000;
-
-  private static final Latencies NONE = new Latencies();
 
   private final Map<ApiKey, Counts> byApi = new EnumMap<>(ApiKey.class);
   private final Set<ClientConnection> connections = new LinkedHashSet<>();
-  private boolean measuring;
+  private boolean countingErrors;
   private long askedAtMs;
 
   private static final class Counts {
@@ -33,9 +32,7 @@ public final class LoopTraffic {
     private long receivedBytes;
     private long sentBytes;
     private long errors;
-
-    /** Null until latencies are measured. */
-    private Latencies latencies;
+    private final Latencies latencies = new Latencies();
   }
 
   void opened(ClientConnection connection) {
@@ -44,11 +41,6 @@ public final class LoopTraffic {
 
   void closed(ClientConnection connection) {
     connections.remove(connection);
-  }
-
-  /** Whether to remember when a request arrives. */
-  boolean measuresLatency() {
-    return measuring;
   }
 
   /**
@@ -66,37 +58,24 @@ public final class LoopTraffic {
     counts.answered++;
     counts.receivedBytes += request.frameBytes;
     counts.sentBytes += responseBytes;
-    if (measuring) {
-      measure(request, counts, nowMs);
+    counts.latencies.add(request.ageNanos());
+    if (countingErrors) {
+      countError(request, counts, nowMs);
     }
   }
 
-  private void measure(PendingRequest request, Counts counts, long nowMs) {
+  private void countError(PendingRequest request, Counts counts, long nowMs) {
     if (nowMs - askedAtMs > PATIENCE_MS) {
       stop();
-      return;
-    }
-    if (request.hasArrivalTime()) {
-      if (counts.latencies == null) {
-        counts.latencies = new Latencies();
-      }
-      counts.latencies.add(request.ageNanos());
-    }
-    if (request.reply() instanceof Reply.Response response
+    } else if (request.reply() instanceof Reply.Response response
         && ResponseErrors.isIn(response.message())) {
       counts.errors++;
     }
   }
 
   private void stop() {
-    measuring = false;
-    byApi
-        .values()
-        .forEach(
-            counts -> {
-              counts.latencies = null;
-              counts.errors = 0;
-            });
+    countingErrors = false;
+    byApi.values().forEach(counts -> counts.errors = 0);
   }
 
   /**
@@ -105,10 +84,10 @@ public final class LoopTraffic {
    * @param nowMs monotonic
    */
   public Traffic measure(MeasureTraffic request, long nowMs) {
-    if (request.latency() == Latency.MEASURE) {
-      measuring = true;
+    if (request.errors() == Errors.COUNT) {
+      countingErrors = true;
       askedAtMs = nowMs;
-    } else if (request.latency() == Latency.STOP) {
+    } else if (request.errors() == Errors.STOP) {
       stop();
     }
     List<Requests> requests = new ArrayList<>(byApi.size());
@@ -127,6 +106,6 @@ public final class LoopTraffic {
         counts.receivedBytes,
         counts.sentBytes,
         counts.errors,
-        counts.latencies == null ? NONE : counts.latencies.copy());
+        counts.latencies.copy());
   }
 }

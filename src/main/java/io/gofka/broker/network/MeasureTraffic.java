@@ -7,11 +7,11 @@ import java.util.List;
  *
  * @param connections whether to list them
  */
-public record MeasureTraffic(Latency latency, boolean connections) {
-  /** Whether to measure how long requests take. */
-  public enum Latency {
+public record MeasureTraffic(Errors errors, boolean connections) {
+  /** Whether to count the responses that report an error. */
+  public enum Errors {
     /** From now on, until nobody has asked for it for some seconds. */
-    MEASURE,
+    COUNT,
     /** No more. */
     STOP,
     /** As before. */
@@ -25,8 +25,8 @@ public record MeasureTraffic(Latency latency, boolean connections) {
    * @param count of answered requests
    * @param receivedBytes of the requests
    * @param sentBytes of the responses
-   * @param errors responses that report an error, while latencies are measured
-   * @param latencies from the arrival of the request to its answer, while they are measured
+   * @param errors responses that report an error, while they are counted
+   * @param latencies from the arrival of the request to its answer
    */
   public record Requests(
       String api,

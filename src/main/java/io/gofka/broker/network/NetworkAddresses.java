@@ -1,5 +1,6 @@
 package io.gofka.broker.network;
 
+import io.gofka.broker.api.TopicTraffic;
 import io.gofka.platform.bus.Address;
 import io.vertx.core.buffer.Buffer;
 
@@ -12,6 +13,10 @@ public final class NetworkAddresses {
   public static final Address<MeasureTraffic, MeasureTraffic.Traffic> TRAFFIC_MEASURE =
       new Address<>("network.measure");
 
+  /** The same for each topic. Answered by NodeTraffic for each data loop. No errors. */
+  public static final Address<CountTopics, TopicTraffic.Counted> TOPIC_TRAFFIC =
+      new Address<>("network.topic-traffic");
+
   /** How many parts this node has that can be asked one by one. Answered by NodeTraffic. */
   public static final Address<AskParts, NodeParts> NODE_PARTS = new Address<>("node.parts");
 
@@ -23,6 +28,9 @@ public final class NetworkAddresses {
   public static final Address<Buffer, Buffer> RELAYED_REQUEST = new Address<>("network.relayed");
 
   private NetworkAddresses() {}
+
+  /** Request for {@link #TOPIC_TRAFFIC}. */
+  public record CountTopics() {}
 
   /** Request for {@link #NODE_PARTS}. */
   public record AskParts() {}

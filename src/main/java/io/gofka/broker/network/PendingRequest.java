@@ -29,8 +29,7 @@ final class PendingRequest {
   private Principal principal;
   private long processorNanos;
 
-  /** 0 when it was not measured. */
-  private long arrivedNanos;
+  private final long arrivedNanos = System.nanoTime();
 
   private Reply reply;
 
@@ -99,15 +98,6 @@ final class PendingRequest {
     } finally {
       processorNanos = System.nanoTime() - beginNanos;
     }
-  }
-
-  /** Remembers that the request has arrived now. */
-  void arrived() {
-    arrivedNanos = System.nanoTime();
-  }
-
-  boolean hasArrivalTime() {
-    return arrivedNanos != 0;
   }
 
   /** Time since its arrival. */

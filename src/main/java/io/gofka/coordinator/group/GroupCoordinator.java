@@ -244,6 +244,10 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     return new FollowGroups.Part(changes, changed, gone);
   }
 
+  List<Followed> withOffsets() {
+    return groups.ids().stream().map(groups::get).map(this::followed).toList();
+  }
+
   private Followed followed(Group group) {
     return new Followed(
         group.groupId(),

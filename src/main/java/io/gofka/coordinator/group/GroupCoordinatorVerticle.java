@@ -175,6 +175,10 @@ public final class GroupCoordinatorVerticle
         parts ->
             new MeasureGroups.Measures(
                 parts.stream().flatMap(List::stream).toList(), stories.totals()));
+    serveAll(
+        GroupAddresses.GROUP_MEASURE_OFFSETS,
+        (groups, question) -> groups.withOffsets(),
+        parts -> parts.stream().flatMap(List::stream).toList());
     serveAll(GroupAddresses.GROUP_FOLLOW, GroupCoordinator::follow, parts -> parts);
     serveAll(GroupAddresses.GROUP_LIST, GroupCoordinator::list, ListGroups.Result::ofAll);
     serveConsumerGroups();

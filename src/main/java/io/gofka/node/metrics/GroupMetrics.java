@@ -5,7 +5,6 @@ import io.gofka.coordinator.group.story.MeasureGroups.Measured;
 import io.gofka.coordinator.group.story.MeasureGroups.Measures;
 import io.gofka.coordinator.group.story.StoryStore.Totals;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -38,7 +37,7 @@ record GroupMetrics(Measures measures, long timestampMs) {
     text.gauge("gofka_groups", "Groups that this broker coordinates.");
     counts.forEach(
         (type, states) ->
-            states.forEach((state, count) -> text.sample(labels(type, "state", state), count)));
+            states.forEach((state, count) -> text.sample("type", type, "state", state, count)));
   }
 
   private void ofRebalances(MetricsText text) {
@@ -52,7 +51,10 @@ record GroupMetrics(Measures measures, long timestampMs) {
             (type, totals) -> {
               for (Cause.Kind kind : Cause.Kind.values()) {
                 text.sample(
-                    labels(type.toString(), "cause", kind.label()),
+                    "type",
+                    type.toString(),
+                    "cause",
+                    kind.label(),
                     (double) totals.byCause().getOrDefault(kind, 0L));
               }
             });
@@ -103,12 +105,5 @@ record GroupMetrics(Measures measures, long timestampMs) {
         .sorted(Comparator.comparingInt(figure).reversed().thenComparing(Measured::groupId))
         .limit(MOST_NAMED)
         .forEach(group -> text.sample("group", group.groupId(), figure.applyAsInt(group)));
-  }
-
-  private static Map<String, String> labels(String type, String name, String value) {
-    Map<String, String> labels = new LinkedHashMap<>();
-    labels.put("type", type);
-    labels.put(name, value);
-    return labels;
   }
 }

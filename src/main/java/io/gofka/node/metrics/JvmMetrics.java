@@ -2,6 +2,7 @@ package io.gofka.node.metrics;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.RuntimeMXBean;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -11,7 +12,15 @@ import java.util.concurrent.TimeUnit;
  * @param cpuSeconds processor time since then
  */
 record JvmMetrics(
-    double startedSeconds, double cpuSeconds, long heapUsedBytes, long heapMaxBytes, int threads) {
+    double startedSeconds,
+    double cpuSeconds,
+    long heapUsedBytes,
+    long heapMaxBytes,
+    int threads,
+    List<Pauses> pauses) {
+
+  /** Those of one garbage collector since the start. */
+  record Pauses(String collector, long count, long sumMs) {}
 
   static JvmMetrics read() {
     RuntimeMXBean runtime = ManagementFactory.getRuntimeMXBean();
@@ -21,7 +30,16 @@ record JvmMetrics(
         cpuNanos() / (double) TimeUnit.SECONDS.toNanos(1),
         memory.totalMemory() - memory.freeMemory(),
         memory.maxMemory(),
-        ManagementFactory.getThreadMXBean().getThreadCount());
+        ManagementFactory.getThreadMXBean().getThreadCount(),
+        readPauses());
+  }
+
+  /** ZGC and Shenandoah also report their "Cycles", during which the process runs. */
+  private static List<Pauses> readPauses() {
+    return ManagementFactory.getGarbageCollectorMXBeans().stream()
+        .filter(collector -> !collector.getName().endsWith("Cycles"))
+        .map(one -> new Pauses(one.getName(), one.getCollectionCount(), one.getCollectionTime()))
+        .toList();
   }
 
   private static long cpuNanos() {

@@ -1,5 +1,6 @@
 package io.gofka.node.metrics;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -12,6 +13,7 @@ final class MetricsText {
 
   private final StringBuilder text = new StringBuilder(2048);
   private String family = "";
+  private String suffix = "";
 
   /** Begins a family whose samples may increase and decrease. */
   MetricsText gauge(String name, String help) {
@@ -23,8 +25,25 @@ final class MetricsText {
     return begin(name, help, "counter");
   }
 
+  /** Begins a family with the series {@code _bucket}, {@code _sum} and {@code _count}. */
+  MetricsText histogram(String name, String help) {
+    return begin(name, help, "histogram");
+  }
+
+  /** Begins a family with the series {@code _sum} and {@code _count}. */
+  MetricsText summary(String name, String help) {
+    return begin(name, help, "summary");
+  }
+
+  /** The next samples have the name of the family with this suffix. */
+  MetricsText series(String nameSuffix) {
+    suffix = nameSuffix;
+    return this;
+  }
+
   private MetricsText begin(String name, String help, String type) {
     family = name;
+    suffix = "";
     text.append("# HELP ").append(name).append(' ');
     text.append(help.replace("\\", "\\\\").replace("\n", "\\n"));
     text.append("\n# TYPE ").append(name).append(' ').append(type).append('\n');
@@ -41,9 +60,18 @@ final class MetricsText {
     return sample(Map.of(label, labelValue), value);
   }
 
+  /** Adds a sample with two labels. */
+  MetricsText sample(
+      String first, String firstValue, String second, String secondValue, double value) {
+    Map<String, String> labels = new LinkedHashMap<>();
+    labels.put(first, firstValue);
+    labels.put(second, secondValue);
+    return sample(labels, value);
+  }
+
   /** Adds a sample with labels, in the order of the map. */
   MetricsText sample(Map<String, String> labels, double value) {
-    text.append(family);
+    text.append(family).append(suffix);
     char separator = '{';
     for (Map.Entry<String, String> label : labels.entrySet()) {
       text.append(separator).append(label.getKey()).append("=\"");

@@ -1,25 +1,9 @@
 package io.gofka.node.metrics;
 
-import io.gofka.broker.network.MeasureTraffic;
-import io.gofka.broker.network.MeasureTraffic.Latency;
-import io.gofka.broker.network.MeasureTraffic.Traffic;
-import io.gofka.broker.network.NetworkAddresses;
-import io.gofka.broker.telemetry.ListPushed;
-import io.gofka.broker.telemetry.TelemetryAddresses;
-import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
-import io.gofka.coordinator.group.message.GroupAddresses;
-import io.gofka.coordinator.group.story.MeasureGroups;
-import io.gofka.coordinator.share.ShareAddresses;
-import io.gofka.coordinator.share.partition.message.MeasureShares;
-import io.gofka.coordinator.transaction.MeasureTransactions;
-import io.gofka.coordinator.transaction.TransactionAddresses;
-import io.gofka.log.message.FindOpenTransactions;
-import io.gofka.log.message.LogAddresses;
-import io.gofka.log.message.MeasureLogs;
-import io.gofka.log.message.MeasureLogs.LogMeasures;
+import io.gofka.coordinator.group.message.FollowGroups.Followed;
+import io.gofka.dashboard.area.group.TopicLag;
 import io.gofka.platform.bus.Bus;
-import io.gofka.platform.quota.QuotaAddresses;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
@@ -29,11 +13,11 @@ import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 
@@ -64,9 +48,13 @@ public final class MetricsVerticle extends VerticleBase {
    * @param shards number of log shards
    * @param sync empty when there are no other brokers to be in sync with
    * @param dashboard answers all other requests; empty without a dashboard
+   * @param lags measures how far the groups of this broker are behind
    */
   public record Parts(
-      int shards, Optional<InitialSync> sync, Optional<Handler<HttpServerRequest>> dashboard) {}
+      int shards,
+      Optional<InitialSync> sync,
+      Optional<Handler<HttpServerRequest>> dashboard,
+      Function<List<Followed>, Future<List<TopicLag>>> lags) {}
 
   private final Bus bus;
   private final HttpSettings settings;
@@ -79,7 +67,7 @@ public final class MetricsVerticle extends VerticleBase {
   public MetricsVerticle(Bus bus, HttpSettings settings) {
     this.bus = bus;
     this.settings = settings;
-    this.readiness = new ReadinessShell(bus, this::measures);
+    this.readiness = new ReadinessShell(bus, () -> scrape().measures());
   }
 
   /** To be called before the start: serves HTTPS with the keys that this puts into the options. */
@@ -207,56 +195,19 @@ public final class MetricsVerticle extends VerticleBase {
       end(request, 503, STARTING);
       return;
     }
-    Future<List<LogMeasures>> measures = measures();
-    Future<List<Traffic>> traffic = traffic();
-    Future<TransactionMetrics> transactions = transactions();
-    Future<String> quotas =
-        bus.request(QuotaAddresses.QUOTA_MEASURE, QuotaMetrics.QUESTION)
-            .map(QuotaMetrics::text)
-            .otherwise(""); // A node without Kafka listeners.
-    Future<String> pushed = pushed();
-    Future<String> groups =
-        bus.request(GroupAddresses.GROUP_MEASURE, new MeasureGroups())
-            .map(found -> new GroupMetrics(found, Clock.SYSTEM.timestampMs()).text())
-            .otherwise(""); // Not a broker, or it loads groups.
-    Future<String> shares = shares();
-    Future.all(List.of(measures, traffic, transactions, groups, shares, quotas, pushed))
+    scrape()
+        .text()
         .onSuccess(
-            all -> {
+            text -> {
               request.response().putHeader("Content-Type", MetricsText.CONTENT_TYPE);
-              String text =
-                  NodeMetrics.text(measures.result(), traffic.result(), JvmMetrics.read())
-                      + transactions.result().text()
-                      + groups.result()
-                      + shares.result()
-                      + quotas.result()
-                      + pushed.result();
               end(request, 200, text);
             })
         .onFailure(
             cause -> end(request, 503, "a part of the node doesn't answer: " + cause + '\n'));
   }
 
-  /** Empty on a node that isn't a broker. */
-  private Future<String> shares() {
-    List<Future<MeasureShares.Measures>> shards = new ArrayList<>();
-    for (int shard = 0; shard < parts.orElseThrow().shards(); shard++) {
-      shards.add(bus.request(ShareAddresses.SHARE_MEASURE.at(shard), new MeasureShares()));
-    }
-    return Future.all(shards)
-        .map(all -> shards.isEmpty() ? "" : new ShareMetrics(all.list()).text())
-        .otherwise("");
-  }
-
-  /** Empty on a node that isn't a broker. Many series are written on a worker thread. */
-  private Future<String> pushed() {
-    return bus.request(TelemetryAddresses.TELEMETRY_LIST, new ListPushed())
-        .compose(
-            pushed ->
-                pushed.clients().isEmpty()
-                    ? Future.succeededFuture(PushedMetrics.text(pushed))
-                    : context.executeBlocking(() -> PushedMetrics.text(pushed)))
-        .otherwise("");
+  private ScrapeShell scrape() {
+    return new ScrapeShell(context, bus, parts.orElseThrow());
   }
 
   private void ready(HttpServerRequest request) {
@@ -269,47 +220,6 @@ public final class MetricsVerticle extends VerticleBase {
     new BeforeStopRoute(vertx, bus)
         .answer(request)
         .onSuccess(answer -> end(request, answer.status(), answer.text() + '\n'));
-  }
-
-  private Future<List<LogMeasures>> measures() {
-    int shards = parts.orElseThrow().shards();
-    List<Future<LogMeasures>> asked = new ArrayList<>(shards);
-    for (int shard = 0; shard < shards; shard++) {
-      asked.add(bus.request(LogAddresses.LOG_MEASURE.at(shard), new MeasureLogs()));
-    }
-    return Future.all(asked).map(all -> all.<LogMeasures>list());
-  }
-
-  private Future<TransactionMetrics> transactions() {
-    FindOpenTransactions question = new FindOpenTransactions(TransactionMetrics.MOST_NAMED);
-    List<Future<FindOpenTransactions.Found>> shards = new ArrayList<>();
-    for (int shard = 0; shard < parts.orElseThrow().shards(); shard++) {
-      shards.add(bus.request(LogAddresses.LOG_OPEN_TRANSACTIONS.at(shard), question));
-    }
-    return bus.request(TransactionAddresses.TRANSACTION_MEASURE, new MeasureTransactions())
-        .map(Optional::of)
-        .otherwise(Optional.empty())
-        .compose(
-            coordinator ->
-                Future.all(shards)
-                    .map(
-                        all ->
-                            new TransactionMetrics(
-                                coordinator, all.list(), Clock.SYSTEM.timestampMs())));
-  }
-
-  /** What the clients on each data loop did. */
-  private Future<List<Traffic>> traffic() {
-    MeasureTraffic question = new MeasureTraffic(Latency.AS_BEFORE, false);
-    return bus.request(NetworkAddresses.NODE_PARTS, new NetworkAddresses.AskParts())
-        .compose(
-            parts -> {
-              List<Future<Traffic>> asked = new ArrayList<>();
-              for (int loop = 0; loop < parts.dataLoops(); loop++) {
-                asked.add(bus.request(NetworkAddresses.TRAFFIC_MEASURE.at(loop), question));
-              }
-              return Future.all(asked).map(all -> all.<Traffic>list());
-            });
   }
 
   private static void end(HttpServerRequest request, int status, String text) {

@@ -1,12 +1,13 @@
 package io.gofka.node.metrics;
 
+import io.gofka.broker.network.Latencies;
 import io.gofka.broker.network.MeasureTraffic.Requests;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
-import java.util.LinkedHashMap;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -17,6 +18,11 @@ import java.util.function.ToLongFunction;
  * The node's metrics, from the figures of its log shards. Their names begin with {@code gofka_}.
  */
 final class NodeMetrics {
+  /** The bounds of the latency buckets double from 256 µs to 34 s, as the steps of Latencies do. */
+  private static final long FIRST_BUCKET_MICROS = 1 << 8;
+
+  private static final long LAST_BUCKET_MICROS = 1 << 25;
+
   private NodeMetrics() {}
 
   static String text(List<LogMeasures> shards, List<Traffic> loops, JvmMetrics jvm) {
@@ -82,6 +88,24 @@ final class NodeMetrics {
     byApi(text, loops, Requests::receivedBytes);
     text.counter("gofka_response_bytes_total", "Bytes of the responses, with their records.");
     byApi(text, loops, Requests::sentBytes);
+    text.histogram(
+        "gofka_request_duration_seconds", "Time from the arrival of a request to its response.");
+    Map<String, Latencies> sums = new TreeMap<>();
+    for (Traffic loop : loops) {
+      loop.requests().forEach(each -> sums.merge(each.api(), each.latencies(), Latencies::plus));
+    }
+    sums.forEach((api, latencies) -> buckets(text, api, latencies));
+  }
+
+  private static void buckets(MetricsText text, String api, Latencies latencies) {
+    text.series("_bucket");
+    for (long micros = FIRST_BUCKET_MICROS; micros <= LAST_BUCKET_MICROS; micros *= 2) {
+      String bound = BigDecimal.valueOf(micros, 6).toPlainString();
+      text.sample("api", api, "le", bound, (double) latencies.countBelow(micros));
+    }
+    text.sample("api", api, "le", "+Inf", (double) latencies.count());
+    text.series("_sum").sample("api", api, latencies.sumMicros() / 1e6);
+    text.series("_count").sample("api", api, (double) latencies.count());
   }
 
   private static void byApi(
@@ -103,6 +127,11 @@ final class NodeMetrics {
     text.gauge("jvm_memory_max_bytes", "Maximum size of the heap.");
     text.sample("area", "heap", (double) jvm.heapMaxBytes());
     text.gauge("jvm_threads_current", "Number of threads.").sample(jvm.threads());
+    text.summary("jvm_gc_pause_seconds", "Pauses of the process for garbage collection.");
+    for (JvmMetrics.Pauses pauses : jvm.pauses()) {
+      text.series("_sum").sample("gc", pauses.collector(), pauses.sumMs() / 1e3);
+      text.series("_count").sample("gc", pauses.collector(), (double) pauses.count());
+    }
   }
 
   /** Paths of the log directories that have failed as a whole, sorted. */
@@ -139,12 +168,9 @@ final class NodeMetrics {
 
     void writePartitions(MetricsText text, String path) {
       partitions.forEach(
-          (condition, count) -> {
-            Map<String, String> labels = new LinkedHashMap<>();
-            labels.put("directory", path);
-            labels.put("state", condition.name().toLowerCase(Locale.ROOT));
-            text.sample(labels, count);
-          });
+          (condition, count) ->
+              text.sample(
+                  "directory", path, "state", condition.name().toLowerCase(Locale.ROOT), count));
     }
   }
 }

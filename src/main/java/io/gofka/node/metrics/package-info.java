@@ -2,7 +2,8 @@
  * The HTTP server of a node: {@code /metrics} in Prometheus' text format, {@code /health/live} and
  * {@code /health/ready} for health checks.
  *
- * <p>{@link io.gofka.node.metrics.MetricsVerticle} collects the figures for each request, so that
- * they cost nothing when they aren't used.
+ * <p>{@code ScrapeShell} collects the figures for each request, so that they cost nothing but
+ * counting when they aren't used. Each {@code …Metrics} writes those of one subject, and has the
+ * limit on their series. The lag of groups is calculated by {@code dashboard.area.group}.
  */
 package io.gofka.node.metrics;

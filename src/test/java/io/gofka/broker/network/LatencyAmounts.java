@@ -2,16 +2,12 @@ package io.gofka.broker.network;
 
 /** Latencies that a test makes up. */
 public final class LatencyAmounts {
-  private Latencies latencies = new Latencies();
+  private final Latencies latencies = new Latencies();
 
   public void add(int requests, double ms) {
     for (int i = 0; i < requests; i++) {
       latencies.add((long) (ms * 1e6));
     }
-  }
-
-  public void clear() {
-    latencies = new Latencies();
   }
 
   /** Those so far. */

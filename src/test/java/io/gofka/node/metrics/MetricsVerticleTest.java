@@ -50,7 +50,13 @@ class MetricsVerticleTest {
   @BeforeEach
   void start() throws Exception {
     await(vertx.deployVerticle(verticle));
-    await(verticle.serve(new Parts(1, Optional.empty(), Optional.empty())));
+    await(
+        verticle.serve(
+            new Parts(
+                1,
+                Optional.empty(),
+                Optional.empty(),
+                groups -> Future.succeededFuture(List.of()))));
   }
 
   @AfterEach
@@ -257,7 +263,10 @@ class MetricsVerticleTest {
     await(
         withPage.serve(
             new Parts(
-                1, Optional.empty(), Optional.of(request -> request.response().end("page")))));
+                1,
+                Optional.empty(),
+                Optional.of(request -> request.response().end("page")),
+                groups -> Future.succeededFuture(List.of()))));
     for (String path : List.of("/health", "/health/", "/healthz", "/health/x", "/metrics/")) {
       for (MetricsVerticle server : List.of(verticle, withPage)) {
         HttpResponse<String> answer = ask(server, "GET", path);

@@ -12,6 +12,7 @@ import io.gofka.log.message.MeasureLogs.Condition;
 import io.gofka.log.message.MeasureLogs.DirectoryMeasures;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
 import io.gofka.log.message.MeasureLogs.ReplicaMeasures;
+import io.gofka.metadata.raft.QuorumState.Role;
 import io.gofka.platform.quota.MeasureQuotas;
 import io.gofka.platform.quota.QuotaKind;
 import java.nio.file.Path;
@@ -37,9 +38,15 @@ class MonitoringPageTest {
             1,
             List.of(new MeasureQuotas.Use(QuotaKind.FETCH, "user", "client", 1)));
     List<String> lines =
-        (NodeMetrics.text(List.of(shard), List.of(loop), new JvmMetrics(1, 1, 1, 1, 1))
+        (NodeMetrics.text(
+                    List.of(shard),
+                    List.of(loop),
+                    new JvmMetrics(1, 1, 1, 1, 1, List.of(new JvmMetrics.Pauses("Copy", 1, 1))))
+                + ControllerMetricsTest.text(Role.LEADER)
+                + TopicMetricsTest.example()
                 + TransactionMetricsTest.EXAMPLE.text()
                 + GroupMetricsTest.EXAMPLE.text()
+                + LagMetricsTest.EXAMPLE
                 + ShareMetricsTest.EXAMPLE.text()
                 + QuotaMetrics.text(quotas)
                 + PushedMetrics.text(new ListPushed.Pushed(List.of(), 1, 1, 1)))

@@ -16,7 +16,9 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class NodeMetricsTest {
-  private static final JvmMetrics JVM = new JvmMetrics(1_700_000_000.5, 2.25, 100, 1000, 20);
+  private static final JvmMetrics JVM =
+      new JvmMetrics(
+          1_700_000_000.5, 2.25, 100, 1000, 20, List.of(new JvmMetrics.Pauses("Copy", 3, 1_500)));
 
   @Test
   void shardsOfOneDirectoryAreTakenTogether() {
@@ -85,6 +87,32 @@ class NodeMetricsTest {
     assertHas(text, "gofka_requests_total{api=\"Produce\"} 9");
     assertHas(text, "gofka_request_bytes_total{api=\"Fetch\"} 15");
     assertHas(text, "gofka_response_bytes_total{api=\"Fetch\"} 507");
+  }
+
+  @Test
+  void bucketsCountAllRequestsUpToTheirBound() {
+    LatencyAmounts times = new LatencyAmounts();
+    times.add(3, 1);
+    times.add(1, 1.1);
+    times.add(1, 60_000);
+    Traffic loop =
+        new Traffic(List.of(new Requests("Produce", 5, 0, 0, 0, times.now())), 1, List.of());
+    String text = NodeMetrics.text(List.of(), List.of(loop, loop), JVM);
+    String bucket = "gofka_request_duration_seconds_bucket{api=\"Produce\",le=";
+    assertHas(text, bucket + "\"0.000512\"} 0");
+    assertHas(text, bucket + "\"0.001024\"} 6");
+    assertHas(text, bucket + "\"0.002048\"} 8");
+    assertHas(text, bucket + "\"33.554432\"} 8");
+    assertHas(text, bucket + "\"+Inf\"} 10");
+    assertHas(text, "gofka_request_duration_seconds_sum{api=\"Produce\"} 120.0082");
+    assertHas(text, "gofka_request_duration_seconds_count{api=\"Produce\"} 10");
+  }
+
+  @Test
+  void collectorHasTheNumberAndTheTimeOfItsPauses() {
+    String text = NodeMetrics.text(List.of(), List.of(), JVM);
+    assertHas(text, "jvm_gc_pause_seconds_count{gc=\"Copy\"} 3");
+    assertHas(text, "jvm_gc_pause_seconds_sum{gc=\"Copy\"} 1.5");
   }
 
   private static void assertHas(String text, String line) {

@@ -38,7 +38,7 @@ public record ClusterPlace(
     return nodeId(id);
   }
 
-  static String nodeId(int id) {
+  public static String nodeId(int id) {
     return "gofka-" + id;
   }
 

@@ -6,6 +6,7 @@ import io.gofka.broker.api.LeaderHints;
 import io.gofka.broker.api.PartitionLookup;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
+import io.gofka.broker.api.TopicTraffic.Api;
 import io.gofka.broker.api.data.FetchSessions.Fetch;
 import io.gofka.broker.api.data.FetchSessions.PartitionName;
 import io.gofka.broker.api.data.FetchSessions.Session;
@@ -145,7 +146,9 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
                 one.lastFetchedEpoch(),
                 closeReplicas(image, topic.get(), key.partition(), request, context)));
         positions.add(i);
+        continue;
       }
+      broker.traffic().onError(Api.FETCH, topic, results[i].error());
     }
     int quotaBytes = broker.quotas().maxFetchBytes(context.principal(), context.clientId());
     FetchReads.Limits limits =
@@ -172,12 +175,24 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
                   release(all);
                   return Reply.of(throttled(accepted).throttleTimeMs(throttleMs));
                 }
+                count(read);
                 return Reply.of(response(accepted, all, limits.isolationLevel(), context));
               } catch (RuntimeException | Error bug) {
                 release(all);
                 throw bug;
               }
             });
+  }
+
+  private void count(List<ReadResult> read) {
+    for (int i = 0; i < read.size(); i++) {
+      ReadResult result = read.get(i);
+      if (result.error() != ErrorCode.NONE) {
+        broker.traffic().onError(Api.FETCH, result.partition().topicId(), result.error());
+      } else if (result.records().size() > 0) {
+        broker.traffic().onFetched(result.partition().topicId(), result.records().size());
+      }
+    }
   }
 
   private int throttleMs(List<ReadResult> results, RequestContext client) {
@@ -362,7 +377,10 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
     for (FetchRequest.FetchTopic topic : request.topics()) {
       FetchableTopicResponse answer =
           new FetchableTopicResponse().topic(topic.topic()).topicId(topic.topicId());
+      Optional<TopicImage> known =
+          PartitionLookup.topic(broker.image().get(), topic.topic(), topic.topicId());
       for (FetchRequest.FetchPartition partition : topic.partitions()) {
+        broker.traffic().onError(Api.FETCH, known, error.errorCode());
         answer
             .partitions()
             .add(

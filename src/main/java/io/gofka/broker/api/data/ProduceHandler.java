@@ -9,6 +9,7 @@ import io.gofka.broker.api.PartitionLookup;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.api.ShardRequests;
+import io.gofka.broker.api.TopicTraffic.Api;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -39,6 +40,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * Produce, key 0, versions 3 to 13: append record batches. v3 magic 2 and transactional id; v5 log
@@ -117,7 +119,9 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
         } else {
           appends.add(new PartitionAppend(partition.get(), records));
           awaiting.add(partAnswer);
+          continue;
         }
+        broker.traffic().onError(Api.PRODUCE, topic, ErrorCode.of(partAnswer.errorCode()));
       }
     }
     Optional<Transaction> transaction = transaction(request, context, image);
@@ -135,10 +139,21 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
             results -> {
               for (int i = 0; i < results.size(); i++) {
                 fill(awaiting.get(i), results.get(i), context);
+                count(appends.get(i), results.get(i));
               }
               LeaderHints.add(response, results, broker, context);
               return acks == ACKS_NONE ? withoutResponse(response) : Reply.of(response);
             });
+  }
+
+  private void count(PartitionAppend append, AppendResult result) {
+    UUID topicId = append.partition().topicId();
+    if (result.error() == ErrorCode.NONE) {
+      long records = result.lastOffset() - result.baseOffset() + 1;
+      broker.traffic().onProduced(topicId, append.records().readableBytes(), records);
+    } else {
+      broker.traffic().onError(Api.PRODUCE, topicId, result.error());
+    }
   }
 
   /** Refused in older versions, whose consumers may not be able to read it (KIP-110). */
@@ -207,7 +222,10 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
     for (TopicProduceData data : request.topicData()) {
       TopicProduceResponse answer =
           new TopicProduceResponse().name(data.name()).topicId(data.topicId());
+      Optional<TopicImage> topic =
+          PartitionLookup.topic(broker.image().get(), data.name(), data.topicId());
       for (PartitionProduceData part : data.partitionData()) {
+        broker.traffic().onError(Api.PRODUCE, topic, error.errorCode());
         answer
             .partitionResponses()
             .add(

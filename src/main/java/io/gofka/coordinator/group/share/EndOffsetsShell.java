@@ -27,7 +27,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** Finds the end offsets of partitions at their leaders, for the lag of share groups. */
+/** Finds the end offsets of partitions at their leaders, for the lag of groups. */
 public final class EndOffsetsShell {
   private final Bus bus;
   private final BrokerBus brokers;

@@ -2,7 +2,7 @@ package io.gofka.dashboard.area.figures;
 
 import io.gofka.broker.network.MeasureTraffic;
 import io.gofka.broker.network.MeasureTraffic.Connected;
-import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.common.Clock;
@@ -63,7 +63,7 @@ final class ConnectionsShell implements ReportSource<Map<Long, ReportedConnectio
       asked.add(
           bus.request(
               NetworkAddresses.TRAFFIC_MEASURE.at(loop),
-              new MeasureTraffic(Latency.AS_BEFORE, true)));
+              new MeasureTraffic(Errors.AS_BEFORE, true)));
     }
     return Future.all(asked)
         .map(all -> all.<Traffic>list().stream().flatMap(each -> each.connections().stream()))

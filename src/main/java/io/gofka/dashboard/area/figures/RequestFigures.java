@@ -30,9 +30,6 @@ final class RequestFigures {
   void measured(Requests now, long nowMs) {
     perSecond = count.next(now.count(), nowMs);
     errorsPerSecond = errors.next(now.errors(), nowMs);
-    if (!window.isEmpty() && now.latencies().count() < window.getLast().latencies().count()) {
-      window.clear(); // The event loops have begun to measure again.
-    }
     if (window.isEmpty() || nowMs - window.getLast().atMs() >= Rate.WINDOW_MS) {
       window.add(new Counted(nowMs, now.latencies()));
     }

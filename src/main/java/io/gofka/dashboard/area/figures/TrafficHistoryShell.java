@@ -2,7 +2,7 @@ package io.gofka.dashboard.area.figures;
 
 import static io.gofka.dashboard.report.TrafficStep.STEP_MS;
 
-import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.Section;
@@ -45,7 +45,7 @@ public final class TrafficHistoryShell implements ReportSource<Map<Long, Traffic
   private void measure() {
     parts
         .get()
-        .compose(known -> TrafficShell.ask(bus, known, Latency.AS_BEFORE))
+        .compose(known -> TrafficShell.ask(bus, known, Errors.AS_BEFORE))
         .onSuccess(
             loops ->
                 history.add(

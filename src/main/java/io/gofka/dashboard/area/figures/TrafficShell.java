@@ -1,7 +1,7 @@
 package io.gofka.dashboard.area.figures;
 
 import io.gofka.broker.network.MeasureTraffic;
-import io.gofka.broker.network.MeasureTraffic.Latency;
+import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.broker.network.NetworkAddresses.NodeParts;
@@ -44,19 +44,19 @@ final class TrafficShell implements ReportSource<ReportedTraffic> {
   }
 
   private Future<ReportedTraffic> measure(NodeParts known) {
-    Future<List<Traffic>> loops = ask(bus, known, Latency.MEASURE);
+    Future<List<Traffic>> loops = ask(bus, known, Errors.COUNT);
     Future<List<Appended>> appended =
         shards.ask(LogAddresses.LOG_COUNT_APPENDS, new CountAppends());
     return Future.all(loops, appended)
         .map(all -> figures.measured(loops.result(), appended.result(), Clock.SYSTEM.nowMs()));
   }
 
-  static Future<List<Traffic>> ask(Bus bus, NodeParts known, Latency latency) {
+  static Future<List<Traffic>> ask(Bus bus, NodeParts known, Errors errors) {
     List<Future<Traffic>> loops = new ArrayList<>();
     for (int loop = 0; loop < known.dataLoops(); loop++) {
       loops.add(
           bus.request(
-              NetworkAddresses.TRAFFIC_MEASURE.at(loop), new MeasureTraffic(latency, false)));
+              NetworkAddresses.TRAFFIC_MEASURE.at(loop), new MeasureTraffic(errors, false)));
     }
     return Future.all(loops).map(all -> all.list());
   }
@@ -64,7 +64,7 @@ final class TrafficShell implements ReportSource<ReportedTraffic> {
   @Override
   public void rest() {
     figures = new TrafficFigures();
-    parts.get().onSuccess(known -> ask(bus, known, Latency.STOP));
+    parts.get().onSuccess(known -> ask(bus, known, Errors.STOP));
   }
 
   /** The section {@code requests}, which comes from the same measurements. */

@@ -49,6 +49,7 @@ final class GroupPosition {
   private Optional<Point> lastKnown = Optional.empty();
   private boolean answered;
   private boolean mustAsk;
+  private long checkedMs;
 
   /** The highest end of the log so far: a new leader may report a lower one for a moment. */
   private long highestEnd = UNKNOWN;
@@ -161,6 +162,22 @@ final class GroupPosition {
   /** Whether the leader has to be asked for the record at {@link #waiting}. */
   boolean mustAsk() {
     return mustAsk;
+  }
+
+  /** Whether the record that waits was last known to exist long ago. */
+  boolean mayBeDeleted(long nowMs) {
+    return waiting != UNKNOWN && nowMs - Math.max(writtenMs, checkedMs) > STOPPED_MS;
+  }
+
+  /** When {@link #askAgain} was last called. */
+  long checkedMs() {
+    return checkedMs;
+  }
+
+  /** The leader is to be asked although the time is known. Holds until the next calculation. */
+  void askAgain(long nowMs) {
+    mustAsk = true;
+    checkedMs = nowMs;
   }
 
   /** Offset of the record that waits for the group. */

@@ -23,7 +23,7 @@ final class LogEnds {
 
   private static final int MAX_ALL = 200_000;
 
-  /** Between two looks that are further apart, nobody knows when records came. */
+  /** Between two reports. */
   private static final long MAX_GAP_MS = 2_000;
 
   /** The log ended there from one time to the other, as far as it was seen. */
@@ -40,7 +40,19 @@ final class LogEnds {
   }
 
   private final Map<TopicPartition, Deque<End>> ends = new HashMap<>();
+  private final long maxGapMs;
   private int size;
+
+  LogEnds() {
+    this(MAX_GAP_MS);
+  }
+
+  /**
+   * @param maxGapMs between two looks that are further apart, nobody knows when records came
+   */
+  LogEnds(long maxGapMs) {
+    this.maxGapMs = maxGapMs;
+  }
 
   /** A report says that the log ended there at this time. */
   void onSeen(TopicPartition partition, long offset, long seenMs) {
@@ -80,7 +92,7 @@ final class LogEnds {
     while (latestFirst.hasNext()) {
       End end = latestFirst.next();
       if (end.offset <= offset) {
-        return after == null || after.fromMs - end.untilMs > MAX_GAP_MS
+        return after == null || after.fromMs - end.untilMs > maxGapMs
             ? OptionalLong.empty()
             : OptionalLong.of(between(end, after, offset));
       }

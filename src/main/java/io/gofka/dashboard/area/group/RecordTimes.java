@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.group;
 
 import io.gofka.dashboard.cluster.Cluster;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,7 +21,7 @@ final class RecordTimes {
   /** In one question. */
   static final int MAX_RECORDS = 50;
 
-  private static final long PAUSE_MS = 500;
+  static final long PAUSE_MS = 500;
   private static final long PAUSE_AFTER_FAILURE_MS = 10_000;
 
   private final Cluster cluster;
@@ -43,18 +44,25 @@ final class RecordTimes {
     wanted.computeIfAbsent(leader, another -> new LinkedHashSet<>()).add(position);
   }
 
-  /** Sends what is due. */
-  void ask() {
+  /** Whether something is left to ask for. */
+  boolean isWanted() {
+    return !wanted.isEmpty();
+  }
+
+  /** Sends what is due; completes when that is answered. */
+  Future<?> ask() {
+    List<Future<?>> asked = new ArrayList<>();
     long nowMs = cluster.nowMs();
     for (String leader : List.copyOf(wanted.keySet())) {
       if (!busy.contains(leader) && nowMs >= notBeforeMs.getOrDefault(leader, 0L)) {
         List<Question> questions = take(wanted.get(leader));
         if (!questions.isEmpty()) {
-          ask(leader, questions);
+          asked.add(ask(leader, questions));
         }
       }
     }
     wanted.values().removeIf(Set::isEmpty);
+    return Future.join(asked);
   }
 
   private static List<Question> take(Set<GroupPosition> positions) {
@@ -70,10 +78,10 @@ final class RecordTimes {
     return questions;
   }
 
-  private void ask(String leader, List<Question> questions) {
+  private Future<?> ask(String leader, List<Question> questions) {
     busy.add(leader);
     List<String> records = questions.stream().map(Question::text).distinct().toList();
-    cluster
+    return cluster
         .ask(leader, CALL, new JsonObject().put("records", String.join(",", records)))
         .onComplete(
             answer -> {

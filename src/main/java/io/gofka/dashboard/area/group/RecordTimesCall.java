@@ -96,7 +96,7 @@ final class RecordTimesCall {
     return all.map(answer);
   }
 
-  /** Empty when this node isn't the leader or doesn't have the offset. */
+  /** Empty when this node isn't the leader or the offset is after the log's end. */
   private Future<Optional<JsonObject>> find(TopicIdPartition partition, long offset, int left) {
     ReadRecords read =
         new ReadRecords(
@@ -115,7 +115,9 @@ final class RecordTimesCall {
               ReadResult result = results.get(0);
               if (result.error() != ErrorCode.NONE) {
                 result.records().release();
-                return Future.succeededFuture(Optional.empty());
+                return offset < result.logStartOffset() && left > 0
+                    ? find(partition, result.logStartOffset(), left - 1)
+                    : Future.succeededFuture(Optional.empty());
               }
               return context
                   .vertx()

@@ -7,6 +7,7 @@ import io.gofka.broker.api.AdminBroker;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
+import io.gofka.broker.api.TopicTraffic;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.Payload;
@@ -32,6 +33,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -62,10 +64,12 @@ class FetchHandlerTest {
   private final Vertx vertx = Vertx.vertx();
   private final Bus bus = new Bus(vertx);
   private final TestLoop loop = new TestLoop(vertx);
+  private final TopicTraffic traffic = new TopicTraffic();
   private final FetchHandler handler =
       new FetchHandler(
           new BrokerContext(
-              vertx, bus, 1, new LogShards(1), () -> IMAGE, () -> BrokerConfig.DEFAULTS),
+                  vertx, bus, 1, new LogShards(1), () -> IMAGE, () -> BrokerConfig.DEFAULTS)
+              .withTraffic(traffic),
           1 << 20,
           10,
           1 << 20,
@@ -112,6 +116,23 @@ class FetchHandlerTest {
             handler
                 .handle(request, from)
                 .map(reply -> (FetchResponse) ((Reply.Response) reply).message()));
+  }
+
+  @Test
+  void bytesAndErrorsAreCountedForTopicsThatExist() throws Exception {
+    FetchRequest request = request(0, -1, true);
+    request.topics().get(0).partitions().add(new FetchRequest.FetchPartition().partition(9));
+    FetchRequest.FetchTopic unknown =
+        new FetchRequest.FetchTopic().topic("made-up").topicId(new UUID(7, 7));
+    unknown.partitions().add(new FetchRequest.FetchPartition());
+    request.topics().add(unknown);
+    FetchHandler.release(fetch(request));
+    assertEquals(
+        Map.of(TOPIC.id(), new TopicTraffic.Totals(0, 0, 2L * RECORDS_BYTES, 0, 1)),
+        traffic.counted().topics());
+    assertEquals(
+        Map.of(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, 1L, ErrorCode.UNKNOWN_TOPIC_ID, 1L),
+        traffic.counted().errors().get(TopicTraffic.Api.FETCH));
   }
 
   /** Both partitions; with epoch 0 a session begins, with the next ones it goes on. */

@@ -75,16 +75,4 @@ class TrafficFiguresTest {
     assertFalse(idle.p99().isPresent(), "nobody has produced for ten seconds");
     assertEquals(0, idle.rate());
   }
-
-  @Test
-  void loopsThatBeginToMeasureAgainCauseNoNonsense() {
-    latencies.add(1_000, 9);
-    figures.measured(List.of(loop(requests("Fetch", 1, 0, 0, 0))), List.of(), 0);
-    latencies.clear();
-    latencies.add(10, 2);
-    figures.measured(List.of(loop(requests("Fetch", 2, 0, 0, 0))), List.of(), 1_000);
-    latencies.add(10, 2);
-    figures.measured(List.of(loop(requests("Fetch", 3, 0, 0, 0))), List.of(), 2_000);
-    assertEquals(2, figures.requests().get("Fetch").p99().orElseThrow(), 0.25);
-  }
 }

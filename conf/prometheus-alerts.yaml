@@ -1,0 +1,172 @@
+# Alert rules for Prometheus. Name this file under rule_files in prometheus.yml.
+# All nodes of a cluster, controllers too, must be in one job; each cluster needs a job of its own.
+# docs/monitoring.md explains the metrics.
+groups:
+  - name: gofka-nodes
+    rules:
+      - alert: GofkaNodeUnreachable
+        expr: up == 0 and on (job, instance) last_over_time(gofka_connections[1h])
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} doesn't answer Prometheus."
+          description: "See whether the node runs, and read its log."
+      - alert: GofkaBrokerDown
+        expr: max by (job, node_id) (gofka_broker_fenced) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Broker {{ $labels.node_id }} is down or cut off from the controllers."
+          description: "Start it again. Unregister a broker that is gone for good."
+      - alert: GofkaNoActiveController
+        expr: group by (job) (last_over_time(gofka_connections[1h])) unless on (job) gofka_controller_active == 1
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "The cluster {{ $labels.job }} has no active controller."
+          description: "No partition gets a new leader until a majority of the controllers runs."
+      - alert: GofkaControllerBehind
+        expr: max by (job, node_id) (gofka_quorum_last_response_seconds > 30 or gofka_quorum_lag_offsets > 1000)
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Controller {{ $labels.node_id }} doesn't follow the active one."
+          description: "The quorum survives one failure less. `gofka cluster` shows it."
+      - alert: GofkaLongCollectorPauses
+        expr: sum by (job, instance) (rate(jvm_gc_pause_seconds_sum[5m])) > 0.1 and on (job, instance) gofka_connections
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} pauses for garbage collection {{ $value | humanizePercentage }} of the time."
+          description: "Give it a larger heap."
+
+  - name: gofka-partitions
+    rules:
+      - alert: GofkaPartitionsOffline
+        expr: max by (job) (gofka_partitions_offline) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions have no leader."
+          description: "They can't be read or written. Start the brokers that have their replicas."
+      - alert: GofkaPartitionsUnderMinIsr
+        expr: sum by (job) (gofka_partitions_under_min_isr) > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $value }} partitions have fewer in-sync replicas than min.insync.replicas."
+          description: "Producers with acks=all are refused."
+      - alert: GofkaPartitionsUnderReplicated
+        expr: sum by (job) (gofka_partitions_under_replicated) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} partitions have a replica out of sync."
+          description: "A broker is down or too slow."
+      - alert: GofkaLogDirectoryFailed
+        expr: max by (job, instance, directory) (gofka_log_directory_offline or gofka_log_partitions{state=~"offline|writes_refused"}) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ $labels.directory }} on {{ $labels.instance }} is full or has failed."
+          description: "Partitions can't be written there. See \"When a disk fails\" in docs/durability.md."
+      - alert: GofkaDiskSlow
+        expr: gofka_log_disk_stalls > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} is too slow for what is written."
+          description: "Move partitions to other brokers, or use a faster disk."
+
+  - name: gofka-clients
+    rules:
+      - alert: GofkaProduceSlow
+        expr: histogram_quantile(0.99, rate(gofka_request_duration_seconds_bucket{api="Produce"}[5m])) > 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "One in 100 produce requests at {{ $labels.instance }} takes {{ $value | humanizeDuration }} or longer."
+          description: "Look at the broker's disk, its followers and its collector pauses."
+      - alert: GofkaTopicErrors
+        expr: sum by (job, topic, api) (rate(gofka_topic_errors_total[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.api }} requests for {{ $labels.topic }} keep failing."
+          description: "gofka_partition_errors_total has the error codes."
+      - alert: GofkaTransactionOpen
+        expr: gofka_transactions_oldest_seconds > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "A transaction at {{ $labels.instance }} is open for {{ $value | humanizeDuration }}."
+          description: "Consumers with read_committed wait for it. See \"Find and end a hanging transaction\" in docs/command-line.md."
+      - alert: GofkaTransactionHanging
+        expr: gofka_partitions_with_late_transactions > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: "A transaction in {{ $value }} partitions of {{ $labels.instance }} has outlasted every timeout."
+          description: "It stays open until you end it. See \"Find and end a hanging transaction\" in docs/command-line.md."
+
+  - name: gofka-groups
+    rules:
+      # Consumers that assign partitions themselves are no members, but their lag falls with each commit.
+      - alert: GofkaConsumerDead
+        expr: |
+          max by (job, group, topic) (
+            gofka_group_lag_records > 0
+            and delta(gofka_group_lag_records[5m]) > 0
+            and resets(gofka_group_lag_records[5m]) == 0
+            and on (job, instance, group) gofka_group_members == 0
+          )
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "Group {{ $labels.group }} has no members, and {{ $value }} records wait in {{ $labels.topic }}."
+          description: "Start its consumers. Delete a group that is not needed."
+      - alert: GofkaGroupBehind
+        expr: max by (job, group, topic) (gofka_group_lag_seconds) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Group {{ $labels.group }} is {{ $value | humanizeDuration }} behind in {{ $labels.topic }}."
+          description: "`gofka groups GROUP` shows the partitions and their members."
+      - alert: GofkaPartitionsUnowned
+        expr: max by (job, group) (gofka_group_unowned_partitions) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "No member of {{ $labels.group }} reads {{ $value }} of its partitions."
+          description: "`gofka groups GROUP` names them."
+      - alert: GofkaMembersDroppingOut
+        expr: sum by (job) (increase(gofka_group_rebalances_total{cause=~"session_expired|rebalance_timed_out"}[10m])) > 3
+        labels: {severity: warning}
+        annotations:
+          summary: "Members keep dropping out of their groups."
+          description: "`gofka groups history GROUP` names them."
+      - alert: GofkaRebalanceStuck
+        expr: gofka_group_oldest_rebalance_seconds > 120
+        labels: {severity: warning}
+        annotations:
+          summary: "A group at {{ $labels.instance }} has been rebalancing for {{ $value | humanizeDuration }}."
+          description: "It waits for a member that doesn't follow the rebalance."
+      - alert: GofkaShareRecordsGivenUp
+        expr: sum by (job) (increase(gofka_share_given_up_records_total[10m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Members of a share group keep failing on some records."
+          description: "They are in the group's dead-letter topic; without one, the leader's log names them."
+      - alert: GofkaDeadLettersWaiting
+        expr: sum by (job) (gofka_share_dead_letters_waiting) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} dead letters can't be written."
+          description: "A dead-letter topic is missing, not enabled or not writable. Delivery stops when too many wait."
+      - alert: GofkaLagsOmitted
+        expr: gofka_metrics_omitted_lags > 0
+        for: 30m
+        labels: {severity: info}
+        annotations:
+          summary: "{{ $labels.instance }} leaves out the {{ $value }} smallest lags."
+          description: "Delete groups that are not needed."

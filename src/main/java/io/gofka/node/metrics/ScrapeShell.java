@@ -1,0 +1,165 @@
+package io.gofka.node.metrics;
+
+import io.gofka.broker.network.MeasureTraffic;
+import io.gofka.broker.network.MeasureTraffic.Errors;
+import io.gofka.broker.network.MeasureTraffic.Traffic;
+import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.broker.telemetry.ListPushed;
+import io.gofka.broker.telemetry.TelemetryAddresses;
+import io.gofka.common.Clock;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.story.MeasureGroups;
+import io.gofka.coordinator.share.ShareAddresses;
+import io.gofka.coordinator.share.partition.message.MeasureShares;
+import io.gofka.coordinator.transaction.MeasureTransactions;
+import io.gofka.coordinator.transaction.TransactionAddresses;
+import io.gofka.log.message.FindOpenTransactions;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.MeasureLogs;
+import io.gofka.log.message.MeasureLogs.LogMeasures;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.raft.RaftReport;
+import io.gofka.metadata.raft.shell.RaftAddresses;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.quota.QuotaAddresses;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks all parts of the node for their figures, and writes the text of {@code /metrics}. */
+final class ScrapeShell {
+  private final Context context;
+  private final Bus bus;
+  private final MetricsVerticle.Parts parts;
+
+  ScrapeShell(Context context, Bus bus, MetricsVerticle.Parts parts) {
+    this.context = context;
+    this.bus = bus;
+    this.parts = parts;
+  }
+
+  Future<String> text() {
+    Future<ClusterImage> image =
+        bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+            .otherwise(ClusterImage.EMPTY); // A node that only shows the dashboard.
+    List<Future<String>> texts =
+        List.of(
+            node(),
+            image.compose(this::controller),
+            image.compose(this::topics),
+            transactions().map(TransactionMetrics::text),
+            groups(),
+            lags(),
+            shares(),
+            quotas(),
+            pushed());
+    return Future.all(texts).map(all -> String.join("", all.<String>list()));
+  }
+
+  private Future<String> node() {
+    Future<List<LogMeasures>> measures = measures();
+    Future<List<Traffic>> traffic =
+        askDataLoops(NetworkAddresses.TRAFFIC_MEASURE, new MeasureTraffic(Errors.AS_BEFORE, false));
+    return Future.all(measures, traffic)
+        .map(all -> NodeMetrics.text(measures.result(), traffic.result(), JvmMetrics.read()));
+  }
+
+  /** Empty on a node that isn't a controller. */
+  private Future<String> controller(ClusterImage image) {
+    return bus.request(RaftAddresses.RAFT_REPORT, new RaftReport.Asked())
+        .map(report -> new ControllerMetrics(report, image).text())
+        .otherwise("");
+  }
+
+  private Future<String> topics(ClusterImage image) {
+    return askDataLoops(NetworkAddresses.TOPIC_TRAFFIC, new NetworkAddresses.CountTopics())
+        .map(loops -> TopicMetrics.text(loops, image));
+  }
+
+  /** Empty on a node that isn't a broker, or loads groups. */
+  private Future<String> groups() {
+    return bus.request(GroupAddresses.GROUP_MEASURE, new MeasureGroups())
+        .map(found -> new GroupMetrics(found, Clock.SYSTEM.timestampMs()).text())
+        .otherwise("");
+  }
+
+  /** Empty whenever {@link #groups} is. */
+  private Future<String> lags() {
+    return bus.request(GroupAddresses.GROUP_MEASURE_OFFSETS, new MeasureGroups())
+        .compose(
+            groups -> parts.lags().apply(groups).map(LagMetrics::text),
+            refused -> Future.succeededFuture(""));
+  }
+
+  /** Empty on a node without Kafka listeners. */
+  private Future<String> quotas() {
+    return bus.request(QuotaAddresses.QUOTA_MEASURE, QuotaMetrics.QUESTION)
+        .map(QuotaMetrics::text)
+        .otherwise("");
+  }
+
+  /** Empty on a node that isn't a broker. */
+  private Future<String> shares() {
+    List<Future<MeasureShares.Measures>> shards = new ArrayList<>();
+    for (int shard = 0; shard < parts.shards(); shard++) {
+      shards.add(bus.request(ShareAddresses.SHARE_MEASURE.at(shard), new MeasureShares()));
+    }
+    return Future.all(shards)
+        .map(all -> shards.isEmpty() ? "" : new ShareMetrics(all.list()).text())
+        .otherwise("");
+  }
+
+  /** Empty on a node that isn't a broker. Many series are written on a worker thread. */
+  private Future<String> pushed() {
+    return bus.request(TelemetryAddresses.TELEMETRY_LIST, new ListPushed())
+        .compose(
+            pushed ->
+                pushed.clients().isEmpty()
+                    ? Future.succeededFuture(PushedMetrics.text(pushed))
+                    : context.executeBlocking(() -> PushedMetrics.text(pushed)))
+        .otherwise("");
+  }
+
+  Future<List<LogMeasures>> measures() {
+    int shards = parts.shards();
+    List<Future<LogMeasures>> asked = new ArrayList<>(shards);
+    for (int shard = 0; shard < shards; shard++) {
+      asked.add(bus.request(LogAddresses.LOG_MEASURE.at(shard), new MeasureLogs()));
+    }
+    return Future.all(asked).map(all -> all.<LogMeasures>list());
+  }
+
+  private Future<TransactionMetrics> transactions() {
+    FindOpenTransactions question = new FindOpenTransactions(TransactionMetrics.MOST_NAMED);
+    List<Future<FindOpenTransactions.Found>> shards = new ArrayList<>();
+    for (int shard = 0; shard < parts.shards(); shard++) {
+      shards.add(bus.request(LogAddresses.LOG_OPEN_TRANSACTIONS.at(shard), question));
+    }
+    return bus.request(TransactionAddresses.TRANSACTION_MEASURE, new MeasureTransactions())
+        .map(Optional::of)
+        .otherwise(Optional.empty())
+        .compose(
+            coordinator ->
+                Future.all(shards)
+                    .map(
+                        all ->
+                            new TransactionMetrics(
+                                coordinator, all.list(), Clock.SYSTEM.timestampMs())));
+  }
+
+  private <Q, R> Future<List<R>> askDataLoops(Address<Q, R> address, Q question) {
+    return bus.request(NetworkAddresses.NODE_PARTS, new NetworkAddresses.AskParts())
+        .compose(
+            node -> {
+              List<Future<R>> asked = new ArrayList<>();
+              for (int loop = 0; loop < node.dataLoops(); loop++) {
+                asked.add(bus.request(address.at(loop), question));
+              }
+              return Future.all(asked).map(all -> all.<R>list());
+            });
+  }
+}

@@ -277,6 +277,7 @@ public final class ClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() {
       Optional<UUID> directory = voter.directory();
+      connection.nameProfile();
       return connection.ask(
           admin -> admin.removeController(voter.id, directory),
           done -> voter.print(false, connection.json()));

@@ -29,6 +29,7 @@ import picocli.CommandLine.Parameters;
     optionListHeading = "%nOptions:%n",
     commandListHeading = "%nCommands:%n",
     subcommands = {
+      ProfilesCommand.ListProfiles.class,
       ProfilesCommand.Add.class,
       ProfilesCommand.Use.class,
       ProfilesCommand.Remove.class,
@@ -67,6 +68,10 @@ public final class ProfilesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    return list(output, names);
+  }
+
+  private static int list(CommandOutput output, boolean names) {
     Listing<Line> all =
         new Listing<>("profiles", output.checked(ProfilesCommand::lines), Line::json);
     return names
@@ -96,6 +101,17 @@ public final class ProfilesCommand implements Callable<Integer> {
           line.config().page().orElse("-"));
     }
     table.print(out);
+  }
+
+  /** {@code gofka profiles list}. */
+  @Command(name = "list", description = "List the profiles.", optionListHeading = "%nOptions:%n")
+  static final class ListProfiles implements Callable<Integer> {
+    @Mixin private CommandOutput output;
+
+    @Override
+    public Integer call() {
+      return list(output, false);
+    }
   }
 
   /** {@code gofka profiles add}. */

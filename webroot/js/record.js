@@ -4,22 +4,26 @@ import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, now } from './feed.js';
 import { ago, count, moment, plural, size } from './format.js';
 import { read, show } from './json.js';
+import { looks, messagesAt } from './messages/query.js';
 import { copy, note, sentences, state as stateWord, toast } from './parts.js';
-import { addressOf, withQuery } from './topic.js';
+import { withQuery } from './topic.js';
 
 const HEX_ROW = 8; // As much as the panel has room for.
 
-/** Marks where a text that was searched for stands. A to Z match their small letters, as in the search itself. */
+const MOST_MARKS = 100;
+const word = /(?:"(?:[^"\\]|\\.)*"(?:\s*:\s*)?|\S)+/g;
+
+/** The words of a search as a pattern. Name and value of a JSON field count by themselves, too: the tree has them apart. */
+function patternOf(looked) {
+  const words = (looked.match(word) ?? []).flatMap(one => (/^"[^"]+"$/.test(one) ? [one.slice(1, -1)] : [one, ...one.split(/(?<=")\s*:\s*/)])).filter(one => one.trim());
+  const source = one => one.replace(/[.*+?^${}()|[\]\\]/g, '\\$&').replace(/\s*([:,])\s*|\s+/g, (all, sign) => (sign ? `\\s*${sign}\\s*` : '\\s+'));
+  return words.length ? new RegExp(`(${words.map(source).join('|')})`, 'iu') : undefined;
+}
+
+/** Marks the words of a search in a text, in upper and lower case. */
 export function marked(text, looked) {
-  if (!looked) return text;
-  const fold = one => one.replace(/[A-Z]+/g, letters => letters.toLowerCase());
-  const parts = [], whole = fold(text), part = fold(looked);
-  let at = 0;
-  for (let hit = whole.indexOf(part); hit >= 0 && parts.length < 200; hit = whole.indexOf(part, at)) {
-    parts.push(text.slice(at, hit), html`<mark>${text.slice(hit, hit + part.length)}</mark>`);
-    at = hit + part.length;
-  }
-  return parts.length ? [...parts, text.slice(at)] : text;
+  const pattern = looked && patternOf(looked);
+  return pattern ? text.split(pattern).map((part, i) => (i % 2 && i < 2 * MOST_MARKS ? html`<mark>${part}</mark>` : part)) : text;
 }
 
 const unhex = hex => Uint8Array.from({ length: hex.length / 2 }, (_, i) => parseInt(hex.slice(2 * i, 2 * i + 2), 16));
@@ -35,10 +39,10 @@ function hexRows(bytes) {
 }
 
 /** All bytes of a key or value, asked for in parts. */
-async function load(record, of) {
+export async function load(record, of) {
   const parts = [];
   for (let from = 0, all = 1; from < all;) {
-    const part = await call('record.bytes', { topic: record.topic, partition: record.partition, offset: String(record.offset), of, from });
+    const part = await call('record.bytes', { topic: record.topic, partition: record.partition, offset: String(record.offset), isolation: record.isolation, of, from });
     const bytes = Uint8Array.from(atob(part.base64), one => one.charCodeAt(0));
     parts.push(bytes);
     all = part.size;
@@ -48,17 +52,21 @@ async function load(record, of) {
   return new Blob(parts);
 }
 
-async function download(record, of) {
-  try {
-    const link = document.createElement('a');
-    link.href = URL.createObjectURL(await load(record, of));
-    link.download = `${record.topic}-${record.partition}-${record.offset}.${record[of].text === undefined ? 'bin' : read(record[of].text) ? 'json' : 'txt'}`;
-    link.click();
-    setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-  } catch (refused) {
-    toast(refused.message);
-  }
+/** Lets the browser store a blob as a file. */
+export function save(blob, name) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(blob);
+  link.download = name;
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
+
+const download = (record, of) => load(record, of).then(
+  blob => save(blob, fileName(record.topic, `-${record.partition}-${record.offset}.${record[of].text === undefined ? 'bin' : read(record[of].text) ? 'json' : 'txt'}`)),
+  refused => toast(refused.message));
+
+/** File systems take 255 bytes, and a topic's name can have 249. */
+export const fileName = (topic, rest) => topic.slice(0, 200) + rest;
 
 async function copyAll(record, of) {
   const data = record[of];
@@ -66,11 +74,11 @@ async function copyAll(record, of) {
   else await copy(data.cut ? await (await load(record, of)).text() : data.text);
 }
 
-export const linkTo = ({ topic, partition, offset }) => withQuery(addressOf(topic, '/messages'), { p: partition, offset });
+export const linkTo = ({ topic, partition, offset }, query = {}) => messagesAt(topic, { p: partition, offset, ...looks(query) });
 
 
 /** Shows a key or a header: text as it is, bytes as hex. */
-const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
+const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.decoded !== undefined ? marked(data.decoded, looked) : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
 
 /** The panel of a record. Remembers how its value is shown. */
 export class RecordPanel {
@@ -81,23 +89,39 @@ export class RecordPanel {
     this.#draw = draw;
   }
 
-  /** `readers`: positions of the groups in this partition, `{ group: offset }`, or undefined while unknown. */
-  show(record, looked, readers) {
-    return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + url(linkTo(record)))}>Copy link</button></header>
+  /** `query` and `columns` are those of the list. `readers`: positions of the groups in this partition, `{ group: offset }`, or undefined while unknown. */
+  show(found, query, columns, readers) {
+    const record = { ...found, isolation: query.isolation }, looked = query.q;
+    return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + url(linkTo(record, query)))}>Copy link</button></header>
       <div class="pad">
         <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd><dt>Written</dt><dd>${moment(record.at, true)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
           ${record.batch ? html`<dt>Producer</dt><dd>${record.batch.producerId < 0 ? 'without an id' : `id ${record.batch.producerId}`}, ${record.batch.transactional ? 'in a transaction' : 'no transaction'}</dd>${this.#transaction(record)}` : nothing}</dl>
         ${this.#value(record, looked)}
+        ${this.#fields(record, query, columns ?? [])}
         ${record.headers.length ? html`<div><h3>Headers</h3><dl class="facts">${record.headers.map(header => html`<dt>${header.name}</dt><dd class="code">${plain(header.value, looked)}</dd>`)}</dl>
           ${record.headerCount > record.headers.length ? html`<p class="quiet small">and ${count(record.headerCount - record.headers.length)} more</p>` : nothing}</div>` : nothing}
+        ${this.#again(record, query)}
         ${this.#readers(record, readers)}
       </div>`;
   }
 
-  /** A record that is shown is committed; its marker may be too far away to be found. */
-  #transaction({ topic, partition, batch }) {
-    const marker = batch.transaction?.marker;
-    return batch.transactional ? html`<dt>Transaction</dt><dd>committed${marker === undefined ? '' : html` at offset <a href=${linkTo({ topic, partition, offset: marker })}>${count(marker)}</a>`}, epoch ${batch.producerEpoch}</dd>` : nothing;
+  /** Each field of a JSON value switches its column on or off. */
+  #fields({ topic, partition, offset, fields = [] }, query, columns) {
+    const switched = name => (columns.includes(name) ? columns.filter(one => one !== name) : [...columns, name]).join(', ');
+    return fields.length ? html`<div><h3>Show as a column</h3><div class="bar names">${fields.map(name => html`<a class="btn tiny" aria-current=${columns.includes(name) ? 'true' : nothing} title=${name}
+      href=${messagesAt(topic, { ...query, columns: switched(name), at: `${partition}-${offset}` })}>${name.replace(/^value\./, '')}</a>`)}</div></div>` : nothing;
+  }
+
+  #again({ topic, partition, offset, origin }, { isolation, keyFormat, valueFormat }) {
+    return html`<div class="bar"><a class="btn tiny" href=${withQuery('#resend', { topic, p: partition, offset, isolation, keyFormat, valueFormat })}>Send again</a>
+      ${origin && isolation !== 'read_uncommitted' ? html`<a class="btn tiny" href=${withQuery('#letters', { topic, ranges: `${partition}:${offset}-${BigInt(offset) + 1n}` })}>Send back to its topic</a>` : nothing}</div>`;
+  }
+
+  /** The marker may be too far away to be found. Then only a read of committed records tells that it is committed. */
+  #transaction({ topic, partition, batch, isolation }) {
+    const { marker, outcome } = batch.transaction ?? {};
+    const state = { commit: 'committed', abort: stateWord('warn', 'aborted'), open: stateWord('warn', 'open') }[outcome] ?? (isolation === 'read_uncommitted' ? 'outcome unknown' : 'committed');
+    return batch.transactional ? html`<dt>Transaction</dt><dd>${state}${marker === undefined ? '' : html` at offset <a href=${linkTo({ topic, partition, offset: marker })}>${count(marker)}</a>`}, epoch ${batch.producerEpoch}</dd>` : nothing;
   }
 
   /** The panel of a marker that ended a transaction. */
@@ -110,11 +134,11 @@ export class RecordPanel {
     const data = record.value;
     if (!data) return html`<div><h3>Value</h3><p class="quiet">None: a tombstone. In a compacted topic, it deletes this key.</p></div>`;
     const tree = data.text !== undefined && !data.cut && data.text.trim() ? read(data.text) : undefined;
-    const kinds = [['json', 'JSON', Boolean(tree)], ['text', 'Text', true], ['hex', 'Hex', true]];
-    const as = this.#as && kinds.find(([kind, , fits]) => kind === this.#as && fits) ? this.#as : tree?.items ? 'json' : data.text === undefined ? 'hex' : 'text';
+    const kinds = [data.decoded === undefined ? ['json', 'JSON', Boolean(tree)] : ['decoded', 'Decoded', true], ['text', 'Text', true], ['hex', 'Hex', true]];
+    const as = this.#as && kinds.find(([kind, , fits]) => kind === this.#as && fits) ? this.#as : data.decoded !== undefined ? 'decoded' : tree?.items ? 'json' : data.text === undefined ? 'hex' : 'text';
     const text = () => (data.text === undefined ? new TextDecoder().decode(unhex(data.hex)) : data.text);
     return html`<div><div class="bar between"><h3>Value</h3><span class="seg tinyseg" role="group" aria-label="Show as">${kinds.map(([kind, name, fits]) => html`<button type="button" aria-pressed=${kind === as} ?disabled=${!fits} @click=${() => { this.#as = kind; this.#draw(); }}>${name}</button>`)}</span></div>
-      <pre class="json ${as}" tabindex="0">${as === 'json' ? show(tree, part => marked(part, looked)) : as === 'hex' ? hexRows(bytesOf(data)) : data.size ? marked(text(), looked) : html`<span class="quiet">empty</span>`}</pre>
+      <pre class="json ${as}" tabindex="0">${as === 'decoded' ? marked(data.decoded, looked) : as === 'json' ? show(tree, part => marked(part, looked)) : as === 'hex' ? hexRows(bytesOf(data)) : data.size ? marked(text(), looked) : html`<span class="quiet">empty</span>`}</pre>
       ${data.cut ? html`<p class="quiet small">The first 64 KiB of ${size(data.size)}. Copy and download give all of it.</p>` : nothing}
       <div class="bar take"><button class="btn tiny" type="button" @click=${() => copyAll(record, 'value').catch(refused => toast(refused.message))}>Copy value</button><button class="btn tiny" type="button" @click=${() => download(record, 'value')}>Download</button></div></div>`;
   }

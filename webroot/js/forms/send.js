@@ -4,6 +4,7 @@ import { call } from '../feed.js';
 import { choice, closeForm, field, openForm, options, two } from '../form.js';
 import { count, plural } from '../format.js';
 import { read } from '../json.js';
+import { numberFormats } from '../messages/query.js';
 import { partitionOf } from '../murmur.js';
 import { linkTo } from '../record.js';
 
@@ -19,8 +20,10 @@ export function open(query) {
     fields: values => html`
       ${two(field('Topic', html`<input name="topic" list="topics" autocomplete="off" spellcheck="false" value=${query.topic ?? ''}><datalist id="topics">${names.map(name => html`<option value=${name}></option>`)}</datalist>`),
         field('Key', html`<input name="key" autocomplete="off" spellcheck="false" placeholder="none" value=${query.key ?? ''}>`))}
-      ${two(choice('format', 'The value is', [['text', 'Text'], ['json', 'JSON'], ['hex', 'Hex'], ['none', 'Tombstone']], 'text'),
+      ${choice('format', 'The value is', [['text', 'Text'], ['json', 'JSON'], ['hex', 'Hex'], ['number', 'Number'], ['none', 'Tombstone']], 'text')}
+      ${two(field('Key as', html`<select name="keyFormat">${options(['text', 'hex', ...numberFormats], 'text')}</select>`),
         field('Partition', html`<select name="partition">${options([['', values.key ? 'by key' : 'any'], ...Array.from({ length: Math.min(topic?.partitions ?? 0, 1000) }, (_, p) => [String(p), String(p)])], '')}</select>`))}
+      ${values.format === 'number' ? field('Number as', html`<select name="number">${options(numberFormats, 'int64')}</select>`) : nothing}
       ${values.format === 'none' ? nothing : field('Value', html`<textarea name="value" rows="5" spellcheck="false"></textarea>`, 'tall')}
       <fieldset class="heads"><legend>Headers</legend><ul>${Array.from({ length: headers }, (_, i) => html`<li class="two">${field('Name', html`<input name=${`name${i}`} autocomplete="off">`)}${field('Value', html`<input name=${`header${i}`} autocomplete="off">`)}</li>`)}</ul>
         <button class="btn tiny" type="button" @click=${addHeader}>Add header</button></fieldset>
@@ -45,8 +48,8 @@ export function open(query) {
     close: stop,
   });
 
-  function where({ format, key, partition }) {
-    return partition ? `This goes to partition ${partition}.` : key && topic && !key.includes('{n}') ? `This key goes to partition ${partitionOf(key, topic.partitions)}.`
+  function where({ format, key, keyFormat, partition }) {
+    return partition ? `This goes to partition ${partition}.` : key && topic && keyFormat === 'text' && !key.includes('{n}') ? `This key goes to partition ${partitionOf(key, topic.partitions)}.`
     : key ? 'The key decides the partition.' : format === 'none' ? 'A tombstone needs a key to delete something.' : 'Without a key, the record goes to any partition.';
   }
 
@@ -63,8 +66,8 @@ export function open(query) {
 
   function recordOf(values) {
     return {
-      topic: values.topic, ...(values.partition && { partition: values.partition }), ...(values.key && { key: values.key }),
-      ...(values.format !== 'none' && { value: values.value ?? '', format: values.format }),
+      topic: values.topic, ...(values.partition && { partition: values.partition }), ...(values.key && { key: values.key, keyFormat: values.keyFormat }),
+      ...(values.format !== 'none' && { value: values.value ?? '', format: values.format === 'number' ? values.number : values.format }),
       headers: Array.from({ length: headers }, (_, i) => ({ name: values[`name${i}`], value: values[`header${i}`] })).filter(header => header.name),
     };
   }

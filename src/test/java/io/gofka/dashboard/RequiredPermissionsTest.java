@@ -95,6 +95,8 @@ class RequiredPermissionsTest {
         group.move COMMAND: READ GROUP g
         group.plan FIGURES: DESCRIBE GROUP g
         group.remove COMMAND: READ GROUP g
+        letters.preview RECORDS: READ TOPIC t
+        letters.send COMMAND: READ TOPIC t
         me FIGURES: nothing
         moment FIGURES: DESCRIBE all
         record RECORDS: READ TOPIC t
@@ -103,6 +105,7 @@ class RequiredPermissionsTest {
         record.bytes RECORDS: READ TOPIC t
         record.markers RECORDS: READ TOPIC t
         record.send COMMAND: WRITE TOPIC t
+        records.export RECORDS: READ TOPIC t
         scenarios.list FIGURES: nothing
         scenarios.run COMMAND: chaos.users, DESCRIBE all
         search.steer RECORDS: nothing

@@ -7,12 +7,15 @@ import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TypedRecord;
 import io.gofka.client.value.TypedTopic;
+import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.operators.AbstractMulti;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -23,13 +26,40 @@ public final class Reader {
   private final FetchSettings settings;
   private final NodeConnections connections;
   private final OffsetLookup lookup;
-  private final Set<ReadSubscription<?>> open = new HashSet<>(); // Only on the client's event loop.
+  private final Set<ReadSubscription<?>> open; // Only on the client's event loop.
 
   public Reader(Cluster cluster, FetchSettings settings) {
+    this(cluster, settings, cluster.connections(), new HashSet<>());
+  }
+
+  private Reader(
+      Cluster cluster,
+      FetchSettings settings,
+      NodeConnections connections,
+      Set<ReadSubscription<?>> open) {
+    this.open = open;
     this.cluster = cluster;
     this.settings = settings;
-    this.connections = cluster.connections();
+    this.connections = connections;
     this.lookup = new OffsetLookup(cluster, settings.readCommitted(), Optional.of(connections));
+  }
+
+  /** A reader that also gets open and aborted transactions. It is closed with this one. */
+  public Reader uncommitted() {
+    FetchSettings all =
+        new FetchSettings(
+            settings.minBytes(),
+            settings.maxBytes(),
+            settings.maxWaitMs(),
+            settings.maxPartitionBytes(),
+            false,
+            settings.rack());
+    return new Reader(cluster, all, connections, open);
+  }
+
+  /** Where a place is in these partitions. The topic's other partitions need no leader. */
+  public Uni<Map<TopicPartition, Long>> offsets(List<TopicPartition> partitions, Place place) {
+    return cluster.loop().uni(() -> lookup.find(partitions, place));
   }
 
   /**

@@ -30,6 +30,8 @@ public final class CallsShell {
   private static final List<String> TARGETS =
       List.of(
           "topic",
+          "source",
+          "destinations",
           "group",
           "member",
           "name",

@@ -81,7 +81,7 @@ public final class SecuredNode implements AutoCloseable {
   }
 
   /** A call of the HTTP API, with Basic authentication. Single quotes stand for double ones. */
-  HttpResponse<String> as(String user, String method, String path, String body) {
+  public HttpResponse<String> as(String user, String method, String path, String body) {
     return send(method, HttpApi.PATH + path, body, "Authorization", basic(user, user + user));
   }
 

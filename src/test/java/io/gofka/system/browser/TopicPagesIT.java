@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
+import java.util.Map;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -44,6 +48,8 @@ class TopicPagesIT {
     BROWSER.type("Text in key, value or headers", "Porto");
     BROWSER.click(Kind.BUTTON, "Search");
     BROWSER.see("No record contains “Porto”.");
+    recordIsEditedSentAgainAndFoundByAField();
+    recordsOfAnOpenTransactionAreOffered();
 
     BROWSER.click(Kind.LINK, "Overview");
     BROWSER.click(Kind.BUTTON, "Delete invoices");
@@ -54,5 +60,40 @@ class TopicPagesIT {
     BROWSER.type("Type its name", "invoices");
     BROWSER.click(Kind.BUTTON, "Delete invoices");
     BROWSER.see("No topic yet.");
+  }
+
+  private static void recordIsEditedSentAgainAndFoundByAField() {
+    BROWSER.click(Kind.BUTTON, "Show all records");
+    BROWSER.click(Kind.BUTTON, "Send again");
+    BROWSER.see("Nothing is edited.");
+    BROWSER.type("Value", "{\"city\": \"Москва\"}");
+    BROWSER.see("You have edited the value.");
+    BROWSER.click(Kind.BUTTON, "Send it");
+    BROWSER.see("Written after");
+    BROWSER.click(Kind.BUTTON, "Close");
+    BROWSER.type("Filter", "value.city contains москва and key = customer-4711");
+    BROWSER.type("Columns", "value.city");
+    BROWSER.click(Kind.BUTTON, "Search");
+    BROWSER.see("1 record found");
+    assertTrue(BROWSER.url().contains("columns=value.city"), BROWSER.url());
+  }
+
+  private static void recordsOfAnOpenTransactionAreOffered() {
+    try (var producer =
+        new KafkaProducer<>(
+            Map.<String, Object>of(
+                "bootstrap.servers", NODE.bootstrap(), "transactional.id", "import-7"),
+            new StringSerializer(),
+            new StringSerializer())) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.send(new ProducerRecord<>("invoices", 0, "late", "not committed yet"));
+      producer.flush();
+      BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics/invoices/messages?key=late");
+      BROWSER.see("An open transaction holds back 1 record.");
+      BROWSER.see("import-7");
+      BROWSER.click(Kind.BUTTON, "Show uncommitted records");
+      BROWSER.see("not committed yet");
+    }
   }
 }

@@ -14,6 +14,7 @@ import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
+import io.gofka.dashboard.report.ReportedTraffic;
 import io.gofka.platform.security.Operation;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -24,19 +25,26 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** Records: reading, searching, following and sending them. */
+/** Records: reading, searching, following, exporting and sending them. */
 public final class MessageArea implements Area {
   private static final int MAX_SEARCHES = 16;
-  private static final long BYTES_PER_SECOND = 20_000_000;
 
   private final DashboardContext context;
   private final ClientAnswers client;
-  private final ReadBudget budget = new ReadBudget(BYTES_PER_SECOND);
+  private final ReadBudget budget = new ReadBudget();
   private final Map<String, SearchView> searches = new HashMap<>();
 
   public MessageArea(DashboardContext context) {
     this.context = context;
     this.client = new ClientAnswers(context.client());
+    context.cluster().eachSecond(() -> budget.onTraffic(producedBytesPerSecond()));
+  }
+
+  private double producedBytesPerSecond() {
+    return context.cluster().nodes().values().stream()
+        .filter(node -> node.lost().isEmpty())
+        .flatMap(node -> node.find(ReportedTraffic.SECTION).flatMap(ReportedTraffic::in).stream())
+        .reduce(0.0, Double::sum);
   }
 
   @Override
@@ -57,26 +65,23 @@ public final class MessageArea implements Area {
   /** {@code id} tells apart the same search of several viewers, so that each can stop its own. */
   private View search(Query query) {
     Selection selection = Selection.of(query);
-    return open(query, client -> new SearchVerticle(client, selection, budget));
+    return open(query, selection, client -> new SearchVerticle(client, selection, budget));
   }
 
   private View tail(Query query) {
     Selection selection = Selection.of(query);
-    return open(query, client -> new TailVerticle(client, selection, budget));
+    return open(query, selection, client -> new TailVerticle(client, selection, budget));
   }
 
-  private View open(Query query, Function<Gofka, ? extends VerticleBase> begin) {
+  private View open(
+      Query query, Selection selection, Function<Gofka, ? extends VerticleBase> begin) {
     String id = query.caller().id() + '\n' + query.requiredText("id");
     if (searches.size() >= MAX_SEARCHES) {
       throw new IllegalArgumentException(
           MAX_SEARCHES + " searches are open at this node; close one of their pages first");
     }
     SearchView view =
-        new SearchView(
-            context.vertx(),
-            () -> context.client().apply(query.caller()),
-            begin,
-            () -> searches.remove(id));
+        new SearchView(context, query.caller(), selection, begin, () -> searches.remove(id));
     searches.put(id, view);
     return view;
   }
@@ -85,29 +90,30 @@ public final class MessageArea implements Area {
   public List<Call> calls() {
     BatchFactsShell facts = new BatchFactsShell(context);
     Call batches = facts.call();
-    return Stream.concat(
-            Stream.of(
-                new Call(
-                    "search.steer",
-                    "PUT",
-                    "/searches/{id}",
-                    Access.RECORDS,
-                    Permission.NONE,
-                    "Pauses a search of a page, lets it go on, or asks for more rows.",
-                    List.of(
-                        Field.required("id", Field.Type.TEXT, "The id that the page has chosen."),
-                        Field.optional("paused", Field.Type.TRUTH, "Whether it pauses."),
-                        Field.optional("more", Field.Type.TRUTH, "Whether more rows are wanted.")),
-                    this::steer)),
-            Stream.concat(
-                Stream.concat(
-                    Stream.of(batches, facts.markersCall()),
-                    new RecordQuestions(context.vertx(), client, batches).calls().stream()),
-                new RecordCommands(
-                        context.cluster(),
-                        client,
-                        new Standards(context.cluster(), client, context.logins().rule()))
-                    .calls().stream()))
+    Call steer =
+        new Call(
+            "search.steer",
+            "PUT",
+            "/searches/{id}",
+            Access.RECORDS,
+            Permission.NONE,
+            "Pauses a search of a page, lets it go on, or asks for more rows.",
+            List.of(
+                Field.required("id", Field.Type.TEXT, "The id that the page has chosen."),
+                Field.optional("paused", Field.Type.TRUTH, "Whether it pauses."),
+                Field.optional("more", Field.Type.TRUTH, "Whether more rows are wanted.")),
+            this::steer);
+    RecordQuestions questions = new RecordQuestions(context.vertx(), client, batches);
+    WriteChecks checks =
+        new WriteChecks(
+            context.cluster(), new Standards(context.cluster(), client, context.logins().rule()));
+    ResultSteps steps = new ResultSteps(context, budget);
+    return Stream.of(
+            List.of(steer, batches, facts.markersCall(), ExportCall.of(steps)),
+            questions.calls(),
+            new RecordCommands(client, checks, questions).calls(),
+            new DeadLetterCalls(context.client(), steps, checks).calls())
+        .flatMap(List::stream)
         .toList();
   }
 

@@ -8,14 +8,22 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ReadBudget {
   private static final long MS_PER_S = 1_000;
+  private static final long BUSY_BYTES_PER_SECOND = 20_000_000;
+  private static final long IDLE_BYTES_PER_SECOND = 200_000_000;
 
-  private final long bytesPerSecond;
+  /** A cluster to which clients send less is idle. */
+  private static final long IDLE_TRAFFIC_BYTES_PER_SECOND = 1_000_000;
+
+  private volatile long bytesPerSecond = BUSY_BYTES_PER_SECOND;
 
   /** When all that was read so far is paid for. */
   private final AtomicLong paidAtMs = new AtomicLong();
 
-  ReadBudget(long bytesPerSecond) {
-    this.bytesPerSecond = bytesPerSecond;
+  void onTraffic(double producedBytesPerSecond) {
+    bytesPerSecond =
+        producedBytesPerSecond < IDLE_TRAFFIC_BYTES_PER_SECOND
+            ? IDLE_BYTES_PER_SECOND
+            : BUSY_BYTES_PER_SECOND;
   }
 
   /** How long to wait before reading more, after so many bytes. */

@@ -1,11 +1,10 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
+import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
-import io.gofka.client.send.Murmur2;
 import io.gofka.common.Clock;
-import io.gofka.dashboard.area.topic.Standards;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -13,12 +12,8 @@ import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
-import io.gofka.dashboard.cluster.Cluster;
-import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.TopicImage;
-import io.gofka.platform.config.ConfigResource;
-import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -26,21 +21,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** Sends records that were written in a form. */
+/** Sends records that were written in a form, and stored ones again. */
 final class RecordCommands {
   private static final int MAX_AT_ONCE = 1_000;
   private static final Duration PATIENCE = Duration.ofSeconds(20);
-  private static final String UNDONE = "The record was not written.";
+  private static final String UNDONE = WrittenRecord.UNDONE;
 
-  private final Cluster cluster;
   private final ClientAnswers client;
-  private final Standards standards;
+  private final WriteChecks checks;
+  private final RecordQuestions stored;
 
-  RecordCommands(Cluster cluster, ClientAnswers client, Standards standards) {
-    this.cluster = cluster;
+  RecordCommands(ClientAnswers client, WriteChecks checks, RecordQuestions stored) {
     this.client = client;
-    this.standards = standards;
+    this.checks = checks;
+    this.stored = stored;
   }
 
   List<Call> calls() {
@@ -50,7 +46,12 @@ final class RecordCommands {
             "POST",
             "/topics/{topic}/records",
             Access.COMMAND,
-            Permission.onTopic(Operation.WRITE),
+            Permission.onTopic(Operation.WRITE)
+                .and(
+                    Permission.ifGiven(
+                        "source",
+                        Permission.on(Operation.READ, ResourceType.TOPIC, "source"),
+                        Permission.NONE)),
             "Sends a record, or several alike. Answers when all in-sync replicas have them.",
             List.of(
                 Field.required("topic", Field.Type.TEXT, "Name of the topic."),
@@ -61,8 +62,26 @@ final class RecordCommands {
                     "value",
                     Field.Type.TEXT,
                     "Value, with {n} as in the key; a tombstone if missing."),
-                Field.optional("format", Field.Type.TEXT, "What the value is: text, json or hex."),
-                Field.optional("headers", Field.Type.LIST, "Headers, each with name and value."),
+                Field.optional(
+                    "format",
+                    Field.Type.TEXT,
+                    "What the value is: text, json, hex, base64, or a number such as int64."),
+                Field.optional("keyFormat", Field.Type.TEXT, "What the key is; see format."),
+                Field.optional(
+                    "source",
+                    Field.Type.TEXT,
+                    "Topic of a record that is sent again; {n} then stays as it is."),
+                Field.optional("sourcePartition", Field.Type.WHOLE, "Its partition."),
+                Field.optional("sourceOffset", Field.Type.WHOLE, "Its offset."),
+                RecordQuestions.ISOLATION,
+                Field.optional(
+                    "keep",
+                    Field.Type.LIST,
+                    "Which of its key, value and headers are taken unchanged."),
+                Field.optional(
+                    "headers",
+                    Field.Type.LIST,
+                    "Headers, each with name and value, or with source: the index of one to take from there."),
                 Field.optional(
                     "times", Field.Type.WHOLE, "Number of records, 1 if missing, up to 1000."),
                 Field.optional(
@@ -71,32 +90,47 @@ final class RecordCommands {
   }
 
   private Future<JsonObject> send(Arguments wanted) {
-    WrittenRecord written = WrittenRecord.of(wanted);
-    TopicImage topic =
-        cluster
-            .image()
-            .topic(written.topic())
-            .orElseThrow(() -> new Refused(UNDONE + " There is no topic " + written.topic() + "."));
-    if (topic.internal()) {
-      throw new Refused(UNDONE + " Only the cluster writes to " + topic.name() + ".");
+    checks.ofTopic(wanted.caller(), wanted.text("topic")).ifPresent(RecordCommands::refuse);
+    return checks
+        .prepare()
+        .compose(prepared -> source(wanted))
+        .compose(source -> send(wanted, new WrittenRecord(wanted, source)));
+  }
+
+  private static void refuse(String why) {
+    throw new Refused(UNDONE + " " + why);
+  }
+
+  private Future<Optional<KafkaRecord<byte[], byte[]>>> source(Arguments wanted) {
+    Optional<String> topic = wanted.optionalText("source");
+    OptionalLong partition = wanted.optionalWhole("sourcePartition");
+    OptionalLong offset = wanted.optionalWhole("sourceOffset");
+    if (topic.isPresent() != partition.isPresent() || topic.isPresent() != offset.isPresent()) {
+      refuse("Give source, sourcePartition and sourceOffset together.");
     }
+    return topic.isEmpty()
+        ? Future.succeededFuture(Optional.empty())
+        : stored
+            .find(wanted, topic.get(), partition.getAsLong(), offset.getAsLong())
+            .map(Optional::of);
+  }
+
+  private Future<JsonObject> send(Arguments wanted, WrittenRecord written) {
     long times = wanted.optionalWhole("times").orElse(1);
     if (times < 1 || times > MAX_AT_ONCE) {
       throw new Refused(UNDONE + " One call sends 1 to " + MAX_AT_ONCE + " records.");
     }
     long first = wanted.optionalWhole("first").orElse(1);
+    checks
+        .ofPartition(wanted.text("topic"), wanted.optionalWhole("partition"), written.key(first))
+        .ifPresent(RecordCommands::refuse);
     List<NewRecord> records = new ArrayList<>();
     for (long number = first; number < first + times; number++) {
       records.add(written.numbered(number));
     }
     long begunAtMs = Clock.SYSTEM.timestampMs();
-    return standards
-        .renew()
-        .compose(
-            known -> {
-              checkPartition(topic, written, first);
-              return client.ask(wanted.caller(), UNDONE, gofka -> sendAll(gofka, records));
-            })
+    return client
+        .ask(wanted.caller(), UNDONE, gofka -> sendAll(gofka, records))
         .map(
             last ->
                 new JsonObject()
@@ -120,49 +154,5 @@ final class RecordCommands {
                     "The cluster has not confirmed this for "
                         + PATIENCE.toSeconds()
                         + " s. It can still be written within two minutes."));
-  }
-
-  /** The client would try for two minutes what can't succeed now. */
-  private void checkPartition(TopicImage topic, WrittenRecord written, long first) {
-    int count = topic.partitions().size();
-    if (written.partition().isPresent()
-        && (written.partition().getAsLong() < 0 || written.partition().getAsLong() >= count)) {
-      throw new Refused(
-          UNDONE + " " + topic.name() + " has the partitions 0 to " + (count - 1) + ".");
-    }
-    Optional<Integer> partition =
-        written.partition().isPresent()
-            ? Optional.of((int) written.partition().getAsLong())
-            : written.keyBytes(first).map(key -> (Murmur2.hash(key) & Integer.MAX_VALUE) % count);
-    partition.ifPresent(number -> checkCopies(topic, number));
-  }
-
-  private void checkCopies(TopicImage topic, int number) {
-    PartitionImage partition = topic.partitions().get(number);
-    if (!partition.hasLeader()) {
-      throw new Refused(
-          UNDONE
-              + " Partition "
-              + number
-              + " has no leader. It comes back with one of the brokers "
-              + partition.replicas()
-              + ".");
-    }
-    int required =
-        standards
-            .topic(cluster.image().overrides(ConfigResource.topic(topic.name())))
-            .get(TopicConfigs.MIN_INSYNC_REPLICAS);
-    int inSync = partition.isr().size();
-    if (inSync < required) {
-      throw new Refused(
-          UNDONE
-              + " Only "
-              + inSync
-              + " of "
-              + required
-              + " required replicas "
-              + (inSync == 1 ? "is" : "are")
-              + " in sync.");
-    }
   }
 }

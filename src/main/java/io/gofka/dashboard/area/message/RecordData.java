@@ -2,8 +2,11 @@ package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.inspect.DecodedRecord;
+import io.gofka.client.inspect.Field;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
 
@@ -11,7 +14,9 @@ import java.util.HexFormat;
  * A record with all that is known of it: {@code {topic, partition, offset, at, size, key, value,
  * headers: [{name, value}]}}. Keys and values are {@code {size, text}}, or {@code {size, hex}} when
  * they are no text, and missing when the record has none. Of long ones there is only the begin;
- * their {@code cut} is true. Records about groups also have a {@code meaning}.
+ * their {@code cut} is true. Records about groups also have a {@code meaning}, dead letters an
+ * {@code origin}. What a format such as int64 has read is in {@code decoded}; {@code fields} names
+ * those of a JSON value.
  */
 final class RecordData {
   static final int MAX_SHOWN_BYTES = 64 * 1024;
@@ -20,7 +25,8 @@ final class RecordData {
 
   private RecordData() {}
 
-  static JsonObject of(KafkaRecord<byte[], byte[]> record) {
+  static JsonObject of(DecodedRecord decoded) {
+    KafkaRecord<byte[], byte[]> record = decoded.stored();
     JsonArray headers = new JsonArray();
     for (Header header :
         record.headers().subList(0, Math.min(MAX_HEADERS, record.headers().size()))) {
@@ -39,9 +45,17 @@ final class RecordData {
             .put("headerCount", record.headers().size());
     RecordRow.meaning(record)
         .ifPresent(text -> shown.put("meaning", text.about() + ": " + text.said()));
-    put(shown, "key", record.key());
-    put(shown, "value", record.value());
-    return shown;
+    LetterOrigin.of(record.headers()).ifPresent(origin -> shown.put("origin", origin.topic()));
+    put(shown, "key", record.key(), decoded.key());
+    put(shown, "value", record.value(), decoded.value());
+    return shown.put("fields", new JsonArray(Field.namesIn(decoded)));
+  }
+
+  private static void put(JsonObject shown, String name, byte[] stored, byte[] decoded) {
+    put(shown, name, stored);
+    if (!Arrays.equals(stored, decoded) && stored.length <= MAX_SHOWN_BYTES) {
+      shown.getJsonObject(name).put("decoded", new String(decoded, StandardCharsets.UTF_8));
+    }
   }
 
   private static void put(JsonObject shown, String name, byte[] bytes) {

@@ -1,9 +1,8 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.client.Codec;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.Position;
-import io.gofka.client.Topic;
+import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -20,6 +19,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Single records, and the exact bytes of their keys and values. */
 final class RecordQuestions {
@@ -27,11 +27,18 @@ final class RecordQuestions {
   private static final long KEPT_MS = 30_000;
   private static final Duration PATIENCE = Duration.ofSeconds(20);
 
+  static final Field ISOLATION =
+      Field.optional(
+          "isolation",
+          Field.Type.TEXT,
+          "read_uncommitted also finds records of open and aborted transactions.");
+
   private static final List<Field> PLACE =
       List.of(
           Field.required("topic", Field.Type.TEXT, "Name of the topic."),
           Field.required("partition", Field.Type.WHOLE, "Number of the partition."),
-          Field.required("offset", Field.Type.WHOLE, "Offset of the record."));
+          Field.required("offset", Field.Type.WHOLE, "Offset of the record."),
+          ISOLATION);
 
   private final Vertx vertx;
   private final ClientAnswers client;
@@ -40,6 +47,7 @@ final class RecordQuestions {
   /** A long value is asked for in parts; it isn't read again for each of them. */
   private KafkaRecord<byte[], byte[]> last;
 
+  private boolean lastIsUncommitted;
   private long forget = -1;
 
   RecordQuestions(Vertx vertx, ClientAnswers client, Call batches) {
@@ -57,7 +65,13 @@ final class RecordQuestions {
             Access.RECORDS,
             Permission.onTopic(Operation.READ),
             "One record. Long values are cut; their bytes are at …/bytes.",
-            PLACE,
+            Stream.concat(
+                    PLACE.stream(),
+                    Stream.of(
+                        Field.optional(
+                            "keyFormat", Field.Type.TEXT, "How to read the key, such as int64."),
+                        Field.optional("valueFormat", Field.Type.TEXT, "How to read the value.")))
+                .toList(),
             this::show),
         new Call(
             "record.bytes",
@@ -66,9 +80,9 @@ final class RecordQuestions {
             Access.RECORDS,
             Permission.onTopic(Operation.READ),
             "Some bytes of a record's key or value, in base64, and how many there are.",
-            java.util.stream.Stream.concat(
+            Stream.concat(
                     PLACE.stream(),
-                    java.util.stream.Stream.of(
+                    Stream.of(
                         Field.optional("of", Field.Type.TEXT, "key or value; value if missing."),
                         Field.optional("from", Field.Type.WHOLE, "First byte; 0 if missing.")))
                 .toList(),
@@ -76,18 +90,23 @@ final class RecordQuestions {
   }
 
   private Future<JsonObject> show(Arguments asked) {
+    RecordDecoder decoder = Selection.decoder(asked::optionalText);
     return batches
         .answer()
         .apply(asked)
         .transform(
             facts -> {
               if (facts.failed()) {
-                return find(asked).map(RecordData::of);
+                return find(asked).map(decoder::decode).map(RecordData::of);
               }
               Optional<String> hidden = whyHidden(facts.result(), asked.whole("offset"));
-              return hidden.isPresent()
+              boolean isWanted = isUncommitted(asked) && !facts.result().containsKey("marker");
+              return hidden.isPresent() && !isWanted
                   ? Future.failedFuture(Refused.notFound(hidden.get()))
-                  : find(asked).map(record -> RecordData.of(record).put("batch", facts.result()));
+                  : find(asked)
+                      .map(
+                          record ->
+                              RecordData.of(decoder.decode(record)).put("batch", facts.result()));
             });
   }
 
@@ -123,10 +142,20 @@ final class RecordQuestions {
   }
 
   private Future<KafkaRecord<byte[], byte[]>> find(Arguments asked) {
-    String topic = asked.text("topic");
-    int partition = Math.toIntExact(asked.whole("partition"));
-    long offset = asked.whole("offset");
+    return find(asked, asked.text("topic"), asked.whole("partition"), asked.whole("offset"));
+  }
+
+  private static boolean isUncommitted(Arguments asked) {
+    return Selection.isUncommitted(asked.optionalText("isolation"));
+  }
+
+  /** The caller must be allowed to read the topic: the record may have been read for another. */
+  Future<KafkaRecord<byte[], byte[]>> find(
+      Arguments asked, String topic, long partition, long offset) {
+    boolean uncommitted = isUncommitted(asked);
+    Window window = new Window(Math.toIntExact(partition), offset, offset + 1);
     if (last != null
+        && lastIsUncommitted == uncommitted
         && last.topic().equals(topic)
         && last.partition() == partition
         && last.offset() == offset) {
@@ -138,12 +167,8 @@ final class RecordQuestions {
             asked.caller(),
             "The record can't be shown.",
             gofka ->
-                gofka
-                    .read(
-                        Topic.of(topic, Codec.bytes(), Codec.bytes()),
-                        partition,
-                        Position.offset(offset),
-                        Position.offset(offset + 1))
+                new TopicReads(gofka, topic, uncommitted)
+                    .read(window)
                     .toUni()
                     .ifNoItem()
                     .after(PATIENCE)
@@ -159,6 +184,7 @@ final class RecordQuestions {
                 throw Refused.notFound(
                     place + " It was deleted by age, size or key, or nothing was written there.");
               }
+              lastIsUncommitted = uncommitted;
               keep(record);
               return record;
             });

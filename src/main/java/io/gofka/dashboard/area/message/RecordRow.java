@@ -1,18 +1,23 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.inspect.DecodedRecord;
+import io.gofka.client.inspect.RecordFilter;
 import io.gofka.coordinator.group.GroupRecordText;
 import io.gofka.coordinator.share.state.ShareRecordText;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.Optional;
 
 /**
  * A record as a table shows it.
  *
- * @param shown {@code {at, partition, offset, key, value, size}}; key and value are texts, or
- *     {@code {hex}} when they are none, and missing when the record has none
+ * @param shown {@code {at, partition, offset, key, value, size, cells, origin}}; key and value are
+ *     texts, or {@code {hex}} when they are none, and missing when the record has none. {@code
+ *     cells} has the columns that the record has; {@code origin} is the topic that a dead letter
+ *     came from
  */
 record RecordRow(long atMs, int partition, long offset, JsonObject shown) {
   private static final int KEY_BYTES = 80;
@@ -25,20 +30,34 @@ record RecordRow(long atMs, int partition, long offset, JsonObject shown) {
           .thenComparingInt(RecordRow::partition)
           .thenComparingLong(RecordRow::offset);
 
-  static RecordRow of(KafkaRecord<byte[], byte[]> record, RecordMatch match) {
-    byte[] key = record.key();
-    byte[] value = record.value();
+  static RecordRow of(DecodedRecord decoded, Selection selection) {
+    KafkaRecord<byte[], byte[]> record = decoded.stored();
     JsonObject shown =
         new JsonObject()
             .put("at", record.timestamp().toEpochMilli())
             .put("partition", record.partition())
             .put("offset", record.offset())
             .put("size", size(record));
-    put(shown, "key", key, match, KEY_BYTES);
-    put(shown, "value", value, match, VALUE_BYTES);
+    put(shown, "key", decoded.key(), selection.filter(), KEY_BYTES);
+    put(shown, "value", decoded.value(), selection.filter(), VALUE_BYTES);
+    if (!selection.columns().isEmpty()) {
+      shown.put("cells", cells(decoded, selection));
+    }
+    LetterOrigin.of(record.headers()).ifPresent(origin -> shown.put("origin", origin.topic()));
     meaning(record).ifPresent(text -> shown.put("key", text.about()).put("value", text.said()));
     return new RecordRow(
         record.timestamp().toEpochMilli(), record.partition(), record.offset(), shown);
+  }
+
+  private static JsonObject cells(DecodedRecord record, Selection selection) {
+    JsonObject cells = new JsonObject();
+    for (var column : selection.columns()) {
+      column
+          .cell(record)
+          .map(cell -> cell.text().getBytes(StandardCharsets.UTF_8))
+          .ifPresent(text -> put(cells, column.name(), text, selection.filter(), KEY_BYTES));
+    }
+    return cells;
   }
 
   /** The cluster's own records about groups are bytes that only it can read. */
@@ -53,10 +72,10 @@ record RecordRow(long atMs, int partition, long offset, JsonObject shown) {
   }
 
   private static void put(
-      JsonObject shown, String name, byte[] bytes, RecordMatch match, int length) {
+      JsonObject shown, String name, byte[] bytes, RecordFilter filter, int length) {
     if (bytes != null) {
       Object text =
-          RecordText.excerpt(bytes, match.indexIn(bytes), length)
+          RecordText.excerpt(bytes, filter.indexIn(bytes), length)
               .<Object>map(found -> found)
               .orElseGet(() -> new JsonObject().put("hex", RecordText.hex(bytes, HEX_BYTES)));
       shown.put(name, text);

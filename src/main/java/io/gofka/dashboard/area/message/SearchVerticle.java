@@ -1,31 +1,27 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.Position;
 import io.gofka.dashboard.area.message.Lane.Window;
-import io.gofka.dashboard.area.message.Search.Range;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.json.JsonObject;
 import java.util.HashSet;
-import java.util.Map;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads what a {@link Search} asks for. Runs on worker threads, because it looks at each byte. */
 final class SearchVerticle extends VerticleBase implements ShownSearch {
   private static final long SHOW_MS = 200;
 
-  private final Gofka client;
+  private final TopicReads reads;
   private final Selection selection;
   private final ReadBudget budget;
   private final Set<WindowReaderShell> reading = new HashSet<>();
   private Search search;
-  private OptionalLong firstOffset = OptionalLong.empty(); // Of the only partition.
+  private TopicReads.Extent extent;
+  private int attempt; // Answers for earlier ones are ignored.
   private boolean stopped;
   private boolean changed;
 
@@ -33,7 +29,7 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
   private volatile JsonObject shown = new JsonObject().put("state", "starting");
 
   SearchVerticle(Gofka client, Selection selection, ReadBudget budget) {
-    this.client = client;
+    this.reads = selection.reads(client);
     this.selection = selection;
     this.budget = budget;
   }
@@ -45,9 +41,6 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
 
   @Override
   public Future<?> start() {
-    Future.all(offsets(selection.from()), offsets(selection.until()), offsets(Position.earliest()))
-        .onSuccess(found -> begin(found.resultAt(0), found.resultAt(1), found.resultAt(2)))
-        .onFailure(this::fail);
     vertx.setPeriodic(SHOW_MS, due -> show());
     return Future.succeededFuture();
   }
@@ -59,45 +52,44 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
     return Future.succeededFuture();
   }
 
-  private Future<Map<Integer, Long>> offsets(Position position) {
-    return Gofka.toFuture(client.admin().offsets(selection.topic(), position));
+  /** Begins again, because the order of the rows depends on all partitions. */
+  @Override
+  public void onPartitions(List<Integer> online) {
+    context.runOnContext(
+        now -> {
+          int mine = ++attempt;
+          reading.forEach(WindowReaderShell::cancel);
+          reading.clear();
+          search = null;
+          reads
+              .extent(selection, online)
+              .onComplete(
+                  found -> {
+                    if (mine == attempt && found.succeeded()) {
+                      begin(found.result());
+                    } else if (mine == attempt) {
+                      fail(found.cause());
+                    }
+                  });
+        });
   }
 
-  private void begin(
-      Map<Integer, Long> from, Map<Integer, Long> until, Map<Integer, Long> earliest) {
-    SortedMap<Integer, Range> ranges = new TreeMap<>();
-    from.forEach(
-        (partition, offset) -> {
-          if (selection.partition().orElse(partition) == partition) {
-            ranges.put(partition, new Range(offset, until.getOrDefault(partition, offset)));
-          }
-        });
-    if (ranges.isEmpty()) {
-      fail(
-          new IllegalArgumentException(
-              selection.topic()
-                  + " has no partition "
-                  + selection.partition().orElse(0)
-                  + ", only 0 to "
-                  + (from.size() - 1)));
-      return;
-    }
-    selection
-        .partition()
-        .ifPresent(only -> firstOffset = OptionalLong.of(earliest.getOrDefault(only, 0L)));
-    search = new Search(ranges, selection.newestFirst(), selection.match().filters());
+  private void begin(TopicReads.Extent found) {
+    extent = found;
+    search = new Search(extent.ranges(), selection.newestFirst(), selection.filters());
     changed = true;
     readOn();
     show();
   }
 
   private void readOn() {
-    while (!stopped) {
+    while (!stopped && search != null) {
       Optional<Window> next = search.next();
       if (next.isEmpty()) {
         return;
       }
       Window window = next.get();
+      Search owner = search;
       WindowReaderShell reader =
           new WindowReaderShell(
               vertx,
@@ -105,20 +97,24 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
               selection,
               window,
               part -> {
-                search.onPart(part);
+                owner.onPart(part);
                 changed = true;
               });
       reading.add(reader);
       reader
-          .read(client, selection.topic())
+          .read(reads)
           .onComplete(
               edge -> {
                 reading.remove(reader);
-                search.onWindowOver(window, edge);
+                owner.onWindowOver(window, edge);
                 changed = true;
                 readOn();
               },
-              this::fail);
+              cause -> {
+                if (reading.contains(reader)) {
+                  fail(cause);
+                }
+              });
     }
   }
 
@@ -136,10 +132,14 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
   }
 
   private void show() {
-    if (changed) {
+    if (changed && search != null && !stopped) {
       changed = false;
       JsonObject next = search.shown();
-      firstOffset.ifPresent(offset -> next.put("firstOffset", offset));
+      selection.partition().stream()
+          .filter(extent.firstOffsets()::containsKey)
+          .forEach(only -> next.put("firstOffset", extent.firstOffsets().get(only)));
+      next.put("held", extent.heldBack());
+      next.put("deleted", extent.firstOffsets().values().stream().mapToLong(first -> first).sum());
       shown = next;
     }
   }

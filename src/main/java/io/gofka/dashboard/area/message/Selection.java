@@ -1,21 +1,37 @@
 package io.gofka.dashboard.area.message;
 
+import io.gofka.client.Gofka;
 import io.gofka.client.Position;
+import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.DecodedRecord;
+import io.gofka.client.inspect.Field;
+import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.client.inspect.RecordFilter;
 import io.gofka.dashboard.feed.Query;
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which records of a topic somebody wants to see, as the address of the page says it.
  *
  * @param partition empty for all
  * @param until the first position that isn't read
+ * @param uncommitted whether records of open and aborted transactions belong to it
+ * @param key that the records have, as the decoder writes it; empty for any
  */
 record Selection(
     String topic,
@@ -23,13 +39,18 @@ record Selection(
     Position from,
     Position until,
     boolean newestFirst,
-    RecordMatch match) {
+    boolean uncommitted,
+    RecordDecoder decoder,
+    Optional<String> key,
+    RecordFilter filter,
+    List<Field> columns) {
   private static final Pattern AGO = Pattern.compile("(\\d{1,9})(s|m|h|d)");
 
   /**
    * Reads {@code topic}, {@code p}, {@code from} and {@code until} (a time in ISO 8601, or an age
-   * such as 10m, 2h or 7d), {@code offset}, {@code key}, {@code q} and {@code order} (newest or
-   * oldest).
+   * such as 10m, 2h or 7d), {@code offset}, {@code key}, {@code q}, {@code filter} with the {@code
+   * zone} of its times, {@code columns}, {@code keyFormat}, {@code valueFormat}, {@code isolation}
+   * and {@code order} (newest or oldest).
    *
    * @throws IllegalArgumentException when one of them makes no sense
    */
@@ -53,7 +74,64 @@ record Selection(
             : query.text("from").map(text -> time("from", text)).orElse(Position.earliest()),
         query.text("until").map(text -> time("until", text)).orElse(Position.latest()),
         order.equals("newest"),
-        new RecordMatch(query.text("key"), query.text("q")));
+        isUncommitted(query.text("isolation")),
+        decoder(query::text),
+        query.text("key"),
+        RecordFilter.of(query.text("q").orElse(""), query.text("filter").orElse(""), zone(query)),
+        Field.list(query.text("columns").orElse("")));
+  }
+
+  /** Whether only some records are looked for. */
+  boolean filters() {
+    return key.isPresent() || filter.filters();
+  }
+
+  boolean matches(DecodedRecord record) {
+    boolean hasKey =
+        key.isEmpty() || Arrays.equals(key.get().getBytes(StandardCharsets.UTF_8), record.key());
+    return hasKey && filter.matches(record);
+  }
+
+  static RecordDecoder decoder(Function<String, Optional<String>> fields) {
+    return new RecordDecoder(format(fields, "keyFormat"), format(fields, "valueFormat"));
+  }
+
+  static DataFormat format(Function<String, Optional<String>> fields, String name) {
+    String label = fields.apply(name).orElse("auto");
+    return DataFormat.named(label)
+        .orElseThrow(
+            () ->
+                new IllegalArgumentException(
+                    name
+                        + " must be one of "
+                        + Stream.of(DataFormat.values())
+                            .map(DataFormat::label)
+                            .collect(Collectors.joining(", "))
+                        + ", not "
+                        + label));
+  }
+
+  private static ZoneId zone(Query query) {
+    String name = query.text("zone").orElse("UTC");
+    try {
+      return ZoneId.of(name);
+    } catch (DateTimeException unknown) {
+      throw new IllegalArgumentException("zone must be one such as Europe/Warsaw, not " + name);
+    }
+  }
+
+  static boolean isUncommitted(Optional<String> isolation) {
+    return switch (isolation.orElse("read_committed")) {
+      case "read_committed" -> false;
+      case "read_uncommitted" -> true;
+      default ->
+          throw new IllegalArgumentException(
+              "isolation must be read_committed or read_uncommitted, not " + isolation.get());
+    };
+  }
+
+  TopicReads reads(Gofka client) {
+    return new TopicReads(client, topic, uncommitted);
   }
 
   private static Position time(String name, String text) {

@@ -1,7 +1,6 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
-import io.gofka.client.Position;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -9,27 +8,26 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** Reads what a {@link Tail} asks for, four times a second at most. */
 final class TailVerticle extends VerticleBase implements ShownSearch {
   private static final long ROUND_MS = 250;
 
-  private final Gofka client;
+  private final TopicReads reads;
   private final Selection selection;
   private final ReadBudget budget;
   private final Tail tail;
-  private int partitions; // With more of them, their ends are asked for less often.
+  private int attempt; // The rounds of earlier ones end.
   private boolean stopped;
 
   /** Read by the view's thread. */
   private volatile JsonObject shown = new JsonObject().put("state", "starting");
 
   TailVerticle(Gofka client, Selection selection, ReadBudget budget) {
-    this.client = client;
+    this.reads = selection.reads(client);
     this.selection = selection;
     this.budget = budget;
-    this.tail = new Tail(selection.match().filters());
+    this.tail = new Tail(selection.filters());
   }
 
   @Override
@@ -38,9 +36,8 @@ final class TailVerticle extends VerticleBase implements ShownSearch {
   }
 
   @Override
-  public Future<?> start() {
-    round();
-    return Future.succeededFuture();
+  public void onPartitions(List<Integer> online) {
+    context.runOnContext(now -> round(online, ++attempt));
   }
 
   @Override
@@ -49,33 +46,36 @@ final class TailVerticle extends VerticleBase implements ShownSearch {
     return Future.succeededFuture();
   }
 
-  private void round() {
-    Gofka.toFuture(client.admin().offsets(selection.topic(), Position.latest()))
-        .compose(this::read)
+  /** With more partitions, their ends are asked for less often. */
+  private void round(List<Integer> partitions, int mine) {
+    if (stopped || mine != attempt) {
+      return;
+    }
+    reads
+        .ends(partitions)
+        .compose(ends -> mine == attempt ? read(ends) : Future.succeededFuture())
         .onComplete(
             done -> {
               shown = tail.shown();
-              if (!stopped) {
-                vertx.setTimer(Math.max(ROUND_MS, partitions), due -> round());
-              }
+              vertx.setTimer(Math.max(ROUND_MS, partitions.size()), due -> round(partitions, mine));
             },
-            cause ->
+            cause -> {
+              if (mine == attempt) {
                 shown =
                     tail.shown()
                         .put("state", "failed")
-                        .put("why", String.valueOf(cause.getMessage())));
+                        .put("why", String.valueOf(cause.getMessage()));
+              }
+            });
   }
 
   private Future<Void> read(Map<Integer, Long> ends) {
-    partitions = ends.size();
-    Map<Integer, Long> wanted = new TreeMap<>(ends);
-    selection.partition().ifPresent(only -> wanted.keySet().retainAll(List.of(only)));
     List<RecordRow> rows = new ArrayList<>();
     List<Future<?>> reading = new ArrayList<>();
-    for (Window window : tail.round(wanted)) {
+    for (Window window : tail.round(ends)) {
       reading.add(
           new WindowReaderShell(vertx, budget, selection, window, part -> rows.addAll(part.rows()))
-              .read(client, selection.topic()));
+              .read(reads));
     }
     return Future.join(reading).onSuccess(all -> tail.onRows(rows)).mapEmpty();
   }

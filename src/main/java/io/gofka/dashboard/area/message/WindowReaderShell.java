@@ -1,10 +1,7 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.client.Codec;
-import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
-import io.gofka.client.Position;
-import io.gofka.client.Topic;
+import io.gofka.client.inspect.DecodedRecord;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.area.message.Search.Part;
@@ -28,7 +25,7 @@ final class WindowReaderShell implements Flow.Subscriber<KafkaRecord<byte[], byt
   private final Vertx vertx;
   private final Context owner;
   private final ReadBudget budget;
-  private final RecordMatch match;
+  private final Selection selection;
   private final Window window;
   private final Consumer<Part> onPart;
   private final Promise<Optional<Long>> over = Promise.promise();
@@ -47,22 +44,15 @@ final class WindowReaderShell implements Flow.Subscriber<KafkaRecord<byte[], byt
     this.vertx = vertx;
     this.owner = vertx.getOrCreateContext();
     this.budget = budget;
-    this.match = selection.match();
+    this.selection = selection;
     this.newestFirst = selection.newestFirst();
     this.window = window;
     this.onPart = onPart;
   }
 
   /** Completes with the time of the oldest record, or of the newest when these come last. */
-  Future<Optional<Long>> read(Gofka client, String topic) {
-    client
-        .read(
-            Topic.of(topic, Codec.bytes(), Codec.bytes()),
-            window.partition(),
-            Position.offset(window.from()),
-            Position.offset(window.until()))
-        .subscribe()
-        .withSubscriber(this);
+  Future<Optional<Long>> read(TopicReads reads) {
+    reads.read(window).subscribe().withSubscriber(this);
     return over.future();
   }
 
@@ -85,8 +75,9 @@ final class WindowReaderShell implements Flow.Subscriber<KafkaRecord<byte[], byt
     long atMs = record.timestamp().toEpochMilli();
     edgeMs = !hasRecords ? atMs : newestFirst ? Math.min(edgeMs, atMs) : Math.max(edgeMs, atMs);
     hasRecords = true;
-    if (match.matches(record)) {
-      rows.add(RecordRow.of(record, match));
+    DecodedRecord decoded = selection.decoder().decode(record);
+    if (selection.matches(decoded)) {
+      rows.add(RecordRow.of(decoded, selection));
     }
     if (records == PART_RECORDS) {
       handOver(record.offset() + 1 - window.from());

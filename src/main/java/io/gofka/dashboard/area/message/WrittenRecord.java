@@ -6,118 +6,123 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.gofka.client.Codec;
 import io.gofka.client.Header;
+import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
+import io.gofka.client.inspect.BadDataException;
+import io.gofka.client.inspect.DataFormat;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/**
- * A record as somebody has written it in a form.
- *
- * @param value empty for a tombstone
- */
-record WrittenRecord(
-    String topic,
-    OptionalLong partition,
-    Optional<String> key,
-    Optional<String> value,
-    Format format,
-    List<Header> headers) {
-  /** In keys and values, this becomes the number of the record. */
+/** A record as somebody has written it in a form: a new one, or a stored one with its edits. */
+final class WrittenRecord {
+  static final String UNDONE = "The record was not written.";
+
+  /** In keys and values of new records, this becomes the number of the record. */
   private static final String NUMBER = "{n}";
 
+  private static final List<String> PARTS = List.of("key", "value", "headers");
   private static final JsonFactory JSON = new JsonFactory();
 
-  /** What the text of a value stands for. */
-  enum Format {
-    TEXT,
-    JSON,
-    HEX
-  }
+  private final Arguments wanted;
+  private final Optional<KafkaRecord<byte[], byte[]>> source;
+  private final List<Header> headers = new ArrayList<>();
 
   /**
+   * @param source whose parts in the field {@code keep} are taken byte by byte
    * @throws Refused when a field makes no sense
    */
-  static WrittenRecord of(Arguments wanted) {
-    List<Header> headers = new ArrayList<>();
-    for (Object each : wanted.list("headers")) {
-      if (!(each instanceof JsonObject header) || header.getString("name") == null) {
-        throw new Refused("The record was not written. A header needs a name.");
+  WrittenRecord(Arguments wanted, Optional<KafkaRecord<byte[], byte[]>> source) {
+    this.wanted = wanted;
+    this.source = source;
+    for (Object part : wanted.list("keep")) {
+      if (source.isEmpty() || part == null || !PARTS.contains(part)) {
+        throw new Refused(
+            UNDONE + " keep names the key, value or headers of a source, not " + part + ".");
       }
-      String value = header.getString("value");
-      headers.add(
-          new Header(
-              header.getString("name"),
-              value == null ? null : value.getBytes(StandardCharsets.UTF_8)));
-    }
-    return new WrittenRecord(
-        wanted.text("topic"),
-        wanted.optionalWhole("partition"),
-        wanted.optionalText("key"),
-        wanted.optionalText("value"),
-        format(wanted.optionalText("format").orElse("text")),
-        headers);
-  }
-
-  private static Format format(String name) {
-    for (Format format : Format.values()) {
-      if (format.name().equalsIgnoreCase(name)) {
-        return format;
+      if (!part.equals("headers") && wanted.optionalText((String) part).isPresent()) {
+        throw new Refused(UNDONE + " Either keep the " + part + " or give one.");
       }
     }
-    throw new Refused(
-        "The record was not written. Its format is text, json or hex, not " + name + ".");
+    kept("headers").ifPresent(stored -> headers.addAll(stored.headers()));
+    wanted.list("headers").forEach(each -> headers.add(header(each)));
   }
 
-  /** The bytes of the key of the record with this number. */
-  Optional<byte[]> keyBytes(long number) {
-    return key.map(text -> numbered(text, number).getBytes(StandardCharsets.UTF_8));
+  private Optional<KafkaRecord<byte[], byte[]>> kept(String part) {
+    return source.filter(stored -> wanted.list("keep").contains(part));
+  }
+
+  private Header header(Object given) {
+    JsonObject header = given instanceof JsonObject object ? object : new JsonObject();
+    if (header.containsKey("source")) {
+      List<Header> stored = source.map(KafkaRecord::headers).orElse(List.of());
+      if (!(header.getValue("source") instanceof Integer index)
+          || index < 0
+          || index >= stored.size()) {
+        throw new Refused(
+            UNDONE + " The source has no header number " + header.getValue("source") + ".");
+      }
+      return new Header(
+          header.getString("name", stored.get(index).name()), stored.get(index).value());
+    }
+    if (header.getString("name") == null) {
+      throw new Refused(UNDONE + " A header needs a name.");
+    }
+    String value = header.getString("value");
+    return new Header(
+        header.getString("name"), value == null ? null : value.getBytes(StandardCharsets.UTF_8));
+  }
+
+  /** The key of the record with this number; null when it has none. */
+  byte[] key(long number) {
+    return kept("key").isPresent() ? source.get().key() : bytes("key", "keyFormat", number);
   }
 
   /**
-   * @throws Refused when the value isn't of its format
+   * @throws Refused when the key or the value isn't of its format
    */
   NewRecord numbered(long number) {
-    byte[] bytes = value.map(text -> bytes(numbered(text, number))).orElse(null);
+    byte[] value =
+        kept("value").isPresent() ? source.get().value() : bytes("value", "format", number);
     NewRecord record =
-        Topic.of(topic, Codec.bytes(), Codec.bytes())
-            .record(keyBytes(number).orElse(null), bytes)
+        Topic.of(wanted.text("topic"), Codec.bytes(), Codec.bytes())
+            .record(key(number), value)
             .headers(headers);
+    OptionalLong partition = wanted.optionalWhole("partition");
     return partition.isPresent()
         ? record.partition(Math.toIntExact(partition.getAsLong()))
         : record;
   }
 
-  private static String numbered(String text, long number) {
-    return text.replace(NUMBER, Long.toString(number));
-  }
-
-  private byte[] bytes(String text) {
-    if (format == Format.HEX) {
-      try {
-        return HexFormat.of().parseHex(text.replaceAll("\\s|^0x", ""));
-      } catch (IllegalArgumentException wrong) {
-        throw new Refused(
-            "The record was not written. Hex has two digits for each byte, from 0 to 9 and a to"
-                + " f.");
+  private byte[] bytes(String part, String formatField, long number) {
+    try {
+      DataFormat format = Selection.format(wanted::optionalText, formatField);
+      String text = wanted.optionalText(part).orElse(null);
+      if (text == null) {
+        return null;
       }
+      text = source.isPresent() ? text : text.replace(NUMBER, Long.toString(number));
+      if (format == DataFormat.JSON) {
+        checkJson(part, text);
+        return text.getBytes(StandardCharsets.UTF_8);
+      }
+      return format.read(format == DataFormat.HEX ? text.replaceAll("\\s|^0x", "") : text);
+    } catch (BadDataException wrong) {
+      throw new Refused(UNDONE + " The " + part + " is " + wrong.getMessage() + ".");
+    } catch (IllegalArgumentException unknown) {
+      throw new Refused(UNDONE + " Its " + unknown.getMessage() + ".");
     }
-    if (format == Format.JSON) {
-      checkJson(text);
-    }
-    return text.getBytes(StandardCharsets.UTF_8);
   }
 
   /** The text is sent as it was written; parsing it would change its numbers. */
-  private static void checkJson(String text) {
+  private static void checkJson(String part, String text) {
     try (JsonParser parser = JSON.createParser(text)) {
       int depth = 0;
       int values = 0;
@@ -126,12 +131,15 @@ record WrittenRecord(
         depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
       }
       if (values != 1) {
-        throw new Refused("The record was not written. JSON is one value, not " + values + ".");
+        throw new Refused(UNDONE + " JSON is one value, not " + values + ".");
       }
     } catch (JsonProcessingException wrong) {
       JsonLocation at = wrong.getLocation();
       throw new Refused(
-          "The record was not written. Its value is no JSON: line "
+          UNDONE
+              + " Its "
+              + part
+              + " is no JSON: line "
               + at.getLineNr()
               + ", column "
               + at.getColumnNr()

@@ -37,6 +37,10 @@ class SelectionTest {
   @CsvSource({
     "from=yesterday, from must be a time such as",
     "until=12, until must be a time such as",
+    "isolation=all, isolation must be read_committed or read_uncommitted",
+    "keyFormat=long, keyFormat must be one of",
+    "zone=Mars, zone must be",
+    "filter=status, Mistake in the filter",
     "p=-1, p must be a whole number",
     "p=all, p must be a whole number",
     "offset=1e3, offset must be a whole number",

@@ -1,0 +1,63 @@
+package io.gofka.dashboard.area.message;
+
+import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.report.ReportedTransactions;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The open transactions that keep records of a selection from readers of committed records. */
+final class HoldingTransactions {
+  private static final int MAX_NAMED = 3;
+
+  private HoldingTransactions() {}
+
+  /**
+   * The oldest ones: {@code [{partition, offset, producer, began, id}]}. The transactional id is
+   * missing when no coordinator has reported it, or the caller may not describe it.
+   */
+  static JsonArray shown(Cluster cluster, Selection selection, Caller caller) {
+    List<ReportedTransactions> reports =
+        cluster.nodes().values().stream()
+            .filter(node -> node.lost().isEmpty())
+            .flatMap(node -> node.find(ReportedTransactions.SECTION).stream())
+            .toList();
+    JsonArray shown = new JsonArray();
+    reports.stream()
+        .flatMap(report -> report.partitions().values().stream())
+        .filter(part -> part.topic().equals(selection.topic()))
+        .filter(part -> selection.partition().orElse(part.partition()) == part.partition())
+        .sorted(Comparator.comparingLong(ReportedTransactions.Part::beganMs))
+        .limit(MAX_NAMED)
+        .forEach(
+            part -> {
+              JsonObject one =
+                  new JsonObject()
+                      .put("partition", part.partition())
+                      .put("offset", part.firstOffset())
+                      .put("producer", part.producerId())
+                      .put("began", part.beganMs());
+              transactionalId(reports, part.producerId())
+                  .filter(id -> caller.may(Operation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id))
+                  .ifPresent(id -> one.put("id", id));
+              shown.add(one);
+            });
+    return shown;
+  }
+
+  private static Optional<String> transactionalId(
+      List<ReportedTransactions> reports, long producerId) {
+    return reports.stream()
+        .flatMap(report -> report.coordinator().stream())
+        .flatMap(coordinator -> coordinator.open().entrySet().stream())
+        .filter(open -> open.getValue().producerId() == producerId)
+        .map(Map.Entry::getKey)
+        .findFirst();
+  }
+}

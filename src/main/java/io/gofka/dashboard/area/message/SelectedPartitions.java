@@ -1,0 +1,35 @@
+package io.gofka.dashboard.area.message;
+
+import io.gofka.dashboard.call.Refused;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** The partitions of a selection, with and without a leader. */
+record SelectedPartitions(List<Integer> online, List<Integer> offline) {
+  /**
+   * @throws Refused when there is no such topic or partition
+   */
+  static SelectedPartitions of(ClusterImage image, Selection selection) {
+    List<PartitionImage> all =
+        image
+            .topic(selection.topic())
+            .orElseThrow(() -> Refused.notFound("There is no topic " + selection.topic() + "."))
+            .partitions();
+    OptionalInt only = selection.partition();
+    if (only.orElse(0) >= all.size()) {
+      throw Refused.notFound(
+          "%s has no partition %s, only 0 to %s"
+              .formatted(selection.topic(), only.getAsInt(), all.size() - 1));
+    }
+    Map<Boolean, List<Integer>> led =
+        (only.isPresent() ? only.stream() : IntStream.range(0, all.size()))
+            .boxed()
+            .collect(Collectors.partitioningBy(partition -> all.get(partition).hasLeader()));
+    return new SelectedPartitions(led.get(true), led.get(false));
+  }
+}

@@ -1,0 +1,92 @@
+package io.gofka.dashboard.area.message;
+
+import io.gofka.client.Codec;
+import io.gofka.client.Gofka;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.Position;
+import io.gofka.client.Topic;
+import io.gofka.client.facade.ClientParts;
+import io.gofka.client.fetch.Reader;
+import io.gofka.client.value.Place;
+import io.gofka.client.value.TypedTopic;
+import io.gofka.common.TopicPartition;
+import io.gofka.dashboard.area.message.Lane.Window;
+import io.gofka.dashboard.area.message.Search.Range;
+import io.smallrye.mutiny.Multi;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** Reads some partitions of a topic with a caller's client, whatever the state of the others is. */
+final class TopicReads {
+  /**
+   * Where the records of a selection are.
+   *
+   * @param heldBack offsets in the selection that are left out because a transaction is open
+   * @param firstOffsets that the partitions still have
+   */
+  record Extent(SortedMap<Integer, Range> ranges, long heldBack, Map<Integer, Long> firstOffsets) {}
+
+  private final String topic;
+  private final Reader all;
+  private final Reader reader;
+
+  TopicReads(Gofka client, String topic, boolean uncommitted) {
+    Reader committed = ClientParts.of(client).reader();
+    this.topic = topic;
+    this.all = committed.uncommitted();
+    this.reader = uncommitted ? all : committed;
+  }
+
+  Multi<KafkaRecord<byte[], byte[]>> read(Window window) {
+    return reader.read(
+        TypedTopic.of(Topic.of(topic, Codec.bytes(), Codec.bytes())),
+        OptionalInt.of(window.partition()),
+        Place.of(Position.offset(window.from())),
+        Optional.of(Place.of(Position.offset(window.until()))));
+  }
+
+  /** The offset after the last record that can be read in each partition. */
+  Future<Map<Integer, Long>> ends(List<Integer> partitions) {
+    return offsets(reader, partitions, Position.latest());
+  }
+
+  /** The readable end is asked for last: a record that is just being written isn't held back. */
+  Future<Extent> extent(Selection selection, List<Integer> partitions) {
+    Future<Map<Integer, Long>> from = offsets(all, partitions, selection.from());
+    Future<Map<Integer, Long>> until = offsets(all, partitions, selection.until());
+    Future<Map<Integer, Long>> first = offsets(all, partitions, Position.earliest());
+    return Future.all(from, until, first)
+        .compose(found -> ends(partitions))
+        .map(
+            ends -> {
+              SortedMap<Integer, Range> ranges = new TreeMap<>();
+              long heldBack = 0;
+              for (int partition : partitions) {
+                long start = from.result().get(partition);
+                long end = Math.max(start, until.result().get(partition));
+                long readable = Math.max(start, Math.min(end, ends.get(partition)));
+                ranges.put(partition, new Range(start, readable));
+                heldBack += end - readable;
+              }
+              return new Extent(ranges, heldBack, first.result());
+            });
+  }
+
+  private Future<Map<Integer, Long>> offsets(
+      Reader by, List<Integer> partitions, Position position) {
+    List<TopicPartition> named =
+        partitions.stream().map(partition -> new TopicPartition(topic, partition)).toList();
+    return Gofka.toFuture(by.offsets(named, Place.of(position)))
+        .map(
+            found -> {
+              Map<Integer, Long> offsets = new TreeMap<>();
+              found.forEach((partition, offset) -> offsets.put(partition.partition(), offset));
+              return offsets;
+            });
+  }
+}

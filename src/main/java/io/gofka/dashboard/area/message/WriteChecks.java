@@ -1,0 +1,81 @@
+package io.gofka.dashboard.area.message;
+
+import io.gofka.client.send.Murmur2;
+import io.gofka.dashboard.area.topic.Standards;
+import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.platform.security.Operation;
+import io.gofka.platform.security.ResourceType;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/** Tells at once why a record can't be written, where the client would try for two minutes. */
+final class WriteChecks {
+  private final Cluster cluster;
+  private final Standards defaults;
+
+  WriteChecks(Cluster cluster, Standards defaults) {
+    this.cluster = cluster;
+    this.defaults = defaults;
+  }
+
+  /** Must have completed before {@link #ofPartition} is asked. */
+  Future<Void> prepare() {
+    return defaults.renew();
+  }
+
+  /** A caller who may not write to a topic doesn't learn whether it exists. */
+  Optional<String> ofTopic(Caller caller, String name) {
+    if (caller.isLoggedIn() && !caller.may(Operation.WRITE, ResourceType.TOPIC, name)) {
+      return Optional.of(caller.principal() + " needs Write on the topic " + name + ".");
+    }
+    Optional<TopicImage> topic = cluster.image().topic(name);
+    if (topic.isEmpty()) {
+      return Optional.of("There is no topic " + name + ".");
+    }
+    return topic
+        .filter(TopicImage::internal)
+        .map(own -> "Only the cluster writes to " + name + ".");
+  }
+
+  int partitions(String topic) {
+    return cluster.image().topic(topic).map(found -> found.partitions().size()).orElse(0);
+  }
+
+  /**
+   * @param given empty when the key decides
+   * @param key null when there is none
+   */
+  Optional<String> ofPartition(String topic, OptionalLong given, byte[] key) {
+    int count = partitions(topic);
+    if (count == 0 || (given.isEmpty() && key == null)) {
+      return Optional.empty();
+    }
+    long number = given.orElseGet(() -> (Murmur2.hash(key) & Integer.MAX_VALUE) % count);
+    if (number < 0 || number >= count) {
+      return Optional.of(topic + " has the partitions 0 to " + (count - 1) + ".");
+    }
+    PartitionImage partition =
+        cluster.image().topic(topic).orElseThrow().partitions().get((int) number);
+    if (!partition.hasLeader()) {
+      return Optional.of(
+          "Partition %s has no leader. It comes back with one of the brokers %s."
+              .formatted(number, partition.replicas()));
+    }
+    int required =
+        defaults
+            .topic(cluster.image().overrides(ConfigResource.topic(topic)))
+            .get(TopicConfigs.MIN_INSYNC_REPLICAS);
+    int inSync = partition.isr().size();
+    return inSync >= required
+        ? Optional.empty()
+        : Optional.of(
+            "Only %s of %s required replicas %s in sync."
+                .formatted(inSync, required, inSync == 1 ? "is" : "are"));
+  }
+}

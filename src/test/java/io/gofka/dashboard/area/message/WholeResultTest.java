@@ -1,0 +1,92 @@
+package io.gofka.dashboard.area.message;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.dashboard.web.SecuredNode;
+import io.vertx.core.json.JsonObject;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Export, sending again and dead letters, for a user who may read "dead" and write "orders". */
+class WholeResultTest {
+  private static SecuredNode node;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) {
+    node = new SecuredNode(folder, SecuredNode.LOCKED);
+    node.addUser("ann");
+    for (String topic : List.of("dead", "orders", "salaries")) {
+      node.done("admin", "POST", "/topics", "{'name':'" + topic + "','partitions':1}");
+    }
+    node.allow("ann", "read", "topic", "dead");
+    node.allow("ann", "write", "topic", "orders");
+    writeLetters("salaries", 1);
+    writeLetters("orders", 250);
+  }
+
+  @AfterAll
+  static void stop() {
+    node.close();
+  }
+
+  private static void writeLetters(String origin, int times) {
+    String header = "{'name':'dead-letter-topic','value':'" + origin + "'}";
+    node.done(
+        "admin",
+        "POST",
+        "/topics/dead/records",
+        "{'value':'{n}','times':" + times + ",'headers':[" + header + "]}");
+  }
+
+  private static List<String> groups(JsonObject answer) {
+    return answer.getJsonArray("groups").stream()
+        .map(JsonObject.class::cast)
+        .map(
+            one ->
+                "%s %s %s %s"
+                    .formatted(
+                        one.getValue("records"),
+                        one.getValue("topic"),
+                        one.getValue("outcome"),
+                        one.getValue("why"))
+                    .strip())
+        .toList();
+  }
+
+  private static JsonObject export(String topic, String query) {
+    return node.done("admin", "GET", "/topics/" + topic + "/export?format=csv&query=" + query, "");
+  }
+
+  @Test
+  void lettersGoBackInStepsAndOnlyWhereTheUserMayWrite() {
+    String forbidden = "1 salaries skipped User:ann needs Write on the topic salaries.";
+    String path = "/topics/dead/dead-letters";
+    assertEquals(List.of(forbidden, "250 orders ready"), groups(node.done("ann", "GET", path, "")));
+
+    JsonObject first = node.done("ann", "POST", path, "{'destinations':['orders','salaries']}");
+    assertEquals(List.of(forbidden, "199 orders sent"), groups(first));
+    assertEquals("0:200-251", first.getString("rest"));
+    JsonObject second = node.done("ann", "POST", path, "{'destinations':[],'ranges':'0:200-251'}");
+    assertEquals(List.of("51 orders skipped This topic was not chosen."), groups(second));
+
+    assertEquals(199, export("orders", "").getInteger("records"));
+    assertEquals(0, export("salaries", "").getInteger("records"));
+  }
+
+  @Test
+  void sendingAgainNeedsReadOnTheSource() {
+    String request = "{'source':'salaries','sourcePartition':0,'sourceOffset':0,'keep':['value']}";
+    assertEquals(403, node.as("ann", "POST", "/topics/orders/records", request).statusCode());
+  }
+
+  @Test
+  void exportHasTheColumnsOfTheRecordsThatMatch() {
+    assertEquals(
+        "\uFEFFoffset,value\r\n249,249\r\n250,250\r\n",
+        export("dead", "filter%3Dvalue%3E248%26columns%3Doffset,value").getString("text"));
+  }
+}

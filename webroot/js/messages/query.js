@@ -1,0 +1,61 @@
+// The address of the Messages page, and the form that changes it.
+import { html, nothing } from '/lib/lit-html/lit-html.js';
+import { count, zone } from '../format.js';
+import { addressOf, withQuery } from '../topic.js';
+
+const MOST_CHOICES = 200;
+const ages = [['', 'the beginning'], ['10m', '10 min ago'], ['1h', '1 hour ago'], ['1d', '1 day ago'], ['7d', '7 days ago']];
+
+/** The formats of Kafka's serializers for numbers. */
+export const numberFormats = ['int16', 'int32', 'int64', 'float32', 'float64'];
+const formats = [['', 'auto'], 'text', 'json', 'hex', 'base64', ...numberFormats];
+
+export const messagesAt = (topic, query) => withQuery(addressOf(topic, '/messages'), query);
+export const isTail = query => query.tail === '1';
+export const isFiltered = query => Boolean(query.q?.trim() || query.key || query.filter?.trim());
+export const isOldestFirst = query => !isTail(query) && (query.order ? query.order === 'oldest' : Boolean(query.offset));
+
+/** What decides how records are read and shown, but not which ones. */
+export const looks = ({ columns, keyFormat, valueFormat, isolation }) => ({ columns, keyFormat, valueFormat, isolation });
+
+/** What the node is asked for. The times of a filter are this computer's, unless the address names a zone. */
+export const selection = ({ tail, at, ...asked }) => ({ ...asked, zone: asked.zone ?? (/\btime/i.test(asked.filter ?? '') ? Intl.DateTimeFormat().resolvedOptions().timeZone : '') });
+
+/** The address of a form that works on all records of the result. */
+export const formAt = (form, topic, query) => withQuery(`#${form}`, { topic, query: withQuery('', selection(query)).slice(1) });
+
+/** The choice under “From” that an address stands for. */
+export const startOf = query => (!query.from && !query.until ? query.offset ? 'offset' : '' : ages.some(([age]) => age === query.from) && !query.until ? query.from : 'time');
+
+/** A time for `<input type="datetime-local">`, by this computer's time zone. */
+const local = iso => { const at = new Date(iso); return Number.isNaN(at.getTime()) ? '' : new Date(at.getTime() - at.getTimezoneOffset() * 60_000).toISOString().slice(0, 19); };
+
+/** The query for what is written in the form. */
+export function queryIn(form, before, tail) {
+  const { where, from, until, offset, ...same } = Object.fromEntries(new FormData(form));
+  const time = text => (text ? new Date(text).toISOString().replace('.000', '') : '');
+  const range = where === 'time' ? { from: time(from), until: time(until) } : where === 'offset' ? { offset: offset.trim() } : { from: where };
+  return { ...selection({ ...same, zone: same.filter === before.filter ? before.zone : undefined }), ...(tail ? { tail: '1' } : { ...range, order: before.order }) };
+}
+
+const text = (label, name, value, hint, kind = 'grow') => html`<label class="field ${kind}"><span>${label}</span><input name=${name} placeholder=${hint} size="10" autocomplete="off" spellcheck="false" .value=${value ?? ''}></label>`;
+const select = (label, name, list, value = '') => html`<label class="field"><span>${label}</span><select name=${name} data-at-once>${list.map(one => (Array.isArray(one) ? one : [one, one])).map(([id, words]) => html`<option value=${id} .selected=${id === value}>${words}</option>`)}</select></label>`;
+
+/** `where` is the choice under “From”. `on` has `search(form, tail)`, and `where(choice)`. */
+export function searchForm(query, where, partitions, on) {
+  const tailing = isTail(query);
+  const changed = ({ target }) => (target.name === 'where' ? on.where(target.value) : 'atOnce' in target.dataset && on.search(target.form, tailing));
+  return html`<form class="bar query" role="search" @submit=${event => { event.preventDefault(); on.search(event.target, false); }} @change=${changed}>
+    <label class="field grow"><span>Contains</span><input data-search name="q" autocomplete="off" spellcheck="false" .value=${query.q ?? ''} aria-label="Text in key, value or headers"></label>
+    ${text('Key', 'key', query.key, 'any', '')}
+    <label class="field"><span>From</span><select name="where">${[...ages, ['time', 'a time …'], ['offset', 'an offset …']].map(([value, text]) => html`<option value=${value} ?selected=${value === where}>${text}</option>`)}</select></label>
+    ${where === 'time' ? html`<label class="field"><span>After, ${zone()}</span><input name="from" type="datetime-local" step="1" .value=${local(query.from)}></label><label class="field"><span>Before, ${zone()}</span><input name="until" type="datetime-local" step="1" .value=${local(query.until)}></label>` : nothing}
+    ${where === 'offset' ? html`<label class="field"><span>Offset</span><input name="offset" inputmode="numeric" pattern="[0-9]*" size="10" .value=${query.offset ?? ''}></label>` : nothing}
+    <label class="field"><span>Partition</span>${partitions > MOST_CHOICES ? html`<input name="p" inputmode="numeric" size="6" placeholder=${`all ${count(partitions)}`} .value=${query.p ?? ''}>`
+      : html`<select name="p"><option value="">all ${partitions}</option>${Array.from({ length: partitions }, (_, p) => html`<option ?selected=${String(p) === query.p}>${p}</option>`)}</select>`}</label>
+    <button class="btn ${tailing ? '' : 'main'}">Search</button>
+    <button class="btn ${tailing ? 'main' : ''}" id="tail" type="button" aria-pressed=${tailing} @click=${event => on.search(event.target.form, !tailing)}>${tailing ? 'Stop tail' : 'Tail'}</button>
+    <div class="bar second">${text('Filter', 'filter', query.filter, 'value.status = FAILED and value.amount > 100', 'grow most')}${text('Columns', 'columns', query.columns, 'value.status, headers.source')}</div>
+    <div class="bar second">${select('Keys as', 'keyFormat', formats, query.keyFormat)}${select('Values as', 'valueFormat', formats, query.valueFormat)}
+      ${select('Records', 'isolation', [['', 'committed'], ['read_uncommitted', 'also uncommitted']], query.isolation)}</div></form>`;
+}

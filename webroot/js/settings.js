@@ -1,8 +1,9 @@
-// The configuration of a topic. What differs from the default stands first; an edit stands under
+// The configuration of a topic, a broker or all brokers. What differs from the default stands first; an edit stands under
 // "Difference", with its consequence, until it is made.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
+import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { call } from './feed.js';
-import { count, plural } from './format.js';
+import { plural } from './format.js';
 import { note, sentences, toast } from './parts.js';
 import { readable, written } from './units.js';
 
@@ -10,13 +11,17 @@ const names = {
   'retention.ms': 'Keep records for', 'cleanup.policy': 'Old records are', 'min.insync.replicas': 'Replicas that must have a record', 'max.message.bytes': 'Largest batch',
   'compression.type': 'Compress with', 'retention.bytes': 'Largest size of a partition', 'segment.bytes': 'New file after', 'message.timestamp.type': 'Time of a record',
 };
-const usual = Object.keys(names);
+const usual = { topic: Object.keys(names), broker: ['log.retention.ms', 'log.retention.bytes', 'log.segment.bytes', 'message.max.bytes', 'min.insync.replicas', 'compression.type'] };
 const policies = ['delete', 'compact', 'compact,delete'];
 const sources = { OWN: 'set for this topic', BROKER: 'set for a broker', ALL_BROKERS: 'set for all brokers', FILE: 'from the brokers’ file', DEFAULT: '' };
 const OLDER_MS = 300;
+const HIDDEN = 'hidden';
 
 export class Settings {
-  #topic;
+  #owner;
+  #kind;
+  #label;
+  #filter = '';
   #draw;
   #all = [];
   #draft = new Map();
@@ -26,17 +31,22 @@ export class Settings {
   #older;
   #timer;
 
-  /** `draw` is called when something has changed; `facts()` gives `{ copies }` for consequences. */
-  constructor(topic, draw, facts) {
-    this.#topic = topic;
+  /**
+   * `owner` is `{ topic }`, or `{ broker }` with an id or `all`. `draw` is called when something has changed; for a topic,
+   * `facts()` gives `{ copies }` for consequences.
+   */
+  constructor(owner, draw, facts) {
+    this.#owner = owner;
+    this.#kind = Object.keys(owner)[0];
+    this.#label = owner.topic ?? (owner.broker === 'all' ? 'all brokers' : `broker ${owner.broker}`);
     this.#draw = draw;
     this.facts = facts;
-    this.#load();
+    this.load();
   }
 
-  async #load() {
+  async load() {
     try {
-      this.#all = (await call('topic.settings', { topic: this.#topic })).settings;
+      this.#all = (await call(`${this.#kind}.settings`, this.#owner)).settings;
       this.#failure = '';
     } catch (refused) {
       this.#failure = refused.message;
@@ -44,34 +54,48 @@ export class Settings {
     this.#draw();
   }
 
-  panel() {
+  /** `controls` stand in the header. */
+  panel(controls = nothing) {
     const isOther = one => one.source === 'OWN' || (one.source !== 'DEFAULT' && one.value !== one.default);
-    const differs = this.#all.filter(isOther), rest = this.#all.filter(one => !isOther(one));
-    const most = usual.map(name => rest.find(one => one.name === name)).filter(Boolean);
-    const others = rest.filter(one => !usual.includes(one.name));
-    return html`<section class="panel" id="settings"><header><h2>Configuration</h2><span class="quiet small">${!this.#all.length ? '' : differs.length ? `${differs.length} of ${this.#all.length} differ from the default` : `all ${this.#all.length} are the default`}</span></header>
-      ${this.#all.length ? html`<table class="conf"><tbody>${differs.map(one => this.#row(one))}
-        <tr class="part"><th colspan="3">${differs.length ? 'As the default' : 'Most used'}</th></tr>${most.map(one => this.#row(one))}
-        ${this.#shown ? others.map(one => this.#row(one)) : nothing}
-        <tr class="part"><td colspan="3"><button class="btn bare tiny" type="button" aria-expanded=${this.#shown} @click=${() => { this.#shown = !this.#shown; this.#draw(); }}>${this.#shown ? 'Fewer settings' : `${others.length} more settings`}</button></td></tr></tbody></table>` : this.#failure ? html`<div class="pad">${note('bad', ...sentences(this.#failure))}</div>` : nothing}</section>`;
+    const found = this.#all.filter(one => one.name.includes(this.#filter)), differing = this.#all.filter(isOther).length;
+    const differs = found.filter(isOther), rest = found.filter(one => !isOther(one));
+    const most = this.#filter ? rest : usual[this.#kind].map(name => rest.find(one => one.name === name)).filter(Boolean);
+    const others = rest.filter(one => !most.includes(one));
+    return html`<section class="panel" id="settings"><header><h2>Configuration</h2><span class="quiet small">${!this.#all.length ? '' : differing ? `${differing} of ${this.#all.length} differ from the default` : `all ${this.#all.length} are the default`}</span>${controls}</header>
+      ${this.#kind === 'broker' && this.#all.length ? html`<div class="pad"><label class="field"><span>Name contains</span><input autocomplete="off" spellcheck="false" .value=${this.#filter} @input=${event => { this.#filter = event.target.value.trim().toLowerCase(); this.#draw(); }}></label></div>` : nothing}
+      ${this.#all.length ? html`<table class="conf"><tbody>${this.#rows(differs)}
+        <tr class="part"><th colspan="3">${!found.length ? 'No setting has that in its name' : !most.length ? '' : differs.length || this.#filter ? 'As the default' : 'Most used'}</th></tr>${this.#rows(most)}
+        ${this.#shown ? this.#rows(others) : nothing}
+        <tr class="part" ?hidden=${!others.length}><td colspan="3"><button class="btn bare tiny" type="button" aria-expanded=${this.#shown} @click=${() => { this.#shown = !this.#shown; this.#draw(); }}>${this.#shown ? 'Fewer settings' : `${others.length} more settings`}</button></td></tr></tbody></table>` : this.#failure ? html`<div class="pad">${note('bad', ...sentences(this.#failure))}</div>` : nothing}</section>`;
   }
 
+  /** By name, because a control keeps what was typed into it. */
+  #rows = list => repeat(list, one => `${this.#label} ${one.name}`, one => this.#row(one));
+
   #row(one) {
-    const edited = this.#draft.get(one.name), choices = one.name === 'cleanup.policy' ? policies : one.choices ?? [];
-    const change = event => this.#edit(one, event.target.value);
-    const label = names[one.name] ?? one.name;
+    const label = names[one.name] ?? one.name, own = one.source === 'OWN';
+    const source = own && this.#kind === 'broker' ? `set for ${this.#label}` : sources[one.source];
     return html`<tr title=${one.about}><td>${names[one.name] ? html`<b>${label}</b><code>${one.name}</code>` : html`<code>${one.name}</code>`}</td>
-      <td><label class="field ${edited === undefined ? '' : 'edited'}">${choices.length ? html`<select aria-label=${label} .value=${edited ?? one.value} @change=${change}>${choices.map(value => html`<option ?selected=${value === (edited ?? one.value)}>${value}</option>`)}</select>`
-        : html`<input aria-label=${label} autocomplete="off" spellcheck="false" .value=${edited === undefined ? readable(one.name, one.value) : readable(one.name, edited)} placeholder="none" @change=${change}>`}</label></td>
-      <td class="small quiet wide">${one.source === 'DEFAULT' ? nothing : html`${one.source === 'OWN' ? html`default: ${readable(one.name, one.standard) || 'none'}<br>` : nothing}${sources[one.source]}
-        ${one.source === 'OWN' ? html`<button class="btn bare tiny back" type="button" @click=${() => this.#edit(one, undefined)}>Back to it</button>` : nothing}`}</td></tr>`;
+      <td>${one.readOnly ? html`<span class="fixed">${this.#text(one, one.value)}</span> <span class="small quiet">read-only</span>` : html`<label class="field ${this.#draft.has(one.name) ? 'edited' : ''}">${this.#control(one, label)}</label>`}
+        ${own && this.#kind === 'broker' ? html`<button class="btn bare tiny back" type="button" aria-label=${`Unset ${one.name}`} @click=${() => this.#edit(one, undefined)}>Unset</button>` : nothing}</td>
+      <td class="small quiet wide">${own && this.#kind === 'topic' ? html`default: ${readable(one.name, one.standard) || 'none'}<br>${source}
+        <button class="btn bare tiny back" type="button" @click=${() => this.#edit(one, undefined)}>Back to it</button>` : source}</td></tr>`;
   }
+
+  #control(one, label) {
+    const value = this.#draft.has(one.name) ? this.#draft.get(one.name) ?? '' : one.value, choices = one.name === 'cleanup.policy' ? policies : one.choices ?? [];
+    const change = event => this.#edit(one, event.target.value), none = this.#kind === 'broker' ? 'not set' : 'none';
+    if (choices.length) return html`<select aria-label=${label} .value=${value} @change=${change}>${value ? nothing : html`<option value="" selected>${none}</option>`}${choices.map(each => html`<option ?selected=${each === value}>${each}</option>`)}</select>`;
+    return html`<input aria-label=${label} type=${one.secret ? 'password' : 'text'} autocomplete=${one.secret ? 'new-password' : 'off'} spellcheck="false" .value=${readable(one.name, value)} placeholder=${one.secret && one.source !== 'DEFAULT' ? HIDDEN : none} @change=${change}>`;
+  }
+
+  /** A value as it may be shown; undefined is that of a broker's setting that is unset. */
+  #text = (one, value) => (value === undefined ? 'not set' : one.secret && (value || one.source !== 'DEFAULT') ? HIDDEN : readable(one.name, value) || 'none');
 
   /** `text` is undefined to go back to the default. */
   #edit(one, text) {
-    const value = text === undefined ? one.standard : written(one.name, text, one.value);
-    if (text === undefined) this.#draft.set(one.name, one.standard);
-    else if (value === one.value) this.#draft.delete(one.name);
+    const value = text === undefined ? one.standard : one.secret ? text : written(one.name, text, one.value);
+    if (text !== undefined && value === one.value) this.#draft.delete(one.name);
     else this.#draft.set(one.name, value);
     this.#failure = '';
     this.#countOlder();
@@ -87,7 +111,7 @@ export class Settings {
     const ms = this.#draft.get('retention.ms');
     if (!/^\d+$/.test(ms ?? '')) return;
     this.#timer = setTimeout(async () => {
-      const found = await call('topic.older', { topic: this.#topic, ms }).catch(() => undefined);
+      const found = await call('topic.older', { ...this.#owner, ms }).catch(() => undefined);
       if (this.#draft.get('retention.ms') !== ms) return;
       this.#older = found?.records;
       this.#draw();
@@ -95,6 +119,7 @@ export class Settings {
   }
 
   #effect(name, value) {
+    if (this.#kind === 'broker') return this.#find(name).about;
     const copies = this.facts().copies;
     if (name === 'retention.ms') return this.#older ? `${plural(this.#older, 'record')} ${this.#older === 1 ? 'is' : 'are'} older; their files are deleted within 5 min.` : this.#older === 0 ? 'No record is so old: nothing is deleted now.' : 'Older records are deleted within 5 min.';
     if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} replicas: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single replica.' : `${plural(copies - Number(value), 'broker')} may fail.`;
@@ -107,7 +132,7 @@ export class Settings {
   difference() {
     const list = [...this.#draft].map(([name, value]) => [this.#find(name), value]);
     return html`<section class="panel"><header><h2>Difference</h2></header><div class="pad diff" aria-live="polite">${list.length ? html`
-      <pre class="json" tabindex="0">${list.map(([one, value], i) => html`${i ? '\n' : ''}<span>  ${one.name}</span>\n<del>− ${readable(one.name, one.value) || 'none'}</del>\n<ins>+ ${readable(one.name, value) || 'none'}</ins>`)}</pre>
+      <pre class="json" tabindex="0">${list.map(([one, value], i) => html`${i ? '\n' : ''}<span>  ${one.name}</span>\n<del>− ${this.#text(one, one.value)}</del>\n<ins>+ ${this.#text(one, value)}</ins>`)}</pre>
       ${this.#failure ? note('bad', ...sentences(this.#failure)) : html`<p class="quiet">${list.map(([one, value]) => this.#effect(one.name, value)).join(' ')}</p>`}
       <div class="bar"><button class="btn" type="button" ?disabled=${this.#busy} @click=${() => this.#save()}>Change ${plural(list.length, 'setting')}</button><button class="btn bare" type="button" @click=${() => this.#drop()}>Drop</button></div>`
       : html`<p class="quiet">Edit a value: what changes, and what follows from it, stands here before anything happens.</p>`}</div></section>`;
@@ -128,10 +153,10 @@ export class Settings {
     this.#busy = true;
     this.#draw();
     try {
-      await call('topic.configure', { topic: this.#topic, set, reset });
-      toast(`${this.#topic} has ${count(this.#draft.size)} new ${this.#draft.size === 1 ? 'setting' : 'settings'}.`);
+      await call(`${this.#kind}.configure`, { ...this.#owner, set, reset });
+      toast(`${this.#owner.topic ?? (this.#owner.broker === 'all' ? 'The cluster' : `Broker ${this.#owner.broker}`)} has ${plural(this.#draft.size, 'new setting')}.`);
       this.#draft.clear();
-      await this.#load();
+      await this.load();
     } catch (refused) {
       this.#failure = refused.message;
     }

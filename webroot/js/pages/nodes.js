@@ -1,10 +1,12 @@
 // All nodes, and one of them: what it does, what it needs, and who is connected to it.
 import { html, render, nothing } from '/lib/lit-html/lit-html.js';
-import { go } from '../app.js';
+import { go, keep } from '../app.js';
 import { chaos } from '../dock.js';
 import { now, watch } from '../feed.js';
 import { ago, count, plural, size, span } from '../format.js';
+import { Moves, planning } from '../moves.js';
 import { css, health, loading, meter, note, state } from '../parts.js';
+import { Settings } from '../settings.js';
 
 export const title = 'Nodes';
 
@@ -26,7 +28,7 @@ const inOrder = nodes => Object.entries(nodes).sort(([, a], [, b]) => kind(a) - 
 const used = (total, free) => 1 - free / total;
 
 const row = chosen => ([name, node]) => html`<tr aria-selected=${name === chosen} @click=${event => event.target.closest('a') || go(pathOf(name))}>
-  <td><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="leads the controllers">★</span>` : nothing}</td><td>${condition(node)}</td><td class="wider">${upFor(node)}</td>
+  <td class=${node.broker || node.controller ? nothing : 'clip'}><a href=${pathOf(name)}>${node.name}</a>${node.leads ? html` <span title="leads the controllers">★</span>` : nothing}</td><td>${condition(node)}</td><td class="wider">${upFor(node)}</td>
   <td class="wider">${node.heapMax ? html`${meter(node.heapUsed / node.heapMax)} ${size(node.heapUsed)}` : '–'}</td>
   <td class="ax">${node.diskSize ? html`${meter(used(node.diskSize, node.diskFree), { long: true, warn: used(node.diskSize, node.diskFree) > SCARCE })} ${Math.round(100 * used(node.diskSize, node.diskFree))}${'\u00a0'}%` : '–'}</td>
   <td class="num wide">${node.requests === undefined ? '–' : count(node.requests)}</td><td class="num wider">${node.connections === undefined ? '–' : count(node.connections)}</td></tr>`;
@@ -66,7 +68,7 @@ function connections(clients) {
   const all = Object.entries(clients);
   return html`<section class="panel"><header><h2>Connections</h2><span class="quiet small">${all.length ? 'the busiest ones' : nothing}</span></header>
     <div class="scroll"><table class="glist dense plain"><thead><tr><th>Client</th><th>Software</th><th class="wider">From</th><th class="num wide">Sends</th><th class="num wide">Receives</th><th class="num wide">Since</th></tr></thead>
-    <tbody>${all.length ? all.map(([, one]) => html`<tr><td>${one.client || 'no name'}</td><td>${one.software || '–'}</td><td class="wider">${one.address}</td><td class="num wide">${size(one.in)}/s</td><td class="num wide">${size(one.out)}/s</td><td class="num wide">${span((now() - one.since) / 1000)}</td></tr>`)
+    <tbody>${all.length ? all.map(([, one]) => html`<tr><td class="clip" title=${one.client}>${one.client || 'no name'}</td><td class="clip">${one.software || '–'}</td><td class="wider">${one.address}</td><td class="num wide">${size(one.in)}/s</td><td class="num wide">${size(one.out)}/s</td><td class="num wide">${span((now() - one.since) / 1000)}</td></tr>`)
       : html`<tr><td colspan="6" class="quiet">No client is connected.</td></tr>`}</tbody></table></div></section>`;
 }
 
@@ -77,7 +79,7 @@ function pushed(clients) {
   const ms = value => value === undefined ? '–' : `${value} ms`;
   return html`<section class="panel"><header><h2>Client metrics</h2><span class="quiet small">measured by the clients; all values are in /metrics</span></header>
     <div class="scroll"><table class="glist dense plain"><thead><tr><th>Client</th><th class="wider">From</th><th class="num">Request latency</th><th class="num wide">Time in queue</th><th class="num wide">Largest lag</th><th class="num wide">Values</th></tr></thead>
-    <tbody>${all.map(one => html`<tr><td>${one.client || 'no name'}</td><td class="wider">${one.address}</td><td class="num">${ms(one.latencyMs)}</td><td class="num wide">${ms(one.queueMs)}</td><td class="num wide">${one.lag === undefined ? '–' : count(one.lag)}</td><td class="num wide">${count(one.series)}</td></tr>`)}</tbody></table></div></section>`;
+    <tbody>${all.map(one => html`<tr><td class="clip" title=${one.client}>${one.client || 'no name'}</td><td class="wider">${one.address}</td><td class="num">${ms(one.latencyMs)}</td><td class="num wide">${ms(one.queueMs)}</td><td class="num wide">${one.lag === undefined ? '–' : count(one.lag)}</td><td class="num wide">${count(one.series)}</td></tr>`)}</tbody></table></div></section>`;
 }
 
 function detail(name, node) {
@@ -85,14 +87,27 @@ function detail(name, node) {
   if (!node.known) return note('warn', `There is no node ${name}.`, 'It may have left the cluster. Choose one from the list.');
   return html`<div class="cols">
       <section class="panel"><header><h2>${node.name}</h2><span class="quiet small">requests by kind</span></header>${node.apis ? requests(node.apis) : html`<p class="pad quiet">The node does not answer.</p>`}</section>
-      <section class="panel"><header><h2>This node</h2>${chaos.allowed ? html`<a class="btn break tiny push" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
+      <section class="panel"><header><h2>This node</h2>${node.broker ? html`<a class="btn tiny push" href=${planning('balance', { drain: node.id })}>Drain it</a>` : nothing}${chaos.allowed ? html`<a class="btn break tiny ${node.broker ? '' : 'push'}" href="/chaos?node=${encodeURIComponent(name)}">Break it</a>` : nothing}</header><div class="pad own">${facts(name, node)}</div></section>
     </div>
     ${node.clients ? connections(node.clients) : nothing}
     ${node.pushed ? pushed(node.pushed) : nothing}`;
 }
 
-export function open(main, { params }) {
-  let list, node, chosen, closeNode = () => {};
+export function open(main, { params, query }) {
+  let list, node, chosen, closeNode = () => {}, settings, settingsOf, settingsAt, ofAll = query.settings === 'all';
+  const moves = new Moves(draw);
+
+  /** Of the chosen broker or of all; they are read again when the state of that node changes. */
+  function configuration() {
+    const one = list.nodes[chosen], broker = one?.broker && !ofAll ? String(one.id) : 'all';
+    if (broker !== settingsOf) {
+      settings?.close();
+      settings = new Settings({ broker }, draw);
+    } else if (one?.word !== settingsAt) settings.load();
+    [settingsOf, settingsAt] = [broker, one?.word];
+    const button = (all, text) => html`<button type="button" aria-pressed=${all === (broker === 'all')} @click=${() => { ofAll = all; keep({ settings: all ? 'all' : '' }); draw(); }}>${text}</button>`;
+    return html`<div class="cols">${settings.panel(html`<div class="seg push">${one?.broker ? button(false, one.name) : nothing}${button(true, 'All brokers')}</div>`)}<div class="stack beside">${settings.difference()}</div></div>`;
+  }
 
   function choose(name) {
     if (name === chosen) return;
@@ -109,10 +124,13 @@ export function open(main, { params }) {
     if (!list) return;
     const nodes = inOrder(list.nodes);
     if (!chosen && nodes.length) choose(nodes[0][0]);
-    render(html`<section class="hero">${health(undefined, list.said, list.rest)}</section>
+    render(html`<section class="hero">${health(undefined, list.said, list.rest)}
+        <div class="bar actions"><a class="btn" href=${planning('leaders')}>Elect preferred leaders</a><a class="btn" href=${planning('balance')}>Balance</a></div></section>
+      ${moves.panel()}
       <section class="panel"><div class="scroll"><table class="glist nodelist"><thead><tr><th>Node</th><th>State</th><th class="wider">Up for</th><th class="wider">Heap</th><th class="ax">Disk</th><th class="num wide">Requests a second</th><th class="num wider">Connections</th></tr></thead>
         <tbody>${nodes.map(row(chosen))}</tbody></table></div></section>
-      ${chosen ? detail(chosen, node) : nothing}`, main);
+      ${chosen ? detail(chosen, node) : nothing}
+      ${configuration()}`, main);
   }
 
   if (params.node) choose(params.node);
@@ -124,8 +142,11 @@ export function open(main, { params }) {
     close() {
       closeList();
       closeNode();
+      moves.close();
+      settings?.close();
     },
-    change({ params }) {
+    change({ params, query: next }) {
+      ofAll = next.settings === 'all';
       if (params.node) choose(params.node);
       draw();
     },

@@ -2,6 +2,7 @@
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { call, watch } from '../feed.js';
 import { count, plural, size, span } from '../format.js';
+import { Moves, planning } from '../moves.js';
 import { css, empty, health, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { Settings } from '../settings.js';
 import { bootstrap } from '../shell.js';
@@ -15,13 +16,14 @@ const columns = [['', 'Partition', ''], [undefined, 'Leader', ''], ['state', 'Re
 
 export function open(main, place) {
   let name, query, state, settings, stop = () => {}, asking, failure = '', refused = '';
+  const moves = new Moves(draw);
 
   function begin({ params, query: next }) {
     stop();
     if (params.topic !== name) {
       settings?.close();
       name = params.topic;
-      settings = new Settings(name, draw, () => ({ copies: state?.rows?.[state.order[0]]?.replicas.length ?? 1 }));
+      settings = new Settings({ topic: name }, draw, () => ({ copies: state?.replicas ?? 1 }));
       document.title = `${name} · Gofka`;
     }
     query = next;
@@ -34,12 +36,13 @@ export function open(main, place) {
   function draw() {
     if (failure) render(html`${health('bad', `${name} can’t be shown.`, failure)}<p><a class="btn" href=${addressOf(name)}>Show it from its first partition</a></p>`, main);
     else if (state?.partitions) render(page(), main);
-    else if (state) render(html`${health(undefined, `There is no topic ${name}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn main" href=${`#create?name=${encodeURIComponent(name)}`}>Create ${name}</a><a class="btn" href="/topics">All topics</a></div>`, main);
+    else if (state) render(html`${health(undefined, `There is no topic ${name}.`, 'It was deleted, or never created.')}<div class="bar"><a class="btn main" href=${`#create?name=${encodeURIComponent(name)}`}><span class="clip">Create ${name}</span></a><a class="btn" href="/topics">All topics</a></div>`, main);
   }
 
   const page = () => html`
     <section class="hero">${sentence()}<div class="bar actions"><a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>${state.internal ? nothing : html`<a class="btn main" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a>`}</div></section>
     ${tabs(name, 'Overview')}
+    ${moves.panel()}
     ${state.records === 0 && !state.internal ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`)}</section>` : nothing}
     ${partitions()}
     <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
@@ -55,7 +58,8 @@ export function open(main, place) {
   function partitions() {
     const mean = (state.rate ?? 0) / state.partitions;
     const top = Math.max(mean * 1.5, ...state.order.map(p => state.rows[p].rate ?? 0)) * 1.08 || 1;
-    return html`<section class="panel" id="parts"><header><h2>Partitions</h2><span class="quiet small">${state.busiest ? `partition ${state.busiest.partition} is a busy one` : ''}</span><button class="btn tiny push" type="button" @click=${() => ask('more')}>Add partitions</button></header>
+    return html`<section class="panel" id="parts"><header><h2>Partitions</h2><span class="quiet small">${state.busiest ? `partition ${state.busiest.partition} is a busy one` : ''}</span><button class="btn tiny push" type="button" @click=${() => ask('more')}>Add partitions</button>
+      ${state.nodes ? html`<a class="btn tiny" href=${planning('replicas', { topic: name, replicas: state.replicas })}>Change replicas</a><a class="btn tiny" href=${planning('leaders', { topic: name })}>Elect leaders</a>` : nothing}</header>
       ${asking === 'more' ? more() : nothing}
       <div class="scroll"><table class="glist dense"><thead><tr>${columns.map(([key, text, kind]) => html`<th class=${kind} aria-sort=${key !== undefined && (query.sort ?? '') === key ? (key ? 'descending' : 'ascending') : nothing}>${key === undefined ? text : html`<a href=${address({ sort: key })}>${text}</a>`}</th>`)}</tr></thead>
       <tbody>${state.order.map(p => row(p, state.rows[p], mean, top))}</tbody></table></div>
@@ -64,7 +68,7 @@ export function open(main, place) {
   }
 
   const row = (p, one, mean, top) => html`<tr><td><a href=${withQuery(addressOf(name, '/messages'), { p })} aria-label=${`Messages of partition ${p}`}>${partition(p)}</a></td>
-    <td>${one.leader < 0 ? stateWord('bad', 'none') : html`<a class="thin-a" href=${`/nodes/${one.leader}`}>★ broker ${one.leader}</a>`}</td>
+    <td>${one.leader < 0 ? stateWord('bad', 'none') : state.nodes?.[one.leader] ? html`<a class="thin-a" href=${`/nodes/${encodeURIComponent(state.nodes[one.leader])}`}>★ broker ${one.leader}</a>` : `★ broker ${one.leader}`}</td>
     <td class="wide"><span class="where">${(state.brokers ?? one.replicas).map(id => html`<span class="cell ${!one.replicas.includes(id) ? 'none' : id === one.leader ? 'lead' : one.inSync.includes(id) ? '' : 'stale'}" title=${!one.replicas.includes(id) ? `broker ${id} has no replica` : id === one.leader ? `broker ${id} leads` : one.inSync.includes(id) ? `broker ${id} is in sync` : `broker ${id} is not in sync`}>${id}</span>`)}</span></td>
     <td class="num wider">${known(one.start, count)}</td><td class="num t">${known(one.end, count)}</td><td class="num wider">${known(one.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
     <td class="ax wide">${one.rate === undefined ? '–' : html`<div class="load-bar ${state.rate ? '' : 'none'} ${state.partitions > 1 && mean >= 1 && one.rate > SKEWED * mean ? 'warn' : ''}" ${css({ '--x': (one.rate / top).toFixed(3), '--m': (mean / top).toFixed(3) })}><div><i></i></div><span class="num">${count(one.rate)}</span></div>`}</td></tr>`;
@@ -72,10 +76,10 @@ export function open(main, place) {
   const known = (value, text) => (value === undefined ? '–' : text(value));
 
   const uses = () => html`<section class="panel"><header><h2>Who uses it</h2></header><ul class="rows uses">
-      ${Object.entries(state.writers).sort((a, b) => b[1] - a[1]).map(([client, rate]) => html`<li><a class="use" href=${withQuery('/flow', { topic: name })}><b>${client}</b> writes <span>${count(rate)} a second</span></a></li>`)}
-      ${Object.entries(state.readers).sort((a, b) => b[1].seconds - a[1].seconds).map(([group, { seconds, records }]) => html`<li><a class="use" href=${`/groups/${encodeURIComponent(group)}`}><b>${group}</b> reads <span title=${plural(records, 'record')}>${records ? `${span(seconds)} behind` : 'all read'}</span></a></li>`)}
+      ${Object.entries(state.writers).sort((a, b) => b[1] - a[1]).map(([client, rate]) => html`<li><a class="use" href=${withQuery('/flow', { topic: name })}><b class="clip" title=${client}>${client}</b> writes <span>${count(rate)} a second</span></a></li>`)}
+      ${Object.entries(state.readers).sort((a, b) => b[1].seconds - a[1].seconds).map(([group, { seconds, records }]) => html`<li><a class="use" href=${`/groups/${encodeURIComponent(group)}`}><b class="clip" title=${group}>${group}</b> reads <span title=${plural(records, 'record')}>${records ? `${span(seconds)} behind` : 'all read'}</span></a></li>`)}
       ${Object.keys(state.writers).length + Object.keys(state.readers).length ? nothing : html`<li class="pad quiet">Nobody now.</li>`}</ul>
-    ${state.internal ? nothing : html`<div class="pad foot">${asking === 'empty' ? emptying() : html`<div class="bar"><button class="btn tiny" type="button" @click=${() => ask('empty')}>Empty ${name} …</button><a class="btn tiny" href=${`#delete?topic=${encodeURIComponent(name)}`}>Delete ${name} …</a></div>`}</div>`}</section>`;
+    ${state.internal ? nothing : html`<div class="pad foot">${asking === 'empty' ? emptying() : html`<div class="bar"><button class="btn tiny" type="button" @click=${() => ask('empty')}><span class="clip">Empty ${name} …</span></button><a class="btn tiny" href=${`#delete?topic=${encodeURIComponent(name)}`}><span class="clip">Delete ${name} …</span></a></div>`}</div>`}</section>`;
 
   function ask(what) {
     asking = asking === what ? undefined : what;
@@ -107,5 +111,5 @@ export function open(main, place) {
     ${refused ? note('bad', ...sentences(refused)) : nothing}<div class="bar"><button class="btn tiny" type="button" @click=${() => command('topic.empty', { topic: name }, `${name} is empty.`)}>Delete all records</button><button class="btn bare tiny" type="button" @click=${() => ask()}>Keep them</button></div></div>`;
 
   begin(place);
-  return { change: begin, close() { stop(); settings.close(); } };
+  return { change: begin, close() { stop(); settings.close(); moves.close(); } };
 }

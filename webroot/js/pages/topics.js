@@ -3,7 +3,8 @@ import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
 import { watch } from '../feed.js';
-import { count, plural, size } from '../format.js';
+import { count, NB, plural, size } from '../format.js';
+import { Moves } from '../moves.js';
 import { css, empty, health, state as stateWord } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
@@ -16,13 +17,13 @@ const TYPING_MS = 250;
 
 /** Key by which the node sorts, name, and when the column is left out. */
 const columns = [
-  ['name', 'Topic', ''], ['state', 'State', ''], ['rate', 'Records a second', 'num'], ['skew', 'Size of each partition', 'wide'],
-  ['size', 'Size', 'num wide'], [undefined, 'Kept for', 'wider'], [undefined, 'Read by', 'wider'],
+  ['name', 'Topic', ''], ['state', 'State', ''], ['partitions', 'Partitions', 'num wide'], ['replicas', 'Replicas', 'num wide'], ['records', 'Records', 'num'], ['size', 'Size', 'num wide'],
+  ['rate', 'Records a second', 'num wide'], ['skew', 'Size of each partition', 'wider widest'], [undefined, 'Kept for', 'wider'], [undefined, 'Read by', 'wider'],
 ];
 
 export function open(main, { query: asked }) {
   let query = asked, state, failure = '', stop = () => {}, typing;
-  const steady = new SteadyRows();
+  const steady = new SteadyRows(), moves = new Moves(draw);
 
   function begin(next) {
     query = next;
@@ -42,6 +43,7 @@ export function open(main, { query: asked }) {
   const page = () => html`
     <section class="hero">${sentence()}
       <div class="bar actions">${state.topics ? html`<a class="btn" href="#send">Send message</a>` : nothing}<a class="btn main" href="#create">Create topic</a></div></section>
+    ${moves.panel()}
     ${state.topics > 10 || query.q ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter}></label>` : nothing}
     <section class="panel">${state.found ? list() : query.q ? empty(`No topic has “${query.q}” in its name.`, 'The list is filtered by name.', '', html`<a class="btn" href=${address({ q: '' })}>Show all topics</a>`)
       : empty('No topic yet.', 'Create one here, or send a first record from a terminal:', `echo hello | kcat -b ${bootstrap()} -t greetings -P`, html`<a class="btn" href="#create">Create topic</a>`)}</section>
@@ -67,9 +69,14 @@ export function open(main, { query: asked }) {
     return html`<th class=${kind} aria-sort=${sort === key ? 'ascending' : sort === `-${key}` ? 'descending' : nothing}><a href=${address({ sort: sort === key ? `-${key}` : key })}>${name}</a></th>`;
   }
 
-  const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td><a href=${addressOf(topic.name)}>${topic.name}</a></td><td>${stateWord(topic.level, topic.words)}</td>
-    <td class="num t">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wide">${skyline(topic)}</td><td class="num wide">${topic.size === undefined ? '–' : topic.size ? size(topic.size) : 'empty'}</td>
-    <td class="wider">${kept(topic)}</td><td class="wider readby">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
+  const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.name}</a></td><td>${stateWord(topic.level, topic.words)}</td>
+    <td class="num wide">${count(topic.partitions)}</td><td class="num wide">${topic.replicas}${topic.mostReplicas > topic.replicas ? ` to ${topic.mostReplicas}` : ''}</td>
+    <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
+    <td class="num t wide">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
+    <td class="wider">${kept(topic)}</td><td class="wider readby clip">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
+
+  /** A sum lacks the partitions whose leader has not reported. */
+  const sum = ({ partial }, value, text) => (value === undefined || (partial && !value) ? '–' : partial ? html`<span title="Some partitions have not reported">≥${NB}${text(value)}</span>` : text(value));
 
   /** One bar for each partition: a tall one is skew, seen at once. */
   const skyline = ({ bars = [], partitions }) => html`<div class="sky" role="img" aria-label=${plural(partitions, 'partition')} title=${plural(partitions, 'partition')}>${bars.map((share, p) => html`<i data-p=${p % 6} ${css({ '--x': Math.max(0.06, share) })}></i>`)}${partitions > bars.length
@@ -101,6 +108,7 @@ export function open(main, { query: asked }) {
     change: place => begin(place.query),
     close() {
       stop();
+      moves.close();
       clearTimeout(typing);
     },
   };

@@ -77,7 +77,7 @@ public final class PlanOptions {
       show.accept(connection.out());
       connection.out().flush();
     }
-    return !dryRun && (yes || asked(connection));
+    return !dryRun && (yes || asked(connection, "add --yes"));
   }
 
   private void print(List<? extends Plan> plans, int done, String text, boolean json) {
@@ -94,10 +94,15 @@ public final class PlanOptions {
         (all, out) -> all.forEach(plan -> out.println(Printable.of(Sentences.begin(plan + ".")))));
   }
 
-  private boolean asked(ConnectionOptions connection) {
+  /**
+   * Asks whether to go on.
+   *
+   * @param remedy what a script should do, which can't answer
+   */
+  public static boolean asked(ConnectionOptions connection, String remedy) {
     String answer = null;
     if (!connection.json()) {
-      PrintWriter out = spec.commandLine().getOut();
+      PrintWriter out = connection.out();
       out.print("Go on? [y/N] ");
       out.flush();
       answer = answer();
@@ -107,7 +112,9 @@ public final class PlanOptions {
     }
     if (answer == null) {
       throw connection.mistake(
-          "Nothing has been changed, because nobody answers here: add --yes, or --dry-run to see"
+          "Nothing has been changed, because nobody answers here: "
+              + remedy
+              + ", or --dry-run to see"
               + " what would happen");
     }
     return answer.strip().toLowerCase(Locale.ROOT).matches("y|yes");

@@ -27,8 +27,7 @@ public final class Loggers {
           new Prefix("chaos.story.", "dashboard.area.chaos.story."),
           new Prefix("chaos.traffic.", "dashboard.area.traffic."),
           new Prefix("chaos.", ""),
-          new Prefix("node.metrics.", "metrics."),
-          new Prefix("cli.balance.", "balance."));
+          new Prefix("node.metrics.", "metrics."));
 
   private record Prefix(String ofPackage, String ofLogger) {}
 

@@ -5,6 +5,7 @@ import io.gofka.dashboard.area.figures.FiguresArea;
 import io.gofka.dashboard.area.flow.FlowArea;
 import io.gofka.dashboard.area.group.GroupArea;
 import io.gofka.dashboard.area.message.MessageArea;
+import io.gofka.dashboard.area.move.MoveArea;
 import io.gofka.dashboard.area.node.NodeArea;
 import io.gofka.dashboard.area.now.NowArea;
 import io.gofka.dashboard.area.security.SecurityArea;
@@ -25,6 +26,7 @@ final class Areas {
             new NodeArea(context),
             new EventArea(context),
             new TopicArea(context),
+            new MoveArea(context),
             new MessageArea(context),
             new GroupArea(context),
             new TransactionArea(context),

@@ -77,6 +77,8 @@ public final class ScriptedPartitions {
   public Optional<Integer> fenced = Optional.empty();
   public Set<Integer> outOfSync = Set.of();
   public ErrorCode listingOfMoves = ErrorCode.NONE;
+  public ErrorCode removalOfSettings = ErrorCode.NONE;
+  public boolean othersCancel;
   public int pollsUntilDone = 1;
   public volatile int mostAtOnce;
   public boolean everThrottled;
@@ -182,6 +184,10 @@ public final class ScriptedPartitions {
   }
 
   private ListPartitionReassignmentsResponse moving() {
+    if (othersCancel) {
+      givenUp.addAll(moving.keySet());
+      moving.clear();
+    }
     if (!moving.isEmpty() && ++polls >= pollsUntilDone) {
       replicas.putAll(moving);
       moving.clear();
@@ -264,6 +270,10 @@ public final class ScriptedPartitions {
                       new AlterConfigsResourceResponse()
                           .resourceType(resource.resourceType())
                           .resourceName(resource.resourceName())
+                          .errorCode(
+                              resource.configs().get(0).configOperation() == 1
+                                  ? removalOfSettings.code()
+                                  : 0)
                           .errorMessage(null));
             });
     return response;

@@ -83,6 +83,8 @@ class RequiredPermissionsTest {
         """
         acl.create COMMAND: ALTER CLUSTER kafka-cluster
         acl.delete COMMAND: ALTER CLUSTER kafka-cluster
+        broker.configure COMMAND: ALTER_CONFIGS CLUSTER kafka-cluster
+        broker.settings FIGURES: DESCRIBE_CONFIGS CLUSTER kafka-cluster
         clock FIGURES: nothing
         events FIGURES: DESCRIBE all
         faults.begin COMMAND: chaos.users, DESCRIBE all
@@ -99,6 +101,10 @@ class RequiredPermissionsTest {
         letters.send COMMAND: READ TOPIC t
         me FIGURES: nothing
         moment FIGURES: DESCRIBE all
+        moves.cancel COMMAND: ALTER CLUSTER kafka-cluster, DESCRIBE all, ALTER_CONFIGS CLUSTER kafka-cluster, ALTER_CONFIGS TOPIC *
+        moves.plan FIGURES: DESCRIBE all
+        moves.start COMMAND: ALTER CLUSTER kafka-cluster, DESCRIBE all
+        moves.stop COMMAND: ALTER CLUSTER kafka-cluster, DESCRIBE all
         record RECORDS: READ TOPIC t
         record-times FIGURES: DESCRIBE all
         record.batch RECORDS: READ TOPIC t
@@ -161,6 +167,7 @@ class RequiredPermissionsTest {
         group FIGURES, personal: DESCRIBE GROUP g
         groups FIGURES, personal: nothing
         messages RECORDS, personal: READ TOPIC t
+        moves FIGURES, shared: DESCRIBE all
         node FIGURES, shared: DESCRIBE all
         nodes FIGURES, shared: DESCRIBE all
         now FIGURES, shared: DESCRIBE all

@@ -1,20 +1,19 @@
 package io.gofka.cli.cluster;
 
-import io.gofka.cli.balance.BalancePlan;
-import io.gofka.cli.balance.BalancePlan.Move;
-import io.gofka.cli.balance.BalancePlan.Share;
-import io.gofka.cli.balance.ClusterLoad;
-import io.gofka.cli.balance.ClusterLoad.Member;
-import io.gofka.cli.balance.ClusterLoad.Participation;
-import io.gofka.cli.balance.ClusterLoad.Placement;
 import io.gofka.cli.text.Bytes;
 import io.gofka.cli.text.TextTable;
+import io.gofka.client.balance.BalancePlan;
+import io.gofka.client.balance.BalancePlan.Move;
+import io.gofka.client.balance.BalancePlan.Share;
+import io.gofka.client.balance.ClusterLoad;
+import io.gofka.client.balance.ClusterLoad.Member;
+import io.gofka.client.balance.ClusterLoad.Participation;
+import io.gofka.client.balance.Goal;
+import io.gofka.client.balance.Proposal;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -24,60 +23,18 @@ final class BalanceReport {
   /** Further moves are only counted. */
   private static final int MAX_MOVES_SHOWN = 50;
 
+  private final Goal goal;
+  private final Proposal proposal;
   private final ClusterLoad load;
   private final Map<TopicPartition, Integer> leaders;
   private final BalancePlan plan;
 
-  /**
-   * @param leaders the current leader of each partition, preferred or not
-   */
-  BalanceReport(ClusterLoad load, Map<TopicPartition, Integer> leaders, BalancePlan plan) {
-    this.load = load;
-    this.leaders = leaders;
-    this.plan = plan;
-  }
-
-  /** Why brokers that should be empty keep replicas, one sentence for each broker. */
-  List<String> obstacles() {
-    Map<TopicPartition, List<Integer>> targets = new HashMap<>();
-    plan.moves().forEach(move -> targets.put(move.partition(), move.to()));
-    List<String> obstacles = new ArrayList<>();
-    for (Member broker : load.brokers()) {
-      if (broker.participation() != Participation.DRAINED) {
-        continue;
-      }
-      List<Placement> kept =
-          load.partitions().stream()
-              .filter(
-                  each ->
-                      targets.getOrDefault(each.partition(), each.replicas()).contains(broker.id()))
-              .toList();
-      if (!kept.isEmpty()) {
-        obstacles.add(
-            String.format(
-                Locale.ROOT,
-                "Broker %d keeps %d replicas: %s",
-                broker.id(),
-                kept.size(),
-                why(kept)));
-      }
-    }
-    return obstacles;
-  }
-
-  private static String why(List<Placement> kept) {
-    return kept.stream()
-        .filter(each -> !each.fixed())
-        .mapToInt(each -> each.replicas().size())
-        .max()
-        .stream()
-        .mapToObj(factor -> "too few brokers for replication factor " + factor)
-        .findFirst()
-        .orElse("their partitions are already being moved or have no leader");
-  }
-
-  private long leadsNow(Member broker) {
-    return leaders.values().stream().filter(id -> id == broker.id()).count();
+  BalanceReport(Goal goal, Proposal proposal) {
+    this.goal = goal;
+    this.proposal = proposal;
+    this.load = proposal.load();
+    this.leaders = proposal.leaders();
+    this.plan = proposal.plan();
   }
 
   private void printWhoIsToLeadAgain(PrintWriter out) {
@@ -90,12 +47,28 @@ final class BalanceReport {
       out.println(
           others
               + " partitions are currently not led by their preferred leader. The leadership"
-              + " returns automatically: see auto.leader.rebalance.enable and"
-              + " leader.imbalance.check.interval.seconds.");
+              + " returns automatically with auto.leader.rebalance.enable, or at once with"
+              + " 'gofka cluster elect-leaders'.");
     }
   }
 
   void print(PrintWriter out) {
+    if (goal instanceof Goal.Balance) {
+      printBrokers(out);
+    }
+    if (plan.moves().isEmpty()) {
+      out.println(proposal.obstacles().isEmpty() ? "Nothing to do." : "Nothing can be moved.");
+    } else {
+      printMoves(out);
+    }
+    proposal.warnings().forEach(warning -> out.println(warning + "."));
+    if (proposal.moving() > 0) {
+      out.println(
+          proposal.moving() + " partitions are already being moved and not part of the plan");
+    }
+  }
+
+  private void printBrokers(PrintWriter out) {
     TextTable table =
         new TextTable("BROKER", "RACK", "PART", "LEADS NOW", "PREFERRED", "REPLICAS", "BYTES");
     for (Member broker : load.brokers()) {
@@ -105,7 +78,7 @@ final class BalanceReport {
           broker.id(),
           broker.rack().orElse("-"),
           shown(broker),
-          leadsNow(broker),
+          proposal.leads(broker.id()),
           change(before.leaders(), after.leaders()),
           change(before.replicas(), after.replicas()),
           change(Bytes.text(before.bytes()), Bytes.text(after.bytes())));
@@ -114,17 +87,21 @@ final class BalanceReport {
     out.println();
     printWhoIsAway(out);
     printWhoIsToLeadAgain(out);
-    if (plan.moves().isEmpty()) {
-      out.println(obstacles().isEmpty() ? "Nothing to do." : "Nothing can be moved.");
-      return;
+  }
+
+  private void printMoves(PrintWriter out) {
+    boolean elects = goal instanceof Goal.PreferredLeaders;
+    TextTable moves =
+        elects
+            ? new TextTable("PARTITION", "LEADER", "PREFERRED")
+            : new TextTable("PARTITION", "FROM", "TO", "TO COPY");
+    for (Move move : plan.moves().stream().limit(MAX_MOVES_SHOWN).toList()) {
+      if (elects) {
+        moves.add(move.partition(), leaders.get(move.partition()), move.to().get(0));
+      } else {
+        moves.add(move.partition(), move.from(), move.to(), Bytes.text(move.copiedBytes()));
+      }
     }
-    TextTable moves = new TextTable("PARTITION", "FROM", "TO", "TO COPY");
-    plan.moves().stream()
-        .limit(MAX_MOVES_SHOWN)
-        .forEach(
-            move ->
-                moves.add(
-                    move.partition(), move.from(), move.to(), Bytes.text(move.copiedBytes())));
     moves.print(out);
     int more = plan.moves().size() - MAX_MOVES_SHOWN;
     if (more > 0) {
@@ -183,7 +160,7 @@ final class BalanceReport {
               .put("id", broker.id())
               .put("rack", broker.rack().orElse(null))
               .put("part", jsonPart(broker))
-              .put("leadsNow", leadsNow(broker))
+              .put("leadsNow", proposal.leads(broker.id()))
               .put("before", json(plan.before().get(broker.id())))
               .put("after", json(plan.after().get(broker.id()))));
     }
@@ -197,10 +174,14 @@ final class BalanceReport {
               .put("to", new JsonArray(move.to()))
               .put("bytesToCopy", move.copiedBytes()));
     }
-    return new JsonObject()
-        .put("brokers", shares)
-        .put("moves", moves)
-        .put("bytesToCopy", plan.copiedBytes());
+    JsonObject json =
+        new JsonObject()
+            .put("brokers", shares)
+            .put("moves", moves)
+            .put("bytesToCopy", plan.copiedBytes());
+    return proposal.warnings().isEmpty()
+        ? json
+        : json.put("warnings", new JsonArray(proposal.warnings()));
   }
 
   private static JsonObject json(Share share) {

@@ -38,6 +38,7 @@ import picocli.CommandLine.Spec;
       ClusterCommand.AddController.class,
       ClusterCommand.RemoveController.class,
       BalanceCommand.class,
+      ElectLeaders.class,
       HelpCommand.class
     })
 public final class ClusterCommand implements Callable<Integer> {

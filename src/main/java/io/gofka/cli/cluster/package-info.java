@@ -1,5 +1,6 @@
 /**
- * Commands about a running cluster: {@code cluster}, {@code brokers}, and {@code cluster balance},
- * which distributes partitions over the brokers.
+ * Commands about a running cluster: {@code cluster}, {@code brokers}, {@code cluster balance} and
+ * {@code cluster elect-leaders}. {@link io.gofka.cli.cluster.GoalRunner} shows and runs the plans
+ * of {@code io.gofka.client.balance}.
  */
 package io.gofka.cli.cluster;

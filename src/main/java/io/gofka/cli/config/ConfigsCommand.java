@@ -4,7 +4,8 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.text.SettingText;
 import io.gofka.client.ConfigResource;
-import io.gofka.client.Setting;
+import io.gofka.client.Gofka;
+import io.gofka.client.admin.ClientAdmin;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  gofka configs topic orders                       what isn't the default",
       "  gofka configs topic orders retention.ms          one setting with its meaning",
-      "  gofka configs set topic orders retention.ms=30d"
+      "  gofka configs set topic orders retention.ms=30d",
+      "  gofka configs set broker all log.retention.ms=3d the default of all brokers"
     })
 public final class ConfigsCommand implements Callable<Integer> {
   public static final String SUMMARY =
@@ -60,8 +62,7 @@ public final class ConfigsCommand implements Callable<Integer> {
     return connection.use(
         kafka -> {
           owner.check(connection, kafka);
-          Map<String, Setting> settings = connection.await(kafka.admin().settings(resource));
-          new SettingReport(resource.toString(), settings)
+          report(connection, kafka, resource)
               .print(names, all, connection.json(), spec.commandLine().getOut());
           return 0;
         });
@@ -94,6 +95,7 @@ public final class ConfigsCommand implements Callable<Integer> {
             owner.check(connection, kafka);
             connection.await(kafka.admin().ensureSettings(resource, parsed));
             Map<String, Object> now = new TreeMap<>(parsed);
+            now.replaceAll((name, value) -> owner.isSecret(name) ? SettingReport.HIDDEN : value);
             print(spec.commandLine().getOut(), connection.json(), resource, now);
             return 0;
           });
@@ -125,8 +127,7 @@ public final class ConfigsCommand implements Callable<Integer> {
       return connection.use(
           kafka -> {
             owner.check(connection, kafka);
-            Map<String, Setting> known = connection.await(kafka.admin().settings(resource));
-            new SettingReport(resource.toString(), known).requireKnown(removed);
+            report(connection, kafka, resource).requireKnown(removed);
             connection.await(kafka.admin().ensureDefaults(resource, removed));
             Map<String, Object> now = new TreeMap<>();
             removed.forEach(name -> now.put(name, "default"));
@@ -134,6 +135,12 @@ public final class ConfigsCommand implements Callable<Integer> {
             return 0;
           });
     }
+  }
+
+  private static SettingReport report(
+      ClientConnection connection, Gofka kafka, ConfigResource resource) {
+    return new SettingReport(
+        resource.toString(), connection.await(ClientAdmin.of(kafka).describeSettings(resource)));
   }
 
   private static void print(

@@ -6,6 +6,7 @@ import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.common.ErrorCode;
+import io.gofka.platform.config.BrokerConfigs;
 import java.util.List;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Parameters;
@@ -58,6 +59,11 @@ final class Owner {
       throw connection.mistake("A broker is given by its number, or 'all'; not '" + name + "'");
     }
     return ConfigResource.broker(Integer.parseInt(name));
+  }
+
+  /** Whether the value of a setting must not be printed. */
+  boolean isSecret(String setting) {
+    return kind.startsWith("broker") && BrokerConfigs.isSensitive(setting);
   }
 
   /**

@@ -3,8 +3,8 @@ package io.gofka.cli.config;
 import io.gofka.cli.text.SettingText;
 import io.gofka.cli.text.TextTable;
 import io.gofka.client.GofkaException;
-import io.gofka.client.Setting;
 import io.gofka.client.Setting.Source;
+import io.gofka.client.admin.DescribedSetting;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.SimilarName;
 import io.vertx.core.json.JsonObject;
@@ -21,7 +21,10 @@ import java.util.regex.Pattern;
  * @param owner whose settings, such as {@code topic orders}
  * @param settings by their names, in their order
  */
-record SettingReport(String owner, Map<String, Setting> settings) {
+record SettingReport(String owner, Map<String, DescribedSetting> settings) {
+  /** Stands for the value of a secret. */
+  static final String HIDDEN = "(hidden)";
+
   private static final int MEANING_WIDTH = 80;
 
   /** Kafka's brokers describe their settings in HTML. */
@@ -34,16 +37,16 @@ record SettingReport(String owner, Map<String, Setting> settings) {
    */
   void print(List<String> names, boolean all, boolean json, PrintWriter out) {
     requireKnown(names);
-    Map<String, Setting> shown = new TreeMap<>(settings);
+    Map<String, DescribedSetting> shown = new TreeMap<>(settings);
     if (names.isEmpty()) {
-      shown.values().removeIf(setting -> !all && setting.source() == Source.DEFAULT);
+      shown.values().removeIf(described -> !all && described.setting().source() == Source.DEFAULT);
     } else {
       shown.keySet().retainAll(names);
     }
     if (json) {
       out.println(json(shown).encodePrettily());
     } else if (!names.isEmpty()) {
-      shown.forEach((name, setting) -> printWhole(name, setting, out));
+      shown.forEach((name, described) -> printWhole(name, described, out));
     } else if (shown.isEmpty()) {
       out.println("All settings of " + owner + " have their default values; --all shows them.");
     } else {
@@ -74,29 +77,39 @@ record SettingReport(String owner, Map<String, Setting> settings) {
     }
   }
 
-  private void printTable(Map<String, Setting> shown, PrintWriter out) {
+  private void printTable(Map<String, DescribedSetting> shown, PrintWriter out) {
     TextTable table = new TextTable("SETTING", "VALUE", "SOURCE", "MEANING");
     shown.forEach(
-        (name, setting) ->
-            table.add(name, value(name, setting), source(setting), firstSentence(setting)));
+        (name, described) ->
+            table.add(
+                name,
+                value(name, described),
+                source(described) + (described.readOnly() ? ", read-only" : ""),
+                firstSentence(described)));
     table.print(out);
   }
 
-  private void printWhole(String name, Setting setting, PrintWriter out) {
-    out.println(name + " = " + value(name, setting));
-    out.println("  Source: " + source(setting));
-    String meaning = TAG.matcher(setting.documentation()).replaceAll("");
+  private void printWhole(String name, DescribedSetting described, PrintWriter out) {
+    out.println(name + " = " + value(name, described));
+    out.println("  Source: " + source(described));
+    if (described.readOnly()) {
+      out.println("  Read-only: change it in the broker's file, and restart the broker.");
+    }
+    String meaning = TAG.matcher(described.setting().documentation()).replaceAll("");
     String lines = meaning.replaceAll("(.{1," + MEANING_WIDTH + "})(\\s+|$)", "  $1\n");
     out.println(lines.stripTrailing());
   }
 
-  private static String value(String name, Setting setting) {
-    return setting.value().map(value -> SettingText.shown(name, value)).orElse("-");
+  private static String value(String name, DescribedSetting described) {
+    if (described.secret() && described.setting().source() != Source.DEFAULT) {
+      return HIDDEN;
+    }
+    return described.setting().value().map(value -> SettingText.shown(name, value)).orElse("-");
   }
 
   /** Own settings have the name of what they belong to, such as topic. */
-  private String source(Setting setting) {
-    return switch (setting.source()) {
+  private String source(DescribedSetting described) {
+    return switch (described.setting().source()) {
       case OWN -> owner.startsWith("all") ? owner : owner.replaceFirst(" .*", "");
       case BROKER -> "one broker";
       case ALL_BROKERS -> "all brokers";
@@ -105,22 +118,25 @@ record SettingReport(String owner, Map<String, Setting> settings) {
     };
   }
 
-  private static String firstSentence(Setting setting) {
-    String text = TAG.matcher(setting.documentation()).replaceAll("").replaceAll("\\s+", " ");
+  private static String firstSentence(DescribedSetting described) {
+    String text =
+        TAG.matcher(described.setting().documentation()).replaceAll("").replaceAll("\\s+", " ");
     String first = text.replaceFirst("\\.( .*|$)", "");
     return first.length() <= MEANING_WIDTH ? first : first.substring(0, MEANING_WIDTH - 3) + "...";
   }
 
-  private JsonObject json(Map<String, Setting> shown) {
+  private JsonObject json(Map<String, DescribedSetting> shown) {
     JsonObject all = new JsonObject();
     shown.forEach(
-        (name, setting) ->
+        (name, described) ->
             all.put(
                 name,
                 new JsonObject()
-                    .put("value", setting.value().orElse(null))
-                    .put("source", source(setting))
-                    .put("meaning", setting.documentation())));
+                    .put("value", described.setting().value().orElse(null))
+                    .put("source", source(described))
+                    .put("readOnly", described.readOnly())
+                    .put("secret", described.secret())
+                    .put("meaning", described.setting().documentation())));
     return new JsonObject().put("settings", all);
   }
 }

@@ -13,6 +13,7 @@ import java.io.PrintWriter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -44,18 +45,23 @@ final class TopicReport {
   private TopicReport() {}
 
   /**
+   * @param records of each partition for which that is known
    * @param moving partitions that are being reassigned
    */
   static void printList(
-      List<TopicDescription> topics, Set<TopicPartition> moving, PrintWriter out) {
+      List<TopicDescription> topics,
+      Map<TopicPartition, Long> records,
+      Set<TopicPartition> moving,
+      PrintWriter out) {
     TextTable table =
-        new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "SIZE", "STATE")
-            .numbers("PARTITIONS", "REPLICAS", "SIZE");
+        new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "RECORDS", "SIZE", "STATE")
+            .numbers("PARTITIONS", "REPLICAS", "RECORDS", "SIZE");
     for (TopicDescription topic : topics) {
       table.add(
           topic.name(),
           Counts.text(topic.partitions().size()),
           replicas(topic),
+          totalRecords(topic, records).map(Counts::text).orElse(UNKNOWN),
           size(totalBytes(topic)),
           state(topic, moving));
     }
@@ -132,7 +138,19 @@ final class TopicReport {
         .collect(Collectors.joining("-"));
   }
 
-  /** Of one copy of each partition; empty when the size of one of them is unknown. */
+  /** Empty when the number of one partition is unknown. */
+  private static Optional<Long> totalRecords(
+      TopicDescription topic, Map<TopicPartition, Long> records) {
+    List<TopicPartition> all =
+        topic.partitions().stream()
+            .map(it -> new TopicPartition(topic.name(), it.number()))
+            .toList();
+    return records.keySet().containsAll(all)
+        ? Optional.of(all.stream().mapToLong(records::get).sum())
+        : Optional.empty();
+  }
+
+  /** Of one replica of each partition; empty when the size of one of them is unknown. */
   private static OptionalLong totalBytes(TopicDescription topic) {
     return topic.partitions().stream().allMatch(it -> it.sizeBytes().isPresent())
         ? OptionalLong.of(
@@ -160,6 +178,10 @@ final class TopicReport {
           .put("endOffset", detailed.endOf(partitions.get(i)));
     }
     return json;
+  }
+
+  static JsonObject json(TopicDescription topic, Map<TopicPartition, Long> records) {
+    return json(topic).put("records", totalRecords(topic, records).orElse(null));
   }
 
   static JsonObject json(TopicDescription topic) {

@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.admin.ClientAdmin;
@@ -13,7 +14,9 @@ import io.gofka.common.ApiException;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.TimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -36,6 +39,7 @@ import picocli.CommandLine.Spec;
       TopicsCommand.Describe.class,
       CreateTopic.class,
       AddPartitions.class,
+      SetReplicas.class,
       DeleteTopics.class,
       HelpCommand.class
     })
@@ -43,6 +47,7 @@ public final class TopicsCommand implements Callable<Integer> {
   public static final String SUMMARY = "List and describe topics; create and delete them.";
 
   private static final Duration MOVES_TIMEOUT = Duration.ofSeconds(2);
+  private static final Duration RECORDS_TIMEOUT = Duration.ofSeconds(5);
 
   @Mixin private ClientConnection connection;
   @Mixin private ListOptions list;
@@ -77,14 +82,31 @@ public final class TopicsCommand implements Callable<Integer> {
                 connection.await(kafka.admin().topics()).stream()
                     .filter(topic -> internal || !topic.internal())
                     .toList();
-            var listing = new Listing<>("topics", topics, TopicReport::json);
+            Map<TopicPartition, Long> records =
+                onlyNames && !connection.json() ? Map.of() : records(kafka, topics);
+            var listing = new Listing<>("topics", topics, it -> TopicReport.json(it, records));
             return onlyNames
                 ? listing.printNames(connection, topic -> Stream.of(topic.name()))
                 : listing.printTable(
                     connection,
-                    (all, out) -> TopicReport.printList(all, moving(kafka, all), out),
+                    (all, out) -> TopicReport.printList(all, records, moving(kafka, all), out),
                     "There are no topics yet. Create one: gofka topics create NAME");
           });
+    }
+  }
+
+  /** Of the partitions that have a leader. The list is printed without them if one is silent. */
+  private static Map<TopicPartition, Long> records(Gofka kafka, List<TopicDescription> topics) {
+    List<TopicPartition> led = new ArrayList<>();
+    for (TopicDescription topic : topics) {
+      topic.partitions().stream()
+          .filter(partition -> partition.leader().isPresent())
+          .forEach(partition -> led.add(new TopicPartition(topic.name(), partition.number())));
+    }
+    try {
+      return ClientAdmin.of(kafka).recordCounts(led).await().atMost(RECORDS_TIMEOUT);
+    } catch (GofkaException | TimeoutException untold) {
+      return Map.of();
     }
   }
 

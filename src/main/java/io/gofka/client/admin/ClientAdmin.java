@@ -237,7 +237,19 @@ public final class ClientAdmin implements Admin {
     return calls.close();
   }
 
+  // ---- Settings, beyond Admin
+
+  /** As {@link #settings}, with what can be done with each. */
+  public Uni<Map<String, DescribedSetting>> describeSettings(ConfigResource of) {
+    return loop.uni(() -> settings.describeFully(of));
+  }
+
   // ---- Records, beyond Admin
+
+  /** The offsets between the start and the end of each of these partitions, which need leaders. */
+  public Uni<Map<TopicPartition, Long>> recordCounts(List<TopicPartition> of) {
+    return loop.uni(() -> topics.recordCounts(of));
+  }
 
   /** Deletes all records before these offsets, without a plan. */
   public Uni<Void> deleteRecordsBefore(Map<TopicPartition, Long> offsets) {
@@ -343,16 +355,18 @@ public final class ClientAdmin implements Admin {
   }
 
   /**
-   * Limits the rate of moves, and replaces earlier limits for their topics and brokers.
+   * Limits the rate of moves, and replaces earlier limits for their topics and brokers. Completes
+   * with the brokers that could not be reached.
    *
    * @param bytesPerSecond maximum rate at which each broker sends and receives data of these
    *     partitions
    */
-  public Uni<Void> throttle(List<MovingPartition> moves, long bytesPerSecond) {
+  public Uni<Set<Integer>> throttle(List<MovingPartition> moves, long bytesPerSecond) {
     return loop.untranslated(() -> throttle.set(moves, bytesPerSecond));
   }
 
-  public Uni<Void> removeThrottle(Collection<String> topics, Collection<Integer> brokers) {
+  /** Completes with the brokers that could not be reached, which keep their rate. */
+  public Uni<Set<Integer>> removeThrottle(Collection<String> topics, Collection<Integer> brokers) {
     return loop.untranslated(() -> throttle.remove(topics, brokers));
   }
 

@@ -36,10 +36,6 @@ import java.util.TreeMap;
 final class PartitionAdmin {
   private static final byte PREFERRED = 0;
 
-  /** The preferred leader leads already, or can't at the moment. */
-  private static final Set<ErrorCode> NO_ELECTION =
-      Set.of(ErrorCode.ELECTION_NOT_NEEDED, ErrorCode.PREFERRED_LEADER_NOT_AVAILABLE);
-
   private final Cluster cluster;
 
   PartitionAdmin(Cluster cluster) {
@@ -135,7 +131,7 @@ final class PartitionAdmin {
               for (var topic : response.replicaElectionResults()) {
                 for (var partition : topic.partitionResult()) {
                   ErrorCode error = ErrorCode.of(partition.errorCode());
-                  if (error != ErrorCode.NONE && !NO_ELECTION.contains(error)) {
+                  if (error != ErrorCode.NONE && error != ErrorCode.ELECTION_NOT_NEEDED) {
                     refused.put(
                         new TopicPartition(topic.topic(), partition.partitionId()),
                         new ApiException(

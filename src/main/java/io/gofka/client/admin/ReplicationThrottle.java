@@ -28,7 +28,8 @@ import java.util.TreeSet;
  * (KIP-73): a rate for each broker, and for each topic the replicas that it applies to.
  *
  * <p>As in Kafka, requests about a broker's settings go to that broker, at the address that the
- * cluster has told last. Brokers without an address are skipped, because they copy nothing.
+ * cluster has told last. Brokers that have no address or don't answer are skipped, and named in the
+ * result.
  */
 final class ReplicationThrottle {
   private static final String LEADER_RATE = "leader.replication.throttled.rate";
@@ -49,7 +50,7 @@ final class ReplicationThrottle {
     this.calls = calls;
   }
 
-  Future<Void> set(Collection<MovingPartition> moves, long bytesPerSecond) {
+  Future<Set<Integer>> set(Collection<MovingPartition> moves, long bytesPerSecond) {
     SortedMap<String, SortedSet<String>> sending = new TreeMap<>();
     SortedMap<String, SortedSet<String>> taking = new TreeMap<>();
     Set<Integer> brokers = new TreeSet<>();
@@ -73,7 +74,7 @@ final class ReplicationThrottle {
                     FOLLOWER_REPLICAS,
                     Optional.ofNullable(taking.get(topic)).map(all -> String.join(",", all)))));
     return alterBrokers(brokers, Optional.of(Long.toString(bytesPerSecond)))
-        .compose(held -> alterTopics(topics));
+        .compose(unreached -> alterTopics(topics).map(unreached));
   }
 
   private static void put(
@@ -81,7 +82,7 @@ final class ReplicationThrottle {
     replicas.computeIfAbsent(topic, name -> new TreeSet<>()).add(replica);
   }
 
-  Future<Void> remove(Collection<String> topics, Collection<Integer> brokers) {
+  Future<Set<Integer>> remove(Collection<String> topics, Collection<Integer> brokers) {
     Optional<String> none = Optional.empty();
     List<AlterConfigsResource> resources = new ArrayList<>();
     for (String topic : new TreeSet<>(topics)) {
@@ -90,19 +91,20 @@ final class ReplicationThrottle {
     return alterTopics(resources).compose(released -> alterBrokers(new TreeSet<>(brokers), none));
   }
 
-  private Future<Void> alterBrokers(Collection<Integer> brokers, Optional<String> rate) {
+  private Future<Set<Integer>> alterBrokers(Collection<Integer> brokers, Optional<String> rate) {
+    Set<Integer> unreached = new TreeSet<>(brokers);
     Future<Void> all = Future.succeededFuture();
     for (int id : brokers) {
       if (calls.cluster().knows(id)) {
         AlterConfigsResource resource =
             resource(BROKER, Integer.toString(id), LEADER_RATE, rate, FOLLOWER_RATE, rate);
-        all = all.compose(before -> alterBroker(id, resource));
+        all = all.compose(before -> alterBroker(id, resource, unreached));
       }
     }
-    return all;
+    return all.map(unreached);
   }
 
-  private Future<Void> alterBroker(int id, AlterConfigsResource resource) {
+  private Future<Void> alterBroker(int id, AlterConfigsResource resource, Set<Integer> unreached) {
     return check(
             calls.send(
                 id,
@@ -110,6 +112,7 @@ final class ReplicationThrottle {
                     ApiKey.INCREMENTAL_ALTER_CONFIGS,
                     version -> new IncrementalAlterConfigsRequest().resources(List.of(resource)),
                     IncrementalAlterConfigsResponse.class)))
+        .onSuccess(altered -> unreached.remove(id))
         .recover(
             cause ->
                 cause instanceof ClientException gone && gone.kind() != Kind.UNSUPPORTED

@@ -39,6 +39,16 @@ final class ResourceSettings {
 
   /** All settings, by name. */
   Future<Map<String, Setting>> describe(ConfigResource of) {
+    return describeFully(of)
+        .map(
+            all -> {
+              SortedMap<String, Setting> settings = new TreeMap<>();
+              all.forEach((name, described) -> settings.put(name, described.setting()));
+              return Collections.unmodifiableSortedMap(settings);
+            });
+  }
+
+  Future<Map<String, DescribedSetting>> describeFully(ConfigResource of) {
     NamedResource resource = NamedResource.of(of);
     return calls.repeat(
         ApiKey.DESCRIBE_CONFIGS,
@@ -71,16 +81,17 @@ final class ResourceSettings {
         .includeDocumentation(version >= WITH_DOCUMENTATION);
   }
 
-  private static Map<String, Setting> settings(
+  private static Map<String, DescribedSetting> settings(
       NamedResource resource, List<DescribeConfigsResourceResult> answers) {
-    SortedMap<String, Setting> settings = new TreeMap<>();
+    SortedMap<String, DescribedSetting> settings = new TreeMap<>();
     for (DescribeConfigsResourceResult answer : answers) {
-      settings.put(
-          answer.name(),
+      Setting setting =
           new Setting(
               Optional.ofNullable(answer.value()).filter(value -> !answer.isSensitive()),
               source(resource, answer.configSource()),
-              Optional.ofNullable(answer.documentation()).orElse("")));
+              Optional.ofNullable(answer.documentation()).orElse(""));
+      settings.put(
+          answer.name(), new DescribedSetting(setting, answer.readOnly(), answer.isSensitive()));
     }
     return Collections.unmodifiableSortedMap(settings);
   }

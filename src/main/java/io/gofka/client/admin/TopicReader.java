@@ -10,6 +10,7 @@ import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -92,6 +93,23 @@ final class TopicReader {
                   (partition, sizes) -> largest.put(partition, Collections.max(sizes.values())));
               return largest;
             });
+  }
+
+  /** The starts are asked for first: in the other order, one could be behind its end. */
+  Future<Map<TopicPartition, Long>> recordCounts(List<TopicPartition> partitions) {
+    OffsetLookup lookup = new OffsetLookup(calls.cluster(), true);
+    return lookup
+        .earliest(partitions)
+        .compose(
+            starts ->
+                lookup
+                    .latest(partitions)
+                    .map(
+                        ends -> {
+                          Map<TopicPartition, Long> counts = new HashMap<>(ends);
+                          counts.replaceAll((each, end) -> Math.max(0, end - starts.get(each)));
+                          return counts;
+                        }));
   }
 
   Future<Map<Integer, Long>> offsets(String topic, Position position) {

@@ -3,8 +3,9 @@
  *
  * <ul>
  *   <li>{@code now}: the first page.
- *   <li>{@code node}: nodes and the quorum.
+ *   <li>{@code node}: nodes, the settings of brokers, and the quorum.
  *   <li>{@code topic}: topics and their partitions.
+ *   <li>{@code move}: moves of replicas and leaders.
  *   <li>{@code message}: browsing and sending records.
  *   <li>{@code group}: groups and their lag.
  *   <li>{@code transaction}: open transactions.

@@ -132,6 +132,11 @@ public final class BrokerConfigs {
     return definition(name).type() == ConfigType.UNKNOWN && !RefusedKeys.isRefused(name);
   }
 
+  /** Whether the values of a setting must not be shown. */
+  public static boolean isSensitive(String name) {
+    return definition(name).sensitive();
+  }
+
   /** Why this release ignores a setting; empty when it doesn't. */
   public static Optional<String> noEffect(String name) {
     return definition(name).noEffect();

@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.cli.ScriptedPartitions;
-import io.gofka.cli.balance.BalancePlan;
-import io.gofka.cli.balance.BalancePlan.Move;
 import io.gofka.client.Gofka;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.balance.BalancePlan;
+import io.gofka.client.balance.BalancePlan.Move;
+import io.gofka.client.balance.BalanceRun;
 import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.protocol.ApiKey;
+import io.gofka.support.InLongRuns;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -218,12 +221,14 @@ class BalanceCommandTest {
   void batchThatTakesItsTimeIsToldOf() throws Exception {
     cluster.pollsUntilDone = 4;
     ManualClock clock = new ManualClock();
-    clock.advanceWithEachRead(BalanceRun.PROGRESS_MS * 2 / 3);
+    clock.advanceWithEachRead(RunPrinter.PROGRESS_MS * 2 / 3);
     List<String> told = new CopyOnWriteArrayList<>();
     BalancePlan plan = movesToThree(2);
     try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
       var settings = new BalanceRun.Settings(2, BalanceRun.Settings.UNLIMITED);
-      BalanceRun run = new BalanceRun(ClientAdmin.of(kafka), settings, told::add, clock);
+      BalanceRun run =
+          new BalanceRun(
+              ClientAdmin.of(kafka), settings, new RunPrinter(settings, told::add, clock));
       assertEquals(2, run.carryOut(plan).moved());
     }
     assertEquals(
@@ -258,7 +263,7 @@ class BalanceCommandTest {
     Map<Integer, List<Integer>> before = Map.copyOf(cluster.replicas);
     try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
       var settings = new BalanceRun.Settings(2, 100);
-      BalanceRun run = new BalanceRun(ClientAdmin.of(kafka), settings, line -> {}, Clock.SYSTEM);
+      BalanceRun run = new BalanceRun(ClientAdmin.of(kafka), settings, silent(settings));
       vertx.setPeriodic(
           1,
           id -> {
@@ -272,6 +277,57 @@ class BalanceCommandTest {
     assertEquals(before, cluster.replicas);
     assertEquals(Map.of(), cluster.settings);
     assertEquals(Map.of(), cluster.moving);
+  }
+
+  @Test
+  void throttleThatCannotBeRemovedIsNamedAndEndsWithOne() {
+    cluster.removalOfSettings = ErrorCode.CLUSTER_AUTHORIZATION_FAILED;
+    assertEquals(1, run());
+    assertEquals(Map.of(1, 4, 2, 4, 3, 4), cluster.counts());
+    assertEquals(
+        "A throttle may still be set: the throttle of topic t: CLUSTER_AUTHORIZATION_FAILED. Remove"
+            + " it with 'gofka cluster balance --cancel'.\n",
+        err.toString());
+  }
+
+  @Test
+  void partitionThatHasChangedSinceThePlanIsLeftAlone() throws Exception {
+    BalancePlan plan = movesToThree(2);
+    cluster.replicas.put(0, List.of(2, 3));
+    assertEquals(
+        Map.of(ScriptedPartitions.partition(0), "it is on [2, 3] since the plan was made"),
+        carryOut(plan).refused());
+    assertEquals(List.of(2, 3), cluster.replicas.get(0));
+    assertEquals(List.of(3, 1), cluster.replicas.get(1));
+  }
+
+  @Test
+  void replicaIsNotRemovedIfTheOtherHasFallenBehindSinceThePlan() throws Exception {
+    Move lowering = new Move(ScriptedPartitions.partition(1), List.of(2, 1), List.of(1), 10);
+    cluster.outOfSync = Set.of(1);
+    assertEquals(
+        Map.of(lowering.partition(), "only [] of [1] are in sync"),
+        carryOut(new BalancePlan(List.of(lowering), new TreeMap<>(), new TreeMap<>())).refused());
+    assertEquals(0, cluster.mostAtOnce);
+  }
+
+  @Test
+  @InLongRuns
+  void runEndsWhenAnotherClientCancelsItsMoves() throws Exception {
+    cluster.othersCancel = true;
+    assertTrue(carryOut(movesToThree(2)).stopped());
+    assertEquals(List.of(0), cluster.givenUp);
+  }
+
+  private BalanceRun.Outcome carryOut(BalancePlan plan) throws InterruptedException {
+    try (Gofka kafka = Gofka.connect(cluster.node.address().toString())) {
+      var settings = BalanceRun.Settings.ofMib(1, 0);
+      return new BalanceRun(ClientAdmin.of(kafka), settings, silent(settings)).carryOut(plan);
+    }
+  }
+
+  private static RunPrinter silent(BalanceRun.Settings settings) {
+    return new RunPrinter(settings, line -> {}, Clock.SYSTEM);
   }
 
   private BalancePlan movesToThree(int count) {

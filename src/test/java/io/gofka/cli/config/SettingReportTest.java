@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Setting;
 import io.gofka.client.Setting.Source;
+import io.gofka.client.admin.DescribedSetting;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -20,14 +21,32 @@ class SettingReportTest {
           "topic orders",
           Map.of(
               "retention.ms",
-              new Setting(
+              plain(
                   Optional.of("604800000"), Source.OWN, "How long <b>records</b> stay. Then not."),
               "cleanup.policy",
-              new Setting(Optional.of("delete"), Source.DEFAULT, "What happens to old records."),
+              plain(Optional.of("delete"), Source.DEFAULT, "What happens to old records."),
               "segment.bytes",
-              new Setting(Optional.of("1073741824"), Source.ALL_BROKERS, "")));
+              plain(Optional.of("1073741824"), Source.ALL_BROKERS, "")));
 
   private final StringWriter out = new StringWriter();
+
+  private static DescribedSetting plain(Optional<String> value, Source source, String meaning) {
+    return new DescribedSetting(new Setting(value, source, meaning), false, false);
+  }
+
+  @Test
+  void secretsAreHiddenAndReadOnlySettingsMarked() {
+    Setting told = new Setting(Optional.empty(), Source.FILE, "Of the key.");
+    new SettingReport(
+            "broker 1", Map.of("ssl.key.password", new DescribedSetting(told, true, true)))
+        .print(List.of(), false, false, new PrintWriter(out));
+    assertEquals(
+        """
+        SETTING           VALUE     SOURCE           MEANING
+        ssl.key.password  (hidden)  file, read-only  Of the key
+        """,
+        out.toString());
+  }
 
   private String printed(List<String> names, boolean all) {
     ORDERS.print(names, all, false, new PrintWriter(out));

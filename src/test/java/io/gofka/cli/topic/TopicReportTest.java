@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.TopicDescription;
 import io.gofka.client.TopicDescription.Partition;
+import io.gofka.common.TopicPartition;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -38,12 +39,14 @@ class TopicReportTest {
 
   @Test
   void listTellsWhatIsWrongWithATopic() {
-    TopicReport.printList(List.of(BROKEN, ORDERS), Set.of(), new PrintWriter(out));
+    var records =
+        Map.of(new TopicPartition("orders", 0), 12_480L, new TopicPartition("orders", 1), 5L);
+    TopicReport.printList(List.of(BROKEN, ORDERS), records, Set.of(), new PrintWriter(out));
     assertEquals(
         """
-        TOPIC   PARTITIONS  REPLICAS     SIZE  STATE
-        broken           1         2        -  1 partition without leader
-        orders           2         2  4.0 MiB  1 partition with replicas out of sync
+        TOPIC   PARTITIONS  REPLICAS  RECORDS     SIZE  STATE
+        broken           1         2        -        -  1 partition without leader
+        orders           2         2   12,485  4.0 MiB  1 partition with replicas out of sync
         """,
         out.toString());
   }

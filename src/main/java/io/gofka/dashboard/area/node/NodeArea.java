@@ -2,6 +2,8 @@ package io.gofka.dashboard.area.node;
 
 import io.gofka.dashboard.Area;
 import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.call.Call;
+import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.ViewType;
@@ -12,10 +14,17 @@ import java.util.function.Function;
 public final class NodeArea implements Area {
   private final Cluster cluster;
   private final Function<Cluster, OnPurpose> onPurpose;
+  private final BrokerSettings settings;
 
   public NodeArea(DashboardContext context) {
     this.cluster = context.cluster();
     this.onPurpose = context.onPurpose();
+    this.settings = new BrokerSettings(cluster, new ClientAnswers(context.client()));
+  }
+
+  @Override
+  public List<Call> calls() {
+    return settings.calls();
   }
 
   @Override

@@ -27,6 +27,8 @@ record TopicOrder(String filter, boolean own, Comparator<TopicRow> order, int pa
                   .thenComparing(TopicRow::isEmpty),
           "rate", Comparator.comparingDouble(row -> -row.recordsPerSecond()),
           "size", Comparator.comparingLong(row -> -row.sizeBytes()),
+          "records", Comparator.comparingLong(row -> -row.records()),
+          "replicas", Comparator.comparingInt(row -> row.replicas().getMin()),
           "skew", Comparator.comparingDouble(row -> -row.skew()),
           "partitions", Comparator.comparingInt(row -> -row.topic().partitions().size()));
 

@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.topic;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
+import java.util.IntSummaryStatistics;
 import java.util.Optional;
 
 /**
@@ -55,6 +56,13 @@ record TopicRow(
 
   String name() {
     return topic.name();
+  }
+
+  /** The replication factors of the partitions; one that is being moved counts as it will be. */
+  IntSummaryStatistics replicas() {
+    return topic.partitions().stream()
+        .mapToInt(it -> it.replicas().size() - it.removingReplicas().size())
+        .summaryStatistics();
   }
 
   /** Whether all partitions are known to hold nothing. */

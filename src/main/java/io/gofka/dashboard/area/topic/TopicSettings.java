@@ -9,9 +9,6 @@ import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
-import io.gofka.dashboard.call.Refused;
-import io.gofka.platform.config.ConfigKey;
-import io.gofka.platform.config.ConfigType;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.smallrye.mutiny.Uni;
@@ -19,15 +16,11 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 
 /** Shows and changes the settings of topics. */
 final class TopicSettings {
-  private static final String ONE_OF = "one of ";
   private static final Field TOPIC = Field.required("topic", Field.Type.TEXT, "Name of the topic.");
 
   private final ClientAnswers client;
@@ -56,11 +49,7 @@ final class TopicSettings {
             Access.COMMAND,
             Permission.onTopic(Operation.ALTER_CONFIGS),
             "Changes settings of a topic; others stay as they are.",
-            List.of(
-                TOPIC,
-                Field.optional("set", Field.Type.OBJECT, "New values by Kafka's names."),
-                Field.optional(
-                    "reset", Field.Type.LIST, "Names of settings that lose their own value.")),
+            List.of(TOPIC, SettingChanges.SET, SettingChanges.RESET),
             this::change),
         new Call(
             "topic.older",
@@ -99,56 +88,16 @@ final class TopicSettings {
     TopicConfigs.KEYS
         .find(name)
         .ifPresent(
-            key -> shown.put("allowed", key.allowed()).put("choices", new JsonArray(choices(key))));
+            key ->
+                shown
+                    .put("allowed", key.allowed())
+                    .put("choices", new JsonArray(SettingChanges.choices(key))));
     return shown;
   }
 
-  /** All values that are allowed, when there are few. */
-  private static List<String> choices(ConfigKey<?> key) {
-    if (key.type() == ConfigType.BOOLEAN) {
-      return List.of("false", "true");
-    }
-    return key.allowed().startsWith(ONE_OF)
-        ? List.of(key.allowed().substring(ONE_OF.length()).split(", "))
-        : List.of();
-  }
-
   private Future<JsonObject> change(Arguments wanted) {
-    String topic = wanted.text("topic");
-    String undone = "The settings of " + topic + " were not changed.";
-    Map<String, String> changed = new TreeMap<>();
-    for (Map.Entry<String, Object> each : wanted.object("set")) {
-      changed.put(each.getKey(), String.valueOf(each.getValue()));
-      TopicConfigs.KEYS
-          .find(each.getKey())
-          .filter(key -> key.check(changed.get(key.name())).isPresent())
-          .ifPresent(key -> refuse(undone, key, changed.get(key.name())));
-    }
-    Set<String> reset = new HashSet<>();
-    wanted.list("reset").forEach(name -> reset.add(String.valueOf(name)));
-    if (changed.isEmpty() && reset.isEmpty()) {
-      throw new Refused(undone + " No setting was named.");
-    }
-    ConfigResource resource = ConfigResource.topic(topic);
-    return client
-        .ask(
-            wanted.caller(),
-            undone,
-            gofka ->
-                (changed.isEmpty()
-                        ? Uni.createFrom().voidItem()
-                        : gofka.admin().ensureSettings(resource, changed))
-                    .chain(
-                        () ->
-                            reset.isEmpty()
-                                ? Uni.createFrom().voidItem()
-                                : gofka.admin().ensureDefaults(resource, reset)))
-        .map(done -> new JsonObject().put("changed", changed.size() + reset.size()));
-  }
-
-  private static void refuse(String undone, ConfigKey<?> key, String value) {
-    throw new Refused(
-        undone + " " + key.name() + " must be " + key.allowed() + ", not “" + value + "”.");
+    ConfigResource topic = ConfigResource.topic(wanted.text("topic"));
+    return SettingChanges.apply(client, wanted, topic, TopicConfigs.KEYS);
   }
 
   private Future<JsonObject> older(Arguments asked) {

@@ -23,11 +23,12 @@ import java.util.TreeSet;
 /**
  * One topic with a page of its partitions.
  *
- * <p>{@code {name, internal, level, words, partitions, page, pages, records, size, rate, busiest:
- * {partition, times}, keptMs, byKey, minInSync, brokers: [id], order: [partition], rows:
+ * <p>{@code {name, internal, level, words, partitions, replicas, page, pages, records, size, rate,
+ * busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id], order: [partition], rows:
  * {partition: {leader, replicas, inSync, moving, start, end, size, rate}}, writers: {client: rate},
- * readers: {group: {records, seconds}}}}. Figures that no leader has reported yet are missing. Of a
- * topic that doesn't exist there is only its {@code name}.
+ * readers: {group: {records, seconds}}}}. Figures that no leader has reported yet are missing.
+ * {@code nodes} has the names of the brokers by id, if the caller may open their pages. Of a topic
+ * that doesn't exist there is only its {@code name}.
  */
 final class TopicView implements View {
   private static final int MAX_BROKER_COLUMNS = 6;
@@ -75,6 +76,7 @@ final class TopicView implements View {
         .put("level", sums.health().level())
         .put("words", sums.health().words())
         .put("partitions", topic.partitions().size())
+        .put("replicas", sums.replicas().getMin())
         .put("page", Math.min(order.page(), PartitionOrder.pages(topic)))
         .put("pages", PartitionOrder.pages(topic))
         .put("writers", caller.mayOnCluster(Operation.DESCRIBE) ? use.writers() : new JsonObject())
@@ -110,6 +112,12 @@ final class TopicView implements View {
       rows.put(Integer.toString(partition), row(image, reports.of(topic, partition)));
     }
     state.put("order", new JsonArray(List.copyOf(onPage))).put("rows", rows);
+    if (caller.seesEverything()) {
+      JsonObject nodes = new JsonObject();
+      brokers.forEach(
+          id -> cluster.image().broker(id).ifPresent(it -> nodes.put(id.toString(), it.nodeId())));
+      state.put("nodes", nodes);
+    }
     if (brokers.size() <= MAX_BROKER_COLUMNS) {
       state.put("brokers", new JsonArray(List.copyOf(brokers)));
     }

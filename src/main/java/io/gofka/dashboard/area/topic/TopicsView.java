@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * <p>{@code {topics, own, found, page, pages, rate, most: {name, share}, skewed: {name, partition,
  * times}, leaderless, behind, order: [name], rows: {name: row}}}. Figures that no leader has
- * reported yet are missing.
+ * reported yet are missing; a row is {@code partial} if they are for some of its partitions.
  */
 final class TopicsView implements View {
   private static final int MAX_BARS = 24;
@@ -115,6 +115,8 @@ final class TopicsView implements View {
     JsonObject shown =
         new JsonObject()
             .put("partitions", topic.partitions().size())
+            .put("replicas", row.replicas().getMin())
+            .put("mostReplicas", row.replicas().getMax())
             .put(
                 "level",
                 row.isEmpty() && row.health().weight() == 0 ? "info" : row.health().level())
@@ -131,6 +133,8 @@ final class TopicsView implements View {
     if (row.known() > 0) {
       shown
           .put("rate", (double) Math.round(row.recordsPerSecond()))
+          .put("records", row.records())
+          .put("partial", row.known() < topic.partitions().size())
           .put("size", row.sizeBytes())
           .put("bars", bars(topic, reports));
     }

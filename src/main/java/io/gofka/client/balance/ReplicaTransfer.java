@@ -1,6 +1,6 @@
-package io.gofka.cli.balance;
+package io.gofka.client.balance;
 
-import io.gofka.cli.balance.Layout.Broker;
+import io.gofka.client.balance.Layout.Broker;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

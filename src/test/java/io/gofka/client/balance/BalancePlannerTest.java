@@ -1,14 +1,14 @@
-package io.gofka.cli.balance;
+package io.gofka.client.balance;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.cli.balance.BalancePlan.Move;
-import io.gofka.cli.balance.BalancePlan.Share;
-import io.gofka.cli.balance.ClusterLoad.Member;
-import io.gofka.cli.balance.ClusterLoad.Participation;
-import io.gofka.cli.balance.ClusterLoad.Placement;
+import io.gofka.client.balance.BalancePlan.Move;
+import io.gofka.client.balance.BalancePlan.Share;
+import io.gofka.client.balance.ClusterLoad.Member;
+import io.gofka.client.balance.ClusterLoad.Participation;
+import io.gofka.client.balance.ClusterLoad.Placement;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.Collection;

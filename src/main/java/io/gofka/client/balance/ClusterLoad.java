@@ -1,4 +1,4 @@
-package io.gofka.cli.balance;
+package io.gofka.client.balance;
 
 import io.gofka.common.TopicPartition;
 import java.util.HashSet;

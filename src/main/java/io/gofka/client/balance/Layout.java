@@ -1,9 +1,9 @@
-package io.gofka.cli.balance;
+package io.gofka.client.balance;
 
-import io.gofka.cli.balance.BalancePlan.Share;
-import io.gofka.cli.balance.ClusterLoad.Member;
-import io.gofka.cli.balance.ClusterLoad.Participation;
-import io.gofka.cli.balance.ClusterLoad.Placement;
+import io.gofka.client.balance.BalancePlan.Share;
+import io.gofka.client.balance.ClusterLoad.Member;
+import io.gofka.client.balance.ClusterLoad.Participation;
+import io.gofka.client.balance.ClusterLoad.Placement;
 import io.gofka.common.TopicPartition;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -151,6 +151,18 @@ final class Layout {
     if (place == 0) {
       lead(partition, to, 1);
     }
+  }
+
+  void addReplica(int partition, int id) {
+    replicas.get(partition).add(id);
+    add(partition, id);
+  }
+
+  void removeReplica(int partition, int id) {
+    lead(partition, leader(partition), -1);
+    replicas.get(partition).remove(Integer.valueOf(id));
+    remove(partition, id);
+    lead(partition, leader(partition), 1);
   }
 
   /** Makes another replica the preferred leader; it swaps positions with the current one. */

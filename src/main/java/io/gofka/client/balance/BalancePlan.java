@@ -1,4 +1,4 @@
-package io.gofka.cli.balance;
+package io.gofka.client.balance;
 
 import io.gofka.common.TopicPartition;
 import java.util.ArrayList;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 /**
- * The changes that balance a cluster.
+ * The changes that reach a {@link Goal}.
  *
  * @param moves sorted by topic and partition; empty when nothing can be improved
  * @param before current load of each broker, by id
@@ -27,6 +27,11 @@ public record BalancePlan(
     public Move {
       from = List.copyOf(from);
       to = List.copyOf(to);
+    }
+
+    /** Whether the replicas stay as they are, and only the first of them is elected. */
+    public boolean isElection() {
+      return from.equals(to);
     }
 
     /** The brokers that get a new replica. */

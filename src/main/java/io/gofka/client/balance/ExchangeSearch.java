@@ -1,7 +1,7 @@
-package io.gofka.cli.balance;
+package io.gofka.client.balance;
 
-import io.gofka.cli.balance.BalancePlanner.Exchange;
-import io.gofka.cli.balance.Layout.Broker;
+import io.gofka.client.balance.BalancePlanner.Exchange;
+import io.gofka.client.balance.Layout.Broker;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

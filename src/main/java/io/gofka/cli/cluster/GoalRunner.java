@@ -1,0 +1,163 @@
+package io.gofka.cli.cluster;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
+import io.gofka.cli.CtrlC;
+import io.gofka.cli.PlanOptions;
+import io.gofka.cli.ServerRunner;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.balance.BalanceRun;
+import io.gofka.client.balance.Goal;
+import io.gofka.client.balance.Proposal;
+import io.gofka.client.balance.Survey;
+import io.gofka.client.connection.ClientException;
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/** What the commands that move replicas or leaders share. Methods return exit codes. */
+public final class GoalRunner {
+  static final String CANCEL = "'gofka cluster balance --cancel'";
+
+  /** Maximum time after Ctrl-C to cancel the moves under way. */
+  private static final long STOP_TIMEOUT_MS = 30_000;
+
+  private final ClientConnection connection;
+  private final ClientAdmin admin;
+  private final Proposal proposal;
+  private final BalanceReport report;
+
+  /** Makes the plan. */
+  GoalRunner(ClientConnection connection, ClientAdmin admin, Goal goal) {
+    this.connection = connection;
+    this.admin = admin;
+    this.proposal = goal.propose(Survey.of(admin, goal).await().indefinitely());
+    this.report = new BalanceReport(goal, proposal);
+  }
+
+  /** Shows the plan for a goal, asks, and carries out that plan. */
+  public static int ask(
+      ClientConnection connection, Goal goal, PlanOptions options, BalanceRun.Settings settings) {
+    return connection.administer(
+        admin -> {
+          GoalRunner runner = new GoalRunner(connection, admin, goal);
+          if (options.isDryRun() || runner.proposal.plan().moves().isEmpty()) {
+            return runner.show();
+          }
+          if (goal instanceof Goal.Replicas) {
+            runner.requireNoMoves();
+          }
+          if (options.confirms(connection, runner.report::print)) {
+            return runner.carryOut(settings);
+          }
+          connection.out().println(PlanOptions.UNCHANGED);
+          return 0;
+        });
+  }
+
+  Proposal proposal() {
+    return proposal;
+  }
+
+  int show() {
+    if (connection.json()) {
+      connection.out().println(report.json().encodePrettily());
+    } else {
+      print();
+    }
+    return failOnObstacles();
+  }
+
+  void print() {
+    report.print(connection.out());
+    connection.out().flush();
+  }
+
+  /** Two runs would replace and remove each other's throttles. */
+  void requireNoMoves() {
+    if (proposal.moving() > 0) {
+      throw new ApiException(
+          ErrorCode.REASSIGNMENT_IN_PROGRESS,
+          proposal.moving()
+              + " partitions are already being moved; wait for them, or cancel the moves with "
+              + CANCEL);
+    }
+  }
+
+  @SuppressWarnings("try") // The hook is only there to be run.
+  int carryOut(BalanceRun.Settings settings) throws InterruptedException {
+    RunPrinter printer = new RunPrinter(settings, this::tell, Clock.SYSTEM);
+    BalanceRun run = new BalanceRun(admin, settings, printer);
+    CountDownLatch over = new CountDownLatch(1);
+    try (CtrlC hook = new CtrlC(() -> stop(run, over))) {
+      int exit;
+      try {
+        exit = Math.max(print(run.carryOut(proposal.plan())), failOnObstacles());
+      } catch (ApiException | ClientException failure) {
+        exit = connection.fail(connection.error(failure)); // Before Ctrl-C may end the process.
+      }
+      return Math.max(exit, failOnThrottles(printer.throttlesLeft()));
+    } finally {
+      over.countDown();
+    }
+  }
+
+  private void tell(String line) {
+    if (!connection.json()) {
+      connection.out().println(line);
+      connection.out().flush();
+    }
+  }
+
+  private int print(BalanceRun.Outcome outcome) {
+    outcome.refused().forEach((partition, why) -> tell(partition + ": " + why));
+    if (outcome.stopped()) {
+      tell("Stopped; " + outcome.moved() + " partitions have changed.");
+    } else if (outcome.moved() > 0 || !outcome.refused().isEmpty()) {
+      tell(outcome.moved() + " partitions have changed.");
+    }
+    if (connection.json()) {
+      JsonObject refused = new JsonObject();
+      outcome.refused().forEach((partition, why) -> refused.put(partition.toString(), why));
+      PrintWriter out = connection.out();
+      out.println(
+          report.json().put("changed", outcome.moved()).put("refused", refused).encodePrettily());
+      out.flush();
+    }
+    return outcome.refused().isEmpty() ? 0 : ServerRunner.FAILURE;
+  }
+
+  private int failOnObstacles() {
+    String separator = connection.json() ? "; " : System.lineSeparator();
+    return proposal.obstacles().isEmpty()
+        ? 0
+        : connection.fail(
+            new CommandError("IMPOSSIBLE", String.join(separator, proposal.obstacles())));
+  }
+
+  private int failOnThrottles(Set<String> reasons) {
+    return reasons.isEmpty()
+        ? 0
+        : connection.fail(
+            new CommandError(
+                "THROTTLE_LEFT",
+                "A throttle may still be set: %s. Remove it with %s."
+                    .formatted(String.join("; ", reasons), CANCEL)));
+  }
+
+  private static void stop(BalanceRun run, CountDownLatch over) {
+    run.stop();
+    try {
+      if (!over.await(STOP_TIMEOUT_MS, TimeUnit.MILLISECONDS)) {
+        System.err.println("Moves and their throttle may remain; " + CANCEL + " removes them.");
+      }
+    } catch (InterruptedException stopped) {
+      Thread.currentThread().interrupt();
+    }
+  }
+}

@@ -210,9 +210,12 @@ class PrometheusIT {
         what,
         LIMIT,
         () -> {
+          if (condition.call()) {
+            return true;
+          }
           producer.send(new ProducerRecord<>("orders", sent++ % 3, "k", "v"));
           reading.forEach(consumer -> consumer.poll(Duration.ofMillis(50)));
-          return condition.call();
+          return false;
         });
   }
 

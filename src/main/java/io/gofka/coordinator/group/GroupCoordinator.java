@@ -18,6 +18,7 @@ import io.gofka.coordinator.group.message.FollowGroups;
 import io.gofka.coordinator.group.message.FollowGroups.Followed;
 import io.gofka.coordinator.group.message.ListGroups;
 import io.gofka.coordinator.group.message.ListGroups.Listed;
+import io.gofka.coordinator.group.message.ListOffsetsInUse;
 import io.gofka.coordinator.group.migration.Migration;
 import io.gofka.coordinator.group.share.ShareGroups;
 import io.gofka.coordinator.group.story.GroupStory;
@@ -244,8 +245,12 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
     return new FollowGroups.Part(changes, changed, gone);
   }
 
-  List<Followed> withOffsets() {
-    return groups.ids().stream().map(groups::get).map(this::followed).toList();
+  List<Followed> withOffsets(ListOffsetsInUse request) {
+    return groups.ids().stream()
+        .filter(request::includes)
+        .map(groups::get)
+        .map(this::followed)
+        .toList();
   }
 
   private Followed followed(Group group) {

@@ -176,8 +176,8 @@ public final class GroupCoordinatorVerticle
             new MeasureGroups.Measures(
                 parts.stream().flatMap(List::stream).toList(), stories.totals()));
     serveAll(
-        GroupAddresses.GROUP_MEASURE_OFFSETS,
-        (groups, question) -> groups.withOffsets(),
+        GroupAddresses.GROUP_OFFSETS_IN_USE,
+        GroupCoordinator::withOffsets,
         parts -> parts.stream().flatMap(List::stream).toList());
     serveAll(GroupAddresses.GROUP_FOLLOW, GroupCoordinator::follow, parts -> parts);
     serveAll(GroupAddresses.GROUP_LIST, GroupCoordinator::list, ListGroups.Result::ofAll);

@@ -8,6 +8,7 @@ import io.gofka.broker.telemetry.ListPushed;
 import io.gofka.broker.telemetry.TelemetryAddresses;
 import io.gofka.common.Clock;
 import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.group.message.ListOffsetsInUse;
 import io.gofka.coordinator.group.story.MeasureGroups;
 import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.coordinator.share.partition.message.MeasureShares;
@@ -29,12 +30,14 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** Asks all parts of the node for their figures, and writes the text of {@code /metrics}. */
 final class ScrapeShell {
   private final Context context;
   private final Bus bus;
   private final MetricsVerticle.Parts parts;
+  private Future<?> previous = Future.succeededFuture();
 
   ScrapeShell(Context context, Bus bus, MetricsVerticle.Parts parts) {
     this.context = context;
@@ -89,7 +92,10 @@ final class ScrapeShell {
 
   /** Empty whenever {@link #groups} is. */
   private Future<String> lags() {
-    return bus.request(GroupAddresses.GROUP_MEASURE_OFFSETS, new MeasureGroups())
+    return inTurn(
+            ListOffsetsInUse.SLICES,
+            slice -> bus.request(GroupAddresses.GROUP_OFFSETS_IN_USE, new ListOffsetsInUse(slice)))
+        .map(slices -> slices.stream().flatMap(List::stream).toList())
         .compose(
             groups -> parts.lags().apply(groups).map(LagMetrics::text),
             refused -> Future.succeededFuture(""));
@@ -104,12 +110,8 @@ final class ScrapeShell {
 
   /** Empty on a node that isn't a broker. */
   private Future<String> shares() {
-    List<Future<MeasureShares.Measures>> shards = new ArrayList<>();
-    for (int shard = 0; shard < parts.shards(); shard++) {
-      shards.add(bus.request(ShareAddresses.SHARE_MEASURE.at(shard), new MeasureShares()));
-    }
-    return Future.all(shards)
-        .map(all -> shards.isEmpty() ? "" : new ShareMetrics(all.list()).text())
+    return askShards(ShareAddresses.SHARE_MEASURE, new MeasureShares())
+        .map(shards -> shards.isEmpty() ? "" : new ShareMetrics(shards).text())
         .otherwise("");
   }
 
@@ -125,41 +127,43 @@ final class ScrapeShell {
   }
 
   Future<List<LogMeasures>> measures() {
-    int shards = parts.shards();
-    List<Future<LogMeasures>> asked = new ArrayList<>(shards);
-    for (int shard = 0; shard < shards; shard++) {
-      asked.add(bus.request(LogAddresses.LOG_MEASURE.at(shard), new MeasureLogs()));
-    }
-    return Future.all(asked).map(all -> all.<LogMeasures>list());
+    return askShards(LogAddresses.LOG_MEASURE, new MeasureLogs());
   }
 
   private Future<TransactionMetrics> transactions() {
     FindOpenTransactions question = new FindOpenTransactions(TransactionMetrics.MOST_NAMED);
-    List<Future<FindOpenTransactions.Found>> shards = new ArrayList<>();
-    for (int shard = 0; shard < parts.shards(); shard++) {
-      shards.add(bus.request(LogAddresses.LOG_OPEN_TRANSACTIONS.at(shard), question));
-    }
     return bus.request(TransactionAddresses.TRANSACTION_MEASURE, new MeasureTransactions())
         .map(Optional::of)
         .otherwise(Optional.empty())
         .compose(
             coordinator ->
-                Future.all(shards)
+                askShards(LogAddresses.LOG_OPEN_TRANSACTIONS, question)
                     .map(
-                        all ->
+                        shards ->
                             new TransactionMetrics(
-                                coordinator, all.list(), Clock.SYSTEM.timestampMs())));
+                                coordinator, shards, Clock.SYSTEM.timestampMs())));
+  }
+
+  private <Q, R> Future<List<R>> askShards(Address<Q, R> address, Q question) {
+    return inTurn(parts.shards(), shard -> bus.request(address.at(shard), question));
   }
 
   private <Q, R> Future<List<R>> askDataLoops(Address<Q, R> address, Q question) {
     return bus.request(NetworkAddresses.NODE_PARTS, new NetworkAddresses.AskParts())
-        .compose(
-            node -> {
-              List<Future<R>> asked = new ArrayList<>();
-              for (int loop = 0; loop < node.dataLoops(); loop++) {
-                asked.add(bus.request(address.at(loop), question));
-              }
-              return Future.all(asked).map(all -> all.<R>list());
-            });
+        .compose(node -> inTurn(node.dataLoops(), loop -> bus.request(address.at(loop), question)));
+  }
+
+  /**
+   * Asks one question at a time in the whole scrape, so that the other event loops serve clients
+   * between two of them.
+   */
+  private <R> Future<List<R>> inTurn(int count, IntFunction<Future<R>> ask) {
+    Future<List<R>> answers = previous.transform(done -> Future.succeededFuture(new ArrayList<>()));
+    for (int i = 0; i < count; i++) {
+      int index = i;
+      answers = answers.compose(all -> ask.apply(index).map(all::add).map(all));
+    }
+    previous = answers;
+    return answers;
   }
 }

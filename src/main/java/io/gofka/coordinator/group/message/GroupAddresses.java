@@ -88,9 +88,9 @@ public final class GroupAddresses {
   public static final Address<MeasureGroups, MeasureGroups.Measures> GROUP_MEASURE =
       new Address<>("group.measure");
 
-  /** All groups of this broker with their offsets. Errors as for {@link #GROUP_JOIN}. */
-  public static final Address<MeasureGroups, List<FollowGroups.Followed>> GROUP_MEASURE_OFFSETS =
-      new Address<>("group.measure-offsets");
+  /** Some groups of this broker with their offsets. Errors as for {@link #GROUP_JOIN}. */
+  public static final Address<ListOffsetsInUse, List<FollowGroups.Followed>> GROUP_OFFSETS_IN_USE =
+      new Address<>("group.offsets-in-use");
 
   /** Deletes several groups that have no members. Errors in the results, for each group. */
   public static final Address<DeleteGroups, List<ErrorCode>> GROUP_DELETE =

@@ -38,6 +38,12 @@ public final class OwnLagsShell {
   /** A broker that takes longer counts with the offsets of its last answer. */
   private static final long MAX_OFFSETS_WAIT_MS = 1_000;
 
+  /** The same for all questions of a measurement; Prometheus waits 10 seconds by default. */
+  private static final long MAX_ALL_OFFSETS_WAIT_MS = 4_000;
+
+  /** Partitions in one question for their ends. */
+  private static final int MAX_ASKED = 250;
+
   /** Record times that come later count from the next measurement on. */
   private static final long MAX_TIMES_WAIT_MS = 100;
 
@@ -145,14 +151,24 @@ public final class OwnLagsShell {
     List<Future<?>> asked = new ArrayList<>();
     byLeader.forEach(
         (id, led) -> image.broker(id).ifPresent(broker -> asked.add(ask(broker, led))));
-    return Future.join(asked).otherwiseEmpty();
+    return Future.join(asked)
+        .timeout(MAX_ALL_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
+        .otherwiseEmpty();
   }
 
-  private Future<?> ask(BrokerImage leader, List<Led> led) {
+  /** Some partitions after the others, so that the leader serves its clients in between. */
+  private Future<Void> ask(BrokerImage leader, List<Led> led) {
+    List<Led> some = led.subList(0, Math.min(led.size(), MAX_ASKED));
     return bus.request(
-            GroupAddresses.END_OFFSETS, new FindEndOffsets(led.stream().map(Led::id).toList()))
+            GroupAddresses.END_OFFSETS, new FindEndOffsets(some.stream().map(Led::id).toList()))
         .timeout(MAX_OFFSETS_WAIT_MS, TimeUnit.MILLISECONDS)
-        .andThen(found -> onEnds(leader, led, found.succeeded() ? found.result() : List.of()));
+        .compose(
+            found -> {
+              onEnds(leader, some, found);
+              return some.size() == led.size()
+                  ? Future.succeededFuture()
+                  : ask(leader, led.subList(some.size(), led.size()));
+            });
   }
 
   private void onEnds(BrokerImage leader, List<Led> led, List<EndOffset> found) {

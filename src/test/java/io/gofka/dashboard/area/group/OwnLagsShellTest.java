@@ -23,6 +23,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,7 @@ class OwnLagsShellTest {
   private final TestLoop loop = new TestLoop(vertx);
   private final TestCluster cluster = new TestCluster();
   private final OwnLagsShell lags = new OwnLagsShell(vertx, bus, cluster);
-  private final long[] ends = {100, 100};
+  private long[] ends = {100, 100};
   private boolean secondLeaderHangs;
 
   @BeforeEach
@@ -71,6 +73,15 @@ class OwnLagsShellTest {
   void recordsOfAllPartitionsAreAddedUpAndTheOldestGivesTheTime() throws Exception {
     leadersKnow(Map.of("orders/0/90", record(90, -5_000), "orders/1/70", record(70, -8_000)));
     assertEquals(lag(40, 8_000), measure(group("classic", 90, 70)));
+  }
+
+  @Test
+  void manyPartitionsAreAskedForInSeveralQuestions() throws Exception {
+    ends = new long[600];
+    Arrays.fill(ends, 1);
+    List<PartitionImage> many = Collections.nCopies(ends.length, ledBy(1));
+    cluster.image = Images.with(cluster.image, new TopicImage(ORDERS.id(), "orders", many));
+    assertEquals(lag(600, 0), measure(group("classic", new long[ends.length])));
   }
 
   @Test

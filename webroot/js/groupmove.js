@@ -2,6 +2,7 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { call, now } from './feed.js';
 import { count, plural, short, span } from './format.js';
+import { brief } from './lag.js';
 import { note, sentences, toast } from './parts.js';
 import { rights } from './rights.js';
 
@@ -95,7 +96,7 @@ export class GroupMove {
   panel() {
     const { group, members, records, reads } = this.#state;
     const plan = this.#to === 'end' ? { again: 0, skipped: records, reads } : this.#plan;
-    const [what, rest] = plan ? effect(group, plan) : ['…', ''];
+    const [what, rest] = plan ? effect(brief(group), plan) : ['…', ''];
     return html`<section class="panel"><header><h2>Move the group</h2></header><div class="pad reset">
       <span class="seg fill" role="group" aria-label="Where to">${places.map(([to, text]) => html`<button type="button" aria-pressed=${to === this.#to} @click=${() => this.#choosePlace(to)}>${text}</button>`)}</span>
       <div class="say ${this.#refused ? 'bad' : ''}" aria-live="polite">${this.#refused ? html`<b>${sentences(this.#refused)[0]}</b><br><span class="quiet">${sentences(this.#refused)[1]}</span>` : html`<b>${what}</b><br><span class="quiet">${rest} ${busy(members)}</span>`}</div>
@@ -104,8 +105,8 @@ export class GroupMove {
 
   #buttons(plan) {
     const { group, members, topics } = this.#state;
-    return html`<div class="bar"><button class="btn" type="button" ?disabled=${members > 0 || !plan || (!plan.again && !plan.skipped)} @click=${() => this.#command('group.move', this.#request(), `${group} is moved.`)}>Move ${group}</button><a class="btn bare" href=${`#reset?group=${encodeURIComponent(group)}`}>Another place …</a></div>
-      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => { this.#asking = true; this.#draw(); }}>Delete ${topics.length > 1 ? 'it or a part' : group} …</button></div>`}`;
+    return html`<div class="bar"><button class="btn" type="button" ?disabled=${members > 0 || !plan || (!plan.again && !plan.skipped)} @click=${() => this.#command('group.move', this.#request(), `${group} is moved.`)}>Move ${brief(group)}</button><a class="btn bare" href=${`#reset?group=${encodeURIComponent(group)}`}>Another place …</a></div>
+      ${this.#asking ? this.#deleting() : html`<div class="bar"><button class="btn bare tiny" type="button" @click=${() => { this.#asking = true; this.#draw(); }}>Delete ${topics.length > 1 ? 'it or a part' : brief(group)} …</button></div>`}`;
   }
 
   #deleting() {
@@ -113,6 +114,6 @@ export class GroupMove {
     const keep = html`<button class="btn bare tiny" type="button" @click=${() => { this.#asking = undefined; this.#refused = ''; this.#draw(); }}>Keep it</button>`;
     if (members) return note('warn', `${group} can’t be deleted now.`, busy(members), keep);
     return html`<div class="asks"><p><b>Delete ${group}?</b> <span class="quiet">It forgets where it was. Its next members begin anew.</span></p>
-      <div class="bar"><button class="btn tiny" type="button" @click=${() => this.#command('group.delete', { group }, `${group} is deleted.`)}>Delete ${group}</button>${topics.length > 1 ? topics.map(topic => html`<button class="btn tiny" type="button" @click=${() => this.#command('group.forget', { group, topic }, `${group} has forgotten ${topic}.`)}>Only forget ${topic}</button>`) : nothing}${keep}</div></div>`;
+      <div class="bar"><button class="btn tiny" type="button" @click=${() => this.#command('group.delete', { group }, `${group} is deleted.`)}>Delete ${brief(group)}</button>${topics.length > 1 ? topics.map(topic => html`<button class="btn tiny" type="button" @click=${() => this.#command('group.forget', { group, topic }, `${group} has forgotten ${topic}.`)}>Only forget ${brief(topic)}</button>`) : nothing}${keep}</div></div>`;
   }
 }

@@ -42,23 +42,27 @@ function slowMember(who) {
   return `${members[0].name} is the slow member; ${others.length === 1 ? `${others[0].name} keeps up` : `the ${count(others.length)} others keep up`}.`;
 }
 
+/** A name for headings and buttons: of a very long one, the begin and the end. */
+export const brief = name => ([...name].length > 64 ? `${[...name].slice(0, 40).join('')}…${[...name].slice(-20).join('')}` : name);
+
 /** What counts about a group, and the rest: `[said, rest]`. */
 export function sentence(group) {
-  if (group.lostAt) return [`${group.group} has lost its members while records arrive.`, `The last one left ${span((now() - group.lostAt) / 1000)} ago, and ${plural(group.records, 'record waits', 'records wait')}. Start a consumer, or delete the group.`];
+  const name = brief(group.group);
+  if (group.lostAt) return [`${name} lost its members ${span((now() - group.lostAt) / 1000)} ago.`, `${plural(group.records, 'record waits', 'records wait')}. Start a consumer, or delete the group.`];
   if (group.unread) {
     const text = group.history?.unowned.text;
-    return [`${group.group} does not read all that it subscribes to.`, text ? `${text[0].toUpperCase()}${text.slice(1)}.` : ''];
+    return [`${name} does not read all that it subscribes to.`, text ? `${text[0].toUpperCase()}${text.slice(1)}.` : ''];
   }
-  if (group.state === 'NotReady') return [`${group.group} is not ready.`, 'Its tasks are assigned when all topics of its topology exist.'];
-  const behind = `${group.group} is ${group.exact ? '' : 'about '}${span(group.behind)} behind`;
+  if (group.state === 'NotReady') return [`${name} is not ready.`, 'Its tasks are assigned when all topics of its topology exist.'];
+  const behind = `${name} is ${group.exact ? '' : 'about '}${span(group.behind)} behind`;
   const reads = group.reads ? `It reads ${plural(group.reads, 'record')} a second` : '';
   switch (group.words) {
     case 'no members': return group.records ? [`${behind}, and nobody reads for it.`, `${plural(group.records, 'record')} ${group.records === 1 ? 'waits' : 'wait'} for its next member.`]
-      : [`${group.group} has no members.`, 'It has read everything so far.'];
-    case 'rebalancing': return [`${group.group} shares its partitions anew.`, 'Its members go on reading when that is done.'];
+      : [`${name} has no members.`, 'It has read everything so far.'];
+    case 'rebalancing': return [`${name} shares its partitions anew.`, 'Its members go on reading when that is done.'];
     case 'falling behind': return [`${behind} and losing ground.`, slowMember(group.who) || (reads && `${reads}, and more arrive.`)];
     case 'catching up': return [`${behind} and catching up.`, reads && `${reads}, more than arrive.`];
     case 'behind': return [`${behind}.`, slowMember(group.who) || (reads && `${reads}.`)];
-    default: return group.records && group.behind >= 1 ? [`${behind} and keeps up.`, reads ? `${reads}, as many as arrive.` : ''] : [`${group.group} keeps up.`, reads ? `${reads}, as many as arrive.` : 'There is nothing left to read.'];
+    default: return group.records && group.behind >= 1 ? [`${behind} and keeps up.`, reads ? `${reads}, as many as arrive.` : ''] : [`${name} keeps up.`, reads ? `${reads}, as many as arrive.` : 'There is nothing left to read.'];
   }
 }

@@ -6,9 +6,10 @@ import { repeat } from '/lib/lit-html/directives/repeat.js';
 import { go, keep } from '../app.js';
 import { call, watch } from '../feed.js';
 import { count, plural, short, span } from '../format.js';
-import { axis, late, reachOf, sentence, spark, stretch } from '../lag.js';
+import { axis, brief, late, reachOf, sentence, spark, stretch } from '../lag.js';
 import { empty, health, note, partition, state as stateWord, toast } from '../parts.js';
 import { GroupMove } from '../groupmove.js';
+import { noOwner, offsets } from '../offsets.js';
 import { rebalances } from '../rebalances.js';
 import { rights } from '../rights.js';
 import { bootstrap } from '../shell.js';
@@ -21,71 +22,93 @@ export const title = 'Groups';
 const PAGE_ROWS = 50;
 const PAGE_PARTITIONS = 60;
 const TYPING_MS = 250;
+/** A longer list would push the open group out of sight, so only one of the two is shown. */
+const SHORT_LIST = 10;
 const filters = [['', 'All'], ['behind', 'Behind'], ['ok', 'Keeping up'], ['idle', 'No members']];
 
 export function open(main, place) {
-  let query, list, group, chosen, failure = '', stopList = () => {}, stopGroup = () => {}, typing, watched, removing;
+  let query, list, group, chosen, named, listed, reveal, failure = '', stopList = () => {}, stopGroup = () => {}, typing, watched, removing;
   const steady = new SteadyRows();
   const move = new GroupMove(() => draw());
   const application = new StreamsApp(() => draw());
 
   function begin({ params, query: asked }) {
-    const { p, tasks, ...rest } = asked;
-    const other = JSON.stringify(rest) !== JSON.stringify(query && { ...query, p: undefined, tasks: undefined });
+    const { p, tasks, table: asTable, find, by, ...rest } = asked;
+    if (params.group !== named) reveal = Boolean(params.group && query);
+    named = params.group;
     query = asked;
     failure = '';
-    if (other) {
+    if (JSON.stringify(rest) !== listed) {
+      listed = JSON.stringify(rest);
       stopList();
       steady.release();
-      stopList = watch('groups', rest, next => { list = next; choose(params.group ?? chosen); draw(); }, refused => { failure = refused.message; draw(); });
+      stopList = watch('groups', rest, next => { list = next; choose(); draw(); }, fail);
     }
-    choose(params.group ?? chosen);
+    choose();
     draw();
   }
 
-  /** Shows this group; without one, the first of the list. */
-  function choose(name) {
-    const next = name ?? list?.order[0];
-    const page = query.p ?? '';
-    if (!next || (next === chosen && page === watched)) return;
+  function fail(refused) {
+    failure = refused.message;
+    draw();
+  }
+
+  /** Shows the group of the address. Without one it is the first of the list, and stays unless another one gets into trouble. */
+  function choose() {
+    const first = list?.order[0];
+    const follows = !chosen || !list?.rows[chosen] || list.rows[first].unread;
+    const next = named ?? (follows && !isHeld(main.querySelector('.cols')) ? first ?? chosen : chosen);
+    const shown = { page: query.p ?? '', find: query.find ?? '', by: query.by ?? '' };
+    if (!next || (next === chosen && JSON.stringify(shown) === watched)) return;
     if (next !== chosen) {
       group = undefined;
       removing = undefined;
       move.choose(next);
     }
     chosen = next;
-    watched = page;
+    watched = JSON.stringify(shown);
     stopGroup();
-    stopGroup = watch('group', { group: chosen, page }, state => { group = state; move.show(group); draw(); });
+    stopGroup = watch('group', { group: chosen, ...shown }, state => { group = state; move.show(group); draw(); }, fail);
   }
 
-  const address = change => withQuery(here(), { ...query, page: '', ...change });
-  const addressOf = name => withQuery(`/groups/${encodeURIComponent(name)}`, { ...query, p: '', tasks: '' });
+  const address = change => withQuery(here(), { ...query, ...change });
+  const addressOf = name => withQuery(`/groups/${encodeURIComponent(name)}`, { ...query, p: '', tasks: '', find: '' });
+  const isLong = () => list.groups > SHORT_LIST;
 
   function draw() {
     application.follow(group?.streams ? group.group : undefined, query.tasks);
     if (failure) render(html`${health('bad', 'This list can’t be shown.', failure)}<p><a class="btn" href="/groups">Show all groups</a></p>`, main);
     else if (list?.known && (group?.known || !chosen)) render(page(), main);
+    if (reveal && group?.known) {
+      reveal = false;
+      const details = main.querySelector('#details');
+      if (isLong()) scrollTo(0, 0);
+      else if (details?.getBoundingClientRect().top > innerHeight / 2) details.scrollIntoView({ block: 'start' });
+    }
   }
 
   const page = () => html`<section class="hero">${!list.groups && !chosen ? health(undefined, 'Nobody reads here yet.', 'Consumers that share their work are a group.')
-      : group?.group ? application.health() ?? health(group.unread && 'warn', ...sentence(group)) : health(undefined, `There is no group ${chosen}.`, 'It was deleted, or has never committed anything.')}</section>
-    ${list.groups > 10 || query.q || query.show ? html`<div class="bar"><label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter}></label>
-      <span class="seg" role="group" aria-label="Which groups">${filters.map(([show, name]) => html`<button type="button" aria-pressed=${(query.show ?? '') === show} @click=${() => go(address({ show }))}>${name}</button>`)}</span></div>` : nothing}
-    <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '' })}>Show all groups</a>`)
-      : empty('No group yet.', 'Add one here, or start a consumer in a terminal:', `kcat -b ${bootstrap()} -G my-group TOPIC`, html`<a class="btn" href="#group">Add group</a>`)}</section>
-    ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}
-    ${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}
-    ${group?.group ? html`<div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${members()}${move.panel()}</div></div>` : nothing}`;
+      : group?.group ? application.health() ?? health(group.unread && 'warn', ...sentence(group)) : health(undefined, `There is no group ${brief(chosen)}.`, 'It was deleted, or has never committed anything.')}</section>
+    ${isLong() && named && group?.group ? html`<p><a class="btn" href=${withQuery('/groups', { ...query, p: '', tasks: '', find: '' })}>Back to the list of ${count(list.found)}</a></p>` : listing()}
+    ${group?.group && (named || !isLong()) ? details() : nothing}`;
 
-  const table = () => html`<div class="scroll"><table class="glist"><thead><tr>${column('name', 'Group')}<th>State</th>${column('members', 'Members', 'num')}${column('', 'Behind', 'num')}
+  const listing = () => html`${isLong() || query.q || query.show ? html`<div class="bar"><label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" .value=${query.q ?? ''} @input=${filter('q', 'page')}></label>
+      <span class="seg" role="group" aria-label="Which groups">${filters.map(([show, name]) => html`<button type="button" aria-pressed=${(query.show ?? '') === show} @click=${() => go(address({ show, page: '' }))}>${name}</button>`)}</span></div>` : nothing}
+    <section class="panel">${list.found ? table() : list.groups ? empty('No group is like this.', 'The list is filtered.', '', html`<a class="btn" href=${address({ q: '', show: '', page: '' })}>Show all groups</a>`)
+      : empty('No group yet.', 'Add one here, or start a consumer in a terminal:', `kcat -b ${bootstrap()} -G my-group TOPIC`, html`<a class="btn" href="#group">Add group</a>`)}</section>
+    ${list.pages > 1 ? pages(list, PAGE_ROWS, list.found, 'page', 'Pages of the list') : nothing}`;
+
+  const details = () => html`<div class="stack" id="details">${application.panels(main.querySelector('.hero')?.clientWidth, (state, rows) => pages(state, rows, state.rows, 'tasks', 'Pages of tasks'))}
+    <div class="cols"><div class="stack"><section class="panel">${partitions()}</section>${rebalances(group.history)}</div><div class="stack">${members()}${move.panel()}</div></div></div>`;
+
+  const table = () => html`<div class="scroll"><table class="glist groups"><thead><tr>${column('name', 'Group')}<th>State</th>${column('members', 'Members', 'num')}${column('', 'Behind', 'num')}
       <th class="ax">${axis()}</th>${column('records', 'Records', 'num')}<th>Last 15 min</th></tr></thead>
     <tbody @click=${openRow}>${repeat(steady.arrange(list.order.map(name => ({ name, ...list.rows[name] })), row => row.name, isHeld(main.querySelector('tbody'))), row => row.name, row)}</tbody></table></div>`;
 
-  const column = (key, name, kind = '') => html`<th class=${kind} aria-sort=${(query.sort ?? '') === key ? (key === 'name' ? 'ascending' : 'descending') : nothing}><a href=${address({ sort: key })}>${name}</a></th>`;
+  const column = (key, name, kind = '') => html`<th class=${kind} aria-sort=${(query.sort ?? '') === key ? (key === 'name' ? 'ascending' : 'descending') : nothing}><a href=${address({ sort: key, page: '' })}>${name}</a></th>`;
 
-  const row = one => html`<tr data-g=${one.name} aria-selected=${one.name === chosen}><td><a href=${addressOf(one.name)}>${one.name}</a> <span class="quiet small wide">${one.type}</span></td><td>${one.unread ? stateWord('warn', one.unread) : stateWord(one.level, one.words)}</td>
-    <td class="num">${count(one.members)}</td><td class="num t">${late(one)}</td><td class="ax">${stretch(one.members ? (one.level === 'warn' ? 'warn' : 'ok') : 'info', one.behind)}</td>
+  const row = one => html`<tr data-g=${one.name} aria-selected=${one.name === chosen}><td class="clip" title=${one.name}><a href=${addressOf(one.name)}>${one.name}</a> <span class="quiet small wide">${one.type}</span></td><td>${one.unread ? stateWord('warn', one.unread) : stateWord(one.level, one.words)}</td>
+    <td class="num">${count(one.members)}</td><td class="num t">${late(one)}</td><td class="ax">${stretch(one.level === 'warn' ? 'warn' : one.members ? 'ok' : 'info', one.behind)}</td>
     <td class="num">${short(one.records)}</td><td>${spark(one.line)}</td></tr>`;
 
   const pages = (state, rows, all, name, label) => html`<nav class="bar pad" aria-label=${label}>
@@ -96,22 +119,28 @@ export function open(main, place) {
   // ---- one group
 
   function partitions() {
+    return html`<header><h2>${brief(group.group)}, partition by partition</h2>${group.topics.length === 1 ? html`<span class="quiet small">topic ${topicLink(group.topics[0])}</span>` : nothing}${group.runs && rights.commands ? html`<a class="btn tiny" href=${`#group?id=${encodeURIComponent(group.group)}`}>Change ${brief(group.group)}</a>` : nothing}
+      <button class="btn bare tiny push" type="button" data-table @click=${() => change({ table: query.table ? '' : '1' })}>${query.table ? 'Picture' : 'Table of offsets'} <kbd>T</kbd></button></header>
+      <div class="bar pad kind"><span class="quiet small">${facts()}</span>${group.partitions > SHORT_LIST || query.find ? html`<label class="field push"><span>Topic or owner</span><input autocomplete="off" spellcheck="false" .value=${query.find ?? ''} @input=${filter('find', 'p')}></label>` : nothing}</div>
+      ${query.table && group.partitions ? offsets(group, query, address, topicLink) : picture()}
+      ${group.pages > 1 ? pages(group, PAGE_PARTITIONS, group.found, 'p', 'Pages of partitions') : nothing}`;
+  }
+
+  function picture() {
     const rows = group.order.map(key => group.rows[key]);
     const [reach, few] = reachOf(rows.map(one => one.behind ?? 0));
     const several = group.topics.length > 1;
-    return html`<header><h2>${group.group}, partition by partition</h2>${group.topics.length === 1 ? html`<span class="quiet small">topic ${topicLink(group.topics[0])}</span>` : nothing}${group.runs && rights.commands ? html`<a class="btn tiny push" href=${`#group?id=${encodeURIComponent(group.group)}`}>Change ${group.group}</a>` : nothing}</header>
-      <div class="plags counted"><p class="quiet small kind">${facts()}</p>${rows.length ? axis(reach, few) : html`<p class="quiet">${shares() ? 'It has read nothing yet.' : 'It has committed nothing yet.'}</p>`}
-        ${rows.map((one, i) => html`${several && one.topic !== rows[i - 1]?.topic ? html`<h3 class="small">${topicLink(one.topic)}</h3>` : nothing}<div class="plag">${partition(one.partition)}<span class="small" title=${one.member}>${one.member || 'nobody'}</span>
-          ${one.offset === undefined ? html`<span class="small">nothing ${shares() ? 'read' : 'committed'} yet</span>` : stretch(!one.member ? 'info' : one.behind > 20 ? 'warn' : 'ok', one.behind, reach)}
-          <span class="num small" title=${one.offset === undefined ? '' : `${shares() ? 'starts' : 'reads'} at ${count(one.offset)}, the log ends at ${count(one.end)}`}>${one.offset === undefined ? '–' : short(one.records)}</span><span class="t">${late(one)}</span></div>`)}</div>
-      ${group.pages > 1 ? pages(group, PAGE_PARTITIONS, group.partitions, 'p', 'Pages of partitions') : nothing}`;
+    return html`<div class="plags counted">${rows.length ? axis(reach, few) : html`<p class="quiet">${group.partitions ? 'No partition is like this.' : shares() ? 'It has read nothing yet.' : 'It has committed nothing yet.'}</p>`}
+        ${rows.map((one, i) => html`${several && one.topic !== rows[i - 1]?.topic ? html`<h3 class="small">${topicLink(one.topic)}</h3>` : nothing}<div class="plag">${partition(one.partition)}<span class="small" title=${one.member}>${one.member || noOwner(group)}</span>
+          ${one.offset === undefined ? html`<span class="small">nothing ${shares() ? 'read' : 'committed'} yet</span>` : stretch(!one.member ? (group.unread ? 'warn' : 'info') : one.behind > 20 ? 'warn' : 'ok', one.behind, reach)}
+          <span class="num small" title=${one.offset === undefined ? '' : `${shares() ? 'starts' : 'reads'} at ${count(one.offset)}, the log ends at ${count(one.end)}`}>${one.offset === undefined ? '–' : short(one.records)}</span><span class="t">${late(one)}</span></div>`)}</div>`;
   }
 
   const shares = () => group.type === 'share';
 
-  const facts = () => [`${group.type} group`, group.state, group.history?.epoch ? `${group.type === 'classic' ? 'generation' : 'epoch'} ${group.history.epoch}` : ''].filter(Boolean).join(' · ');
+  const facts = () => [brief(group.group) === group.group ? '' : group.group, `${group.type} group`, group.state, group.history?.epoch ? `${group.type === 'classic' ? 'generation' : 'epoch'} ${group.history.epoch}` : ''].filter(Boolean).join(' · ');
 
-  const topicLink = topic => (topic ? html`<a href=${`/topics/${encodeURIComponent(topic)}`}>${topic}</a>` : '');
+  const topicLink = topic => (topic ? html`<a href=${`/topics/${encodeURIComponent(topic)}`} title=${topic}>${brief(topic)}</a>` : '');
 
   function members() {
     const who = Object.entries(group.who);
@@ -146,14 +175,17 @@ export function open(main, place) {
     draw();
   }
 
-  function filter(event) {
-    clearTimeout(typing);
-    const q = event.target.value.trim();
-    typing = setTimeout(() => {
-      keep({ q, page: '' });
-      begin({ params: { group: chosen }, query: { ...query, q, page: '' } });
-    }, TYPING_MS);
+  function change(values) {
+    keep(values);
+    begin({ params: { group: named }, query: { ...query, ...values } });
   }
+
+  /** Typing sets one value of the address, and goes back to the first page. */
+  const filter = (name, paging) => event => {
+    clearTimeout(typing);
+    const text = event.target.value.trim();
+    typing = setTimeout(() => change({ [name]: text, [paging]: '' }), TYPING_MS);
+  };
 
   function openRow(event) {
     const name = event.target.closest('[data-g]')?.dataset.g;

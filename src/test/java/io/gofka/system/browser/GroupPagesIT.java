@@ -13,14 +13,20 @@ import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The pages Groups and Flow, with one group that has read everything and stopped. */
+/** The pages Groups and Flow, with groups that have read everything and stopped. */
+@TestMethodOrder(OrderAnnotation.class)
 class GroupPagesIT {
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
+  private static final Topic<String, String> MAIL = Topic.ofStrings("mail");
   private static final int RECORDS = 20;
   private static final Duration LIMIT = Duration.ofSeconds(20);
 
@@ -41,9 +47,14 @@ class GroupPagesIT {
     for (int i = 0; i < RECORDS; i++) {
       send();
     }
-    RunningConsumer billing = read("billing");
+    RunningConsumer billing = read(ORDERS, "billing");
     awaitLag("billing", 0);
     billing.close();
+    kafka.admin().ensureTopic(MAIL.name(), 1).await().atMost(LIMIT);
+    kafka.send(MAIL.record("ann", "read")).await().atMost(LIMIT);
+    RunningConsumer mailer = read(MAIL, "mailer");
+    awaitLag("mailer", 0);
+    mailer.close();
   }
 
   private static void send() {
@@ -51,9 +62,9 @@ class GroupPagesIT {
     sent++;
   }
 
-  private static RunningConsumer read(String group) {
+  private static RunningConsumer read(Topic<String, String> topic, String group) {
     return kafka
-        .consume(ORDERS)
+        .consume(topic)
         .group(group, earliest())
         .start(record -> Uni.createFrom().voidItem());
   }
@@ -92,7 +103,7 @@ class GroupPagesIT {
 
   @Test
   void aGroupWithMembersTellsWhatToDoFirst() {
-    RunningConsumer audit = read("audit");
+    RunningConsumer audit = read(ORDERS, "audit");
     awaitLag("audit", 0);
     BROWSER.open(page + "/groups/audit");
     BROWSER.see("1 member");
@@ -102,6 +113,56 @@ class GroupPagesIT {
     audit.close();
   }
 
+  /** The last one, because the group has ten seconds to come back. */
+  @Test
+  @Order(Integer.MAX_VALUE)
+  void aGroupThatHasLostItsMembersIsTheHeadlineUntilOneIsBack() {
+    kafka.send(MAIL.record("ann", "unread")).await().atMost(LIMIT);
+    BROWSER.open(page + "/groups/mailer");
+    BROWSER.click(Kind.BUTTON, "Table of offsets");
+    BROWSER.see("Committed");
+    assertEquals(
+        List.of("mail", "0", "1", "2", "1", "nobody"),
+        BROWSER.run(
+            "return [...document.querySelectorAll('.offsets td')].map(td => td.innerText)"));
+    BROWSER.open(page + "/");
+    BROWSER.see("1 record waits.", LIMIT);
+    Await.until(
+        "there is an event",
+        LIMIT,
+        () ->
+            BROWSER
+                .run("return document.querySelector('#events')?.textContent ?? ''")
+                .toString()
+                .contains("mailer has lost its members"));
+    RunningConsumer mailer = read(MAIL, "mailer");
+    BROWSER.see("mailer has members again.");
+    BROWSER.seeNot("1 record waits.");
+    mailer.close();
+  }
+
+  @Test
+  @InLongRuns
+  void ofManyGroupsTheOneThatIsClickedIsInView() {
+    for (int i = 0; i < 30; i++) {
+      kafka
+          .admin()
+          .planReset("many-" + i, "orders", earliest())
+          .chain(plan -> plan.apply())
+          .await()
+          .atMost(LIMIT);
+    }
+    BROWSER.open(page + "/groups?q=many&sort=name");
+    BROWSER.click(Kind.LINK, "many-9");
+    BROWSER.see("many-9, partition by partition");
+    assertEquals(
+        true,
+        BROWSER.run(
+            "const { top } = document.querySelector('#details').getBoundingClientRect(); return top > 0 && top < 400"));
+    BROWSER.click(Kind.LINK, "Back to the list of 30");
+    BROWSER.see("many-29");
+  }
+
   @Test
   @InLongRuns
   void flowShowsTheWayOfRecordsAsPictureAndAsTable() {
@@ -109,7 +170,9 @@ class GroupPagesIT {
     BROWSER.see("Broker 1");
     BROWSER.see("billing");
     BROWSER.press("t");
-    BROWSER.see("orders-1");
+    BROWSER.see("High watermark");
+    assertEquals(
+        "orders-1", BROWSER.run("return document.querySelectorAll('td.named')[1].textContent"));
     assertEquals(page + "/flow?topic=orders&table=1", BROWSER.url());
     BROWSER.reload();
     BROWSER.see("★ broker 1");

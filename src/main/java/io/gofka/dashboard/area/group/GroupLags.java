@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 /**
  * How far all groups of the cluster are behind, as a number of records and as time. Calculated when
@@ -142,9 +143,13 @@ public final class GroupLags {
       TrackedGroup group = turns.get(next);
       group.calculate(leaders, ends, nowMs);
       positions += group.positions().size() + 1;
+      // The times of its records tell whether they arrived after its members had left.
+      boolean leftLately =
+          group.report().emptySince().filter(ms -> nowMs - ms < GroupTrouble.QUIET_MS).isPresent();
+      BiConsumer<String, GroupPosition> want = leftLately ? times::wantFirst : times::want;
       for (GroupPosition position : group.positions()) {
         if (position.mustAsk()) {
-          leaders.log(position.partition()).ifPresent(log -> times.want(log.leader(), position));
+          leaders.log(position.partition()).ifPresent(log -> want.accept(log.leader(), position));
         }
       }
     }

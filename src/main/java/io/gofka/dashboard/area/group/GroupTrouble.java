@@ -89,7 +89,7 @@ public record GroupTrouble(Kind kind, long sinceMs, String detail) {
   public String said(String group) {
     return group
         + (kind == Kind.LOST_MEMBERS
-            ? " has lost its members while records arrive"
+            ? " has lost its members"
             : " does not read all that it subscribes to");
   }
 }

@@ -26,6 +26,7 @@ final class RecordTimes {
 
   private final Cluster cluster;
   private final Map<String, Set<GroupPosition>> wanted = new HashMap<>();
+  private final Map<String, Set<GroupPosition>> urgent = new HashMap<>();
   private final Set<String> busy = new HashSet<>();
   private final Map<String, Long> notBeforeMs = new HashMap<>();
 
@@ -44,6 +45,12 @@ final class RecordTimes {
     wanted.computeIfAbsent(leader, another -> new LinkedHashSet<>()).add(position);
   }
 
+  /** The same, but it is asked for before the others, which take minutes when there are many. */
+  void wantFirst(String leader, GroupPosition position) {
+    want(leader, position);
+    urgent.computeIfAbsent(leader, another -> new LinkedHashSet<>()).add(position);
+  }
+
   /** Whether something is left to ask for. */
   boolean isWanted() {
     return !wanted.isEmpty();
@@ -55,18 +62,20 @@ final class RecordTimes {
     long nowMs = cluster.nowMs();
     for (String leader : List.copyOf(wanted.keySet())) {
       if (!busy.contains(leader) && nowMs >= notBeforeMs.getOrDefault(leader, 0L)) {
-        List<Question> questions = take(wanted.get(leader));
+        List<Question> questions = new ArrayList<>();
+        take(urgent.getOrDefault(leader, Set.of()), questions);
+        take(wanted.get(leader), questions);
         if (!questions.isEmpty()) {
           asked.add(ask(leader, questions));
         }
       }
     }
     wanted.values().removeIf(Set::isEmpty);
+    urgent.values().removeIf(Set::isEmpty);
     return Future.join(asked);
   }
 
-  private static List<Question> take(Set<GroupPosition> positions) {
-    List<Question> questions = new ArrayList<>();
+  private static void take(Set<GroupPosition> positions, List<Question> questions) {
     Iterator<GroupPosition> waiting = positions.iterator();
     while (waiting.hasNext() && questions.size() < MAX_RECORDS) {
       GroupPosition position = waiting.next();
@@ -75,7 +84,6 @@ final class RecordTimes {
         questions.add(new Question(position, position.waiting()));
       }
     }
-    return questions;
   }
 
   private Future<?> ask(String leader, List<Question> questions) {

@@ -48,7 +48,8 @@ final class TroubleEvents {
   private void maybeBegin(String group, GroupTrouble trouble) {
     Told before = told.put(group, new Told(trouble));
     if (before == null || !before.trouble.equals(trouble)) {
-      String detail = trouble.detail().isEmpty() ? "" : ": " + trouble.detail();
+      String detail =
+          trouble.kind() == Kind.LOST_MEMBERS ? " while records arrive" : ": " + trouble.detail();
       tell(group, Level.WARN, trouble.said(group) + detail + ".");
     }
   }

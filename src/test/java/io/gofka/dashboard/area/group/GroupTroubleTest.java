@@ -109,7 +109,11 @@ class GroupTroubleTest {
   }
 
   @Test
-  void recordThatArrivedBeforeAnybodyLookedCounts() {
+  void recordThatArrivedBeforeAnybodyLookedCountsAtOnceAlsoAmongManyGroups() {
+    world.topic("old", 1).log("old", 0, 0, 1_000);
+    for (int i = 0; i < 4 * RecordTimes.MAX_RECORDS; i++) {
+      world.commit("old-" + i, "old", 0, i);
+    }
     stop("billing");
     end = 1;
     world.pass(60_000).log("orders", 0, 0, end);

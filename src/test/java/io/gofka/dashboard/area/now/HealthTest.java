@@ -62,7 +62,7 @@ class HealthTest {
     GroupLags lags = new GroupLags(world.cluster);
     lags.all();
     world.pass(60_000).log("orders", 0, 0, 33_000);
-    String lost = "billing has lost its members while records arrive. ";
+    String lost = "billing has lost its members. ";
     String more = "1 more group leaves records unread.";
 
     assertSays(

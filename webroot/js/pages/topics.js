@@ -54,8 +54,8 @@ export function open(main, { query: asked }) {
     if (!state.topics) return health(undefined, 'No topic yet.', 'Records are kept in topics.');
     const said = `${plural(state.topics, 'topic')} ${state.topics === 1 ? 'takes' : 'take'} ${state.rate ? `${plural(state.rate, 'record')} a second.` : 'no records now.'}`;
     const which = state.topics > 1 && html` <a href=${address({ sort: 'state' })}>Worst first</a>`;
-    if (state.leaderless) return health('bad', `${plural(state.leaderless, 'partition')} ${state.leaderless === 1 ? 'has' : 'have'} no leader.`, html`Nobody can read or write ${state.leaderless === 1 ? 'it' : 'them'}.${which || nothing}`);
-    if (state.behind) return health('warn', said, html`${plural(state.behind, 'partition')} ${state.behind === 1 ? 'has' : 'have'} too few replicas in sync.${which || nothing}`);
+    if (state.leaderless) return health('bad', `${state.leaderlessText} ${state.leaderless === 1 ? 'has' : 'have'} no leader.`, html`Nobody can read or write ${state.leaderless === 1 ? 'it' : 'them'}.${which || nothing}`);
+    if (state.behind) return health('warn', said, html`${state.behindText} ${state.behind === 1 ? 'has' : 'have'} too few replicas in sync.${which || nothing}`);
     return health(undefined, said, html`${state.most && state.topics > 1 ? `${state.most.name} takes ${state.most.share}\u00a0% of them. ` : nothing}${state.skewed
       ? html`Partition ${state.skewed.partition} of <a href=${addressOf(state.skewed.name)}>${state.skewed.name}</a> is a busy one.` : nothing}`);
   }

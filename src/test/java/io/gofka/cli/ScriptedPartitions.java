@@ -68,6 +68,9 @@ public final class ScriptedPartitions {
   /** Where those on the move are to be. */
   public final SortedMap<Integer, List<Integer>> moving = new TreeMap<>();
 
+  /** The replicas that each move is said to add. */
+  public volatile List<Integer> adding = List.of();
+
   /** Settings of topics and brokers, as {@code resource name}. */
   public final SortedMap<String, String> settings = new TreeMap<>();
 
@@ -199,7 +202,12 @@ public final class ScriptedPartitions {
         .keySet()
         .forEach(
             index ->
-                topic.partitions().add(new OngoingPartitionReassignment().partitionIndex(index)));
+                topic
+                    .partitions()
+                    .add(
+                        new OngoingPartitionReassignment()
+                            .partitionIndex(index)
+                            .addingReplicas(adding)));
     if (!moving.isEmpty()) {
       response.topics().add(topic);
     }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.system.process.Await;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,6 +54,8 @@ class ClusterFaultsTest {
 
       cluster.restart(killed);
       cluster.awaitReplicated();
+      Await.until(
+          "it leads again", Duration.ofSeconds(90), () -> cluster.leader(orders, 0) == killed);
     }
   }
 

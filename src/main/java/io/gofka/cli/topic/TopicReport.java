@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Shows topics and their partitions. */
@@ -46,12 +45,12 @@ final class TopicReport {
 
   /**
    * @param records of each partition for which that is known
-   * @param moving partitions that are being reassigned
+   * @param moving the replicas that reassignments are adding
    */
   static void printList(
       List<TopicDescription> topics,
       Map<TopicPartition, Long> records,
-      Set<TopicPartition> moving,
+      Map<TopicPartition, List<Integer>> moving,
       PrintWriter out) {
     TextTable table =
         new TextTable("TOPIC", "PARTITIONS", "REPLICAS", "RECORDS", "SIZE", "STATE")
@@ -106,7 +105,7 @@ final class TopicReport {
   }
 
   /** What is wrong with a topic, the worst first. */
-  private static String state(TopicDescription topic, Set<TopicPartition> moving) {
+  private static String state(TopicDescription topic, Map<TopicPartition, List<Integer>> moving) {
     long leaderless = count(topic, moving, PartitionHealth.LEADERLESS);
     if (leaderless > 0) {
       return Counts.of(leaderless, "partition") + " without leader";
@@ -116,7 +115,8 @@ final class TopicReport {
   }
 
   /** How many partitions of a topic have this health. */
-  static long count(TopicDescription topic, Set<TopicPartition> moving, PartitionHealth health) {
+  static long count(
+      TopicDescription topic, Map<TopicPartition, List<Integer>> moving, PartitionHealth health) {
     return topic.partitions().stream()
         .map(
             it ->
@@ -124,7 +124,7 @@ final class TopicReport {
                     it.leader().isPresent(),
                     it.replicas(),
                     it.inSync(),
-                    moving.contains(new TopicPartition(topic.name(), it.number()))))
+                    moving.getOrDefault(new TopicPartition(topic.name(), it.number()), List.of())))
         .filter(health::equals)
         .count();
   }

@@ -114,15 +114,16 @@ public final class TopicsCommand implements Callable<Integer> {
    * The partitions that are being moved; asked for only if replicas are out of sync. The list is
    * printed without them when the user may not ask, or the controllers don't answer.
    */
-  private static Set<TopicPartition> moving(Gofka kafka, List<TopicDescription> topics) {
+  private static Map<TopicPartition, List<Integer>> moving(
+      Gofka kafka, List<TopicDescription> topics) {
     if (topics.stream()
-        .allMatch(topic -> TopicReport.count(topic, Set.of(), PartitionHealth.BEHIND) == 0)) {
-      return Set.of();
+        .allMatch(topic -> TopicReport.count(topic, Map.of(), PartitionHealth.BEHIND) == 0)) {
+      return Map.of();
     }
     try {
-      return ClientAdmin.of(kafka).moving().await().atMost(MOVES_TIMEOUT);
+      return ClientAdmin.of(kafka).addingReplicas().await().atMost(MOVES_TIMEOUT);
     } catch (ApiException | ClientException | TimeoutException untold) {
-      return Set.of();
+      return Map.of();
     }
   }
 

@@ -334,7 +334,12 @@ public final class ClientAdmin implements Admin {
 
   /** The partitions that are being moved. */
   public Uni<Set<TopicPartition>> moving() {
-    return loop.untranslated(partitions::moving);
+    return addingReplicas().map(Map::keySet);
+  }
+
+  /** Of each partition that is being moved, the replicas that are being added. */
+  public Uni<Map<TopicPartition, List<Integer>>> addingReplicas() {
+    return loop.untranslated(partitions::addingReplicas);
   }
 
   /**

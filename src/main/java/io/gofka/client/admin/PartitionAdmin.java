@@ -21,11 +21,10 @@ import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingParti
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
 import io.vertx.core.Future;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -42,7 +41,7 @@ final class PartitionAdmin {
     this.cluster = cluster;
   }
 
-  Future<Set<TopicPartition>> moving() {
+  Future<Map<TopicPartition, List<Integer>>> addingReplicas() {
     return cluster
         .ask(
             new Call<>(
@@ -55,10 +54,12 @@ final class PartitionAdmin {
         .map(
             response -> {
               AdminCalls.check(response.errorCode(), response.errorMessage());
-              Set<TopicPartition> moving = new HashSet<>();
+              Map<TopicPartition, List<Integer>> moving = new HashMap<>();
               for (OngoingTopicReassignment topic : response.topics()) {
                 for (OngoingPartitionReassignment partition : topic.partitions()) {
-                  moving.add(new TopicPartition(topic.name(), partition.partitionIndex()));
+                  moving.put(
+                      new TopicPartition(topic.name(), partition.partitionIndex()),
+                      partition.addingReplicas());
                 }
               }
               return moving;

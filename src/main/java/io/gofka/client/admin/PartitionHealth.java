@@ -11,13 +11,16 @@ public enum PartitionHealth {
   HEALTHY;
 
   /**
-   * @param isReassigning if so, its new replicas are expected to be out of sync
+   * @param adding replicas that a reassignment adds, which are expected to be out of sync
    */
   public static PartitionHealth of(
-      boolean hasLeader, List<Integer> replicas, List<Integer> isr, boolean isReassigning) {
+      boolean hasLeader, List<Integer> replicas, List<Integer> isr, List<Integer> adding) {
     if (!hasLeader) {
       return LEADERLESS;
     }
-    return isr.size() < replicas.size() && !isReassigning ? BEHIND : HEALTHY;
+    return isr.size() == replicas.size()
+            || replicas.stream().allMatch(id -> isr.contains(id) || adding.contains(id))
+        ? HEALTHY
+        : BEHIND;
   }
 }

@@ -550,11 +550,8 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     }
   }
 
-  /** Whoever sets the interval decides when leaders move. */
   private void maybeReturnLeaders() {
-    if (!leading
-        || !config.get(AUTO_LEADER_REBALANCE_ENABLE)
-        || config.isSet(LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS)) {
+    if (!leading || !LeaderReturns.isEnabled(config)) {
       return;
     }
     Set<Integer> due = returns.onTick(machine.decided(), brokers.followers(), log.nowMs());

@@ -5,6 +5,8 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.BrokerClusterKeys;
+import io.gofka.platform.config.BrokerConfig;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +50,12 @@ final class LeaderReturns {
 
   LeaderReturns(long sessionTimeoutMs) {
     this.sessionTimeoutMs = sessionTimeoutMs;
+  }
+
+  /** A user who sets the interval of the periodic check decides with it when leaders move. */
+  static boolean isEnabled(BrokerConfig config) {
+    return config.get(BrokerClusterKeys.AUTO_LEADER_REBALANCE_ENABLE)
+        && !config.isSet(BrokerClusterKeys.LEADER_IMBALANCE_CHECK_INTERVAL_SECONDS);
   }
 
   /** This controller has become the active one. */

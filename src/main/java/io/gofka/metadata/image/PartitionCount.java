@@ -11,12 +11,16 @@ import java.util.Locale;
  */
 public record PartitionCount(int own, int internal) {
   public static final PartitionCount NONE = new PartitionCount(0, 0);
-  private static final PartitionCount ONE_OWN = new PartitionCount(1, 0);
-  private static final PartitionCount ONE_INTERNAL = new PartitionCount(0, 1);
 
-  /** One partition of this topic. */
+  /** Some partitions of this topic. */
+  public static PartitionCount of(String topic, int count) {
+    return TopicImage.isInternal(topic)
+        ? new PartitionCount(0, count)
+        : new PartitionCount(count, 0);
+  }
+
   public static PartitionCount one(String topic) {
-    return TopicImage.isInternal(topic) ? ONE_INTERNAL : ONE_OWN;
+    return of(topic, 1);
   }
 
   public PartitionCount plus(PartitionCount more) {

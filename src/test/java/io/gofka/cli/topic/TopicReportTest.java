@@ -41,7 +41,7 @@ class TopicReportTest {
   void listTellsWhatIsWrongWithATopic() {
     var records =
         Map.of(new TopicPartition("orders", 0), 12_480L, new TopicPartition("orders", 1), 5L);
-    TopicReport.printList(List.of(BROKEN, ORDERS), records, Set.of(), new PrintWriter(out));
+    TopicReport.printList(List.of(BROKEN, ORDERS), records, Map.of(), new PrintWriter(out));
     assertEquals(
         """
         TOPIC   PARTITIONS  REPLICAS  RECORDS     SIZE  STATE

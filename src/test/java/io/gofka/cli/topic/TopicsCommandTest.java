@@ -25,6 +25,7 @@ class TopicsCommandTest {
     cluster.replicas.put(0, List.of(1, 2, 3));
     cluster.moving.put(0, List.of(1, 3));
     cluster.pollsUntilDone = Integer.MAX_VALUE;
+    cluster.adding = List.of(3);
     cluster.outOfSync = Set.of(3);
   }
 
@@ -44,6 +45,12 @@ class TopicsCommandTest {
   @Test
   void newReplicaOfAReassignmentIsNoTrouble() {
     assertEquals("ok", state());
+  }
+
+  @Test
+  void oldReplicaIsMissedDuringAReassignmentToo() {
+    cluster.outOfSync = Set.of(2);
+    assertEquals("1 partition with replicas out of sync", state());
   }
 
   @Test

@@ -3,13 +3,17 @@ package io.gofka.metadata.controller;
 import static io.gofka.metadata.controller.LeaderReturns.CHECK_INTERVAL_MS;
 import static io.gofka.metadata.controller.LeaderReturns.FIRST_WAIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.metadata.controller.BrokerLiveness.Follower;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
+import io.gofka.platform.config.BrokerConfig;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -113,6 +117,16 @@ class LeaderReturnsTest {
     assertEquals(NEVER, waitMs());
     returns.onActive(nowMs);
     assertEquals(FIRST_WAIT_MS, waitMs());
+  }
+
+  @Test
+  void eitherOfKafkasSettingsTurnsItOff() {
+    assertTrue(LeaderReturns.isEnabled(BrokerConfig.DEFAULTS));
+    assertFalse(
+        LeaderReturns.isEnabled(BrokerConfig.of(Map.of("auto.leader.rebalance.enable", "false"))));
+    assertFalse(
+        LeaderReturns.isEnabled(
+            BrokerConfig.of(Map.of("leader.imbalance.check.interval.seconds", "300"))));
   }
 
   @Test

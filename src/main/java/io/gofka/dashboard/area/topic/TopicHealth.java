@@ -20,7 +20,7 @@ record TopicHealth(int partitions, int leaderless, int behind) {
               partition.hasLeader(),
               partition.replicas(),
               partition.isr(),
-              partition.isReassigning());
+              partition.addingReplicas());
       leaderless += health == PartitionHealth.LEADERLESS ? 1 : 0;
       behind += health == PartitionHealth.BEHIND ? 1 : 0;
     }

@@ -5,6 +5,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
+import io.gofka.metadata.image.PartitionCount;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -63,14 +64,14 @@ final class TopicsView implements View {
 
   private JsonObject sums(List<TopicRow> all) {
     int topics = 0;
-    int leaderless = 0;
-    int behind = 0;
+    PartitionCount leaderless = PartitionCount.NONE;
+    PartitionCount behind = PartitionCount.NONE;
     double rate = 0;
     Optional<TopicRow> most = Optional.empty();
     Optional<TopicRow> skewed = Optional.empty();
     for (TopicRow row : all) {
-      leaderless += row.health().leaderless();
-      behind += row.health().behind();
+      leaderless = leaderless.plus(PartitionCount.of(row.name(), row.health().leaderless()));
+      behind = behind.plus(PartitionCount.of(row.name(), row.health().behind()));
       if (!row.topic().internal()) {
         topics++;
         rate += row.recordsPerSecond();
@@ -87,8 +88,10 @@ final class TopicsView implements View {
             .put("topics", topics)
             .put("own", all.size() - topics)
             .put("rate", (double) Math.round(rate))
-            .put("leaderless", leaderless)
-            .put("behind", behind);
+            .put("leaderless", leaderless.all())
+            .put("leaderlessText", leaderless.text())
+            .put("behind", behind.all())
+            .put("behindText", behind.text());
     double whole = rate;
     most.ifPresent(
         row ->

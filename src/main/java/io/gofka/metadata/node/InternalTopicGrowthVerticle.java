@@ -80,6 +80,7 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
       return;
     }
     asking = true;
+    long askedAtOffset = image.metadataOffset();
     LOG.info("{} partitions of internal topics get more replicas: {}", moves.size(), moves);
     ForwardingVerticle.ask(
             bus,
@@ -92,7 +93,11 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
             response -> {
               if (isDone(response)) {
                 asking = false;
-                maybeGrow();
+                // The same image gives the same moves. The controller answers those at once, and
+                // the repeated requests would keep this loop from applying the next image.
+                if (image.metadataOffset() > askedAtOffset) {
+                  maybeGrow();
+                }
               } else {
                 LOG.warn(
                     "Not all partitions of internal topics could get more replicas: {}", response);

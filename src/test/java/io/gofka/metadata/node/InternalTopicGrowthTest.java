@@ -10,6 +10,17 @@ import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicGrowth.Move;
+import io.gofka.platform.config.BrokerConfig;
+import io.vertx.core.VertxOptions;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.image.ImageAddresses;
+import java.util.concurrent.atomic.AtomicInteger;
+import io.gofka.platform.bus.Bus;
+import io.vertx.core.Future;
+import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
+import io.vertx.core.Vertx;
+import io.gofka.metadata.command.CommandResult;
+import io.vertx.core.Deployable;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -200,5 +211,29 @@ class InternalTopicGrowthTest {
       replicas.forEach(id -> load.merge(id, 1, Integer::sum));
     }
     assertEquals(Map.of(1, 12, 3, 6, 4, 6, 5, 12), load);
+  }
+
+  @Test
+  void acceptedMovesAreNotRequestedAgainForTheSameImage() {
+    brokers(1, 2);
+    partition(1);
+    Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    Bus bus = new Bus(vertx);
+    AtomicInteger requests = new AtomicInteger();
+    var accepted = new CommandResult<>(new AlterPartitionReassignmentsResponse(), 2);
+    Deployable controller =
+        context ->
+            Future.all(
+                bus.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image())),
+                bus.serve(
+                    CommandAddresses.ASK_CONTROLLER,
+                    asked -> requests.incrementAndGet() < 10 ? Future.succeededFuture(accepted) : Future.failedFuture("enough")));
+    try {
+      vertx.deployVerticle(controller).await();
+      vertx.deployVerticle(new InternalTopicGrowthVerticle(bus, 1, BrokerConfig.DEFAULTS)).await();
+    } finally {
+      vertx.close().await();
+    }
+    assertEquals(1, requests.get());
   }
 }

@@ -4,23 +4,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.metadata.command.CommandAddresses;
+import io.gofka.metadata.command.CommandResult;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicGrowth.Move;
-import io.gofka.platform.config.BrokerConfig;
-import io.vertx.core.VertxOptions;
-import io.gofka.metadata.command.CommandAddresses;
-import io.gofka.metadata.image.ImageAddresses;
-import java.util.concurrent.atomic.AtomicInteger;
 import io.gofka.platform.bus.Bus;
-import io.vertx.core.Future;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
-import io.vertx.core.Vertx;
-import io.gofka.metadata.command.CommandResult;
 import io.vertx.core.Deployable;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
 
@@ -227,7 +227,10 @@ class InternalTopicGrowthTest {
                 bus.serve(ImageAddresses.METADATA_IMAGE, asked -> Future.succeededFuture(image())),
                 bus.serve(
                     CommandAddresses.ASK_CONTROLLER,
-                    asked -> requests.incrementAndGet() < 10 ? Future.succeededFuture(accepted) : Future.failedFuture("enough")));
+                    asked ->
+                        requests.incrementAndGet() < 10
+                            ? Future.succeededFuture(accepted)
+                            : Future.failedFuture("enough")));
     try {
       vertx.deployVerticle(controller).await();
       vertx.deployVerticle(new InternalTopicGrowthVerticle(bus, 1, BrokerConfig.DEFAULTS)).await();

@@ -5,9 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Position;
+import io.gofka.dashboard.call.Refused;
 import io.gofka.dashboard.feed.Query;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,6 +37,28 @@ class SelectionTest {
     assertTrue(of("q=x").newestFirst());
     assertEquals(false, of("offset=0").newestFirst());
     assertEquals(false, of("order=oldest").newestFirst());
+  }
+
+  @Test
+  void partitionsWithoutALeaderAreToldApart() {
+    var led = new PartitionImage(List.of(1), List.of(1), 1, 0, 0);
+    var offline = new PartitionImage(List.of(2), List.of(2), -1, 0, 0);
+    TopicImage topic = new TopicImage(new UUID(1, 1), "orders", List.of(led, offline, led));
+    ClusterImage none = ClusterImage.EMPTY;
+    ClusterImage image =
+        new ClusterImage(
+            "c",
+            1,
+            1,
+            none.brokers(),
+            none.topicsByName().plus("orders", topic),
+            none.topicsById(),
+            none.configs());
+    assertEquals(
+        new SelectedPartitions(List.of(0, 2), List.of(1)), SelectedPartitions.of(image, of("q=x")));
+    assertEquals(
+        new SelectedPartitions(List.of(2), List.of()), SelectedPartitions.of(image, of("p=2")));
+    assertThrows(Refused.class, () -> SelectedPartitions.of(image, of("p=3")));
   }
 
   @ParameterizedTest

@@ -1,0 +1,82 @@
+package io.gofka.cli.consume;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.connection.ScriptedCluster;
+import io.gofka.client.connection.ScriptedNode.Asked;
+import io.gofka.common.TopicPartition;
+import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.message.ListOffsetsRequest;
+import io.gofka.protocol.message.ListOffsetsResponse;
+import io.gofka.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
+import io.gofka.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
+import io.gofka.support.InLongRuns;
+import io.vertx.core.Vertx;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Brokers 1 and 2 lead t-0 and t-1. They tell offsets, and never answer a fetch. */
+@Timeout(50)
+class MissingLeaderTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final CommandLineCalls calls = new CommandLineCalls();
+  private volatile long endOffset;
+  private ScriptedCluster nodes;
+
+  @BeforeEach
+  void start() throws Exception {
+    nodes = new ScriptedCluster(vertx, 2, this::answer);
+    nodes.create("t", 2);
+  }
+
+  @AfterEach
+  void stop() {
+    vertx.close().await();
+  }
+
+  private ApiMessage answer(int nodeId, Asked asked) {
+    if (!(asked.request() instanceof ListOffsetsRequest request)) {
+      return null;
+    }
+    var wanted = request.topics().get(0).partitions().get(0);
+    var found =
+        new ListOffsetsPartitionResponse()
+            .partitionIndex(wanted.partitionIndex())
+            .offset(wanted.timestamp() == -1 ? endOffset : 0);
+    return new ListOffsetsResponse()
+        .topics(List.of(new ListOffsetsTopicResponse().name("t").partitions(List.of(found))));
+  }
+
+  private void assertFailsWith(String begin, String timeout) {
+    String address = nodes.node(1).address().toString();
+    assertEquals(1, calls.run(List.of("consume", "t", "--bootstrap", address, timeout)));
+    assertTrue(calls.err.toString().startsWith(begin), calls.err.toString());
+  }
+
+  @Test
+  void offlinePartitionIsNamedAndNotWaitedFor() {
+    nodes.lead(new TopicPartition("t", 1), -1);
+    assertFailsWith("Offline and not read: t-1. ", "--timeout=600");
+  }
+
+  @InLongRuns
+  @Test
+  void silentLeaderIsNamedWithItsAddressAfterTheTimeout() {
+    nodes.silence(2);
+    assertFailsWith(
+        "No answer in time from broker 2 at " + nodes.node(2).address() + ", so not read: t-1. ",
+        "--timeout=10");
+  }
+
+  @InLongRuns
+  @Test
+  void recordsThatDoNotComeEndTheCommandAfterTheTimeout() {
+    endOffset = 5;
+    assertFailsWith("No record within 10 s, and not read to the end: t-0, t-1. ", "--timeout=10");
+  }
+}

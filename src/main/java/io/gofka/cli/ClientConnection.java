@@ -5,6 +5,7 @@ import io.gofka.cli.text.Sentences;
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.HostPort;
@@ -45,7 +46,21 @@ public final class ClientConnection extends ConnectionOptions {
     ClientBuilder client = client();
     return Reachability.problem(addresses(), timeout())
         .map(problem -> fail(CommandError.unanswered(Kind.UNREACHABLE, problem)))
-        .orElseGet(() -> run(client, properties, task));
+        .orElseGet(() -> run(client, properties, kafka -> task.run(checkTls(kafka))));
+  }
+
+  /** The client repeats a failed TLS handshake until the time is over, which hides the cause. */
+  private Gofka checkTls(Gofka kafka) {
+    if (security().tls().isPresent()) {
+      try {
+        await(ClientAdmin.of(kafka).connect());
+      } catch (ClientException failure) {
+        if (failure.kind() != Kind.DISCONNECTED && failure.kind() != Kind.TIMED_OUT) {
+          throw failure;
+        }
+      }
+    }
+    return kafka;
   }
 
   /**

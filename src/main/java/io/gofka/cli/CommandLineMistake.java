@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import picocli.CommandLine;
@@ -15,6 +16,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Explains a mistake in a command line, and suggests what was probably meant. */
 final class CommandLineMistake {
+  private static final Set<String> CHOOSE_CLUSTER = Set.of("-b", "--profile");
   private static final Pattern CONFIGURATION = Pattern.compile(".+\\.(ya?ml|properties|conf)");
 
   /** What Picocli says of a value that isn't one of an enumeration. */
@@ -51,6 +53,9 @@ final class CommandLineMistake {
     Optional<String> hint = KafkaHabits.hint(name);
     if (hint.isPresent()) {
       return unknown + "; " + hint.get();
+    }
+    if (command.getCommandSpec().parent() == null && CHOOSE_CLUSTER.contains(name)) {
+      return unknown + "; write it after the command, as in 'gofka topics " + name + "'";
     }
     Collection<String> options = command.getCommandSpec().optionsMap().keySet();
     Optional<String> near = nearest(options, name);

@@ -128,6 +128,7 @@ class GofkaCommandTest {
           help cluster x    | There is no command 'gofka cluster x'; available are add-controller, remove-controller, balance, elect-leaders, help
           a.yaml            | Unexpected argument: 'a.yaml'; did you mean 'gofka server --config a.yaml'?
           server a.properties | Unexpected argument: 'a.properties'; did you mean 'gofka server --config a.properties'?
+          -b a:1 topics     | Unknown option: '-b'; write it after the command, as in 'gofka topics -b'
           --foo             | Unknown option: '--foo'
           --config=x        | Unknown option: '--config'; it belongs to 'gofka server'
           brokers --boot x  | Unknown option: '--boot'; did you mean '--bootstrap'?

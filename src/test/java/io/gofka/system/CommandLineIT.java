@@ -94,6 +94,9 @@ class CommandLineIT {
       }
     }
 
+    var none = shell.run("gofka consume " + from + " --filter 'value.misspelt exists'");
+    assertEquals(
+        List.of("", "No match among 300 records."), List.of(none.out(), none.err().strip()));
     String told =
         shell.out("gofka consume " + from + " --json | gofka produce " + to + " --json -z zstd");
 

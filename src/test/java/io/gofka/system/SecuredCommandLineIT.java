@@ -282,6 +282,7 @@ class SecuredCommandLineIT {
     fails(secure, root + " --tls-ca @node.pem", "it wants a certificate from this side");
     assertTrue(run(secure, root + " --tls-ca @line").err().startsWith("TLS can't be used: "));
     fails(login, "acls --tls", "perhaps this listener has no TLS");
+    fails("SSL://" + open, "topics", "perhaps this listener has no TLS");
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
+import io.gofka.cli.text.Counts;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -128,6 +130,8 @@ public final class ConsumeCommand implements Callable<Integer> {
 
   private RecordPrinter printer;
   private Predicate<KafkaRecord<byte[], byte[]>> wanted;
+  private final AtomicLong examined = new AtomicLong();
+  private volatile boolean matched;
 
   @Override
   public Integer call() {
@@ -136,7 +140,7 @@ public final class ConsumeCommand implements Callable<Integer> {
     printer = connection.checked(() -> output.printer(connection, formats));
     var chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
     var decoder = new RecordDecoder(formats.key(), formats.value());
-    wanted = record -> !chosen.filters() || chosen.matches(decoder.decode(record));
+    wanted = record -> !chosen.filters() || count(chosen.matches(decoder.decode(record)));
     String byDefault = follow && last == null ? "latest" : "earliest";
     Place start = Place.of(connection.position("--from", from == null ? byDefault : from));
     Place stop = Place.of(connection.position("--to", to == null ? "latest" : to));
@@ -186,6 +190,9 @@ public final class ConsumeCommand implements Callable<Integer> {
     }
     long most = limit == null ? Long.MAX_VALUE : limit;
     if (new PrintRun(printer, wanted, StandardStreams.out(), most).run(source, kafka)) {
+      if (!filter.isEmpty() && !matched && examined.get() > 0) {
+        connection.err().println("No match among " + Counts.of(examined.get(), "record") + ".");
+      }
       watch.tellWhatIsHeldBack();
       return found.error().map(connection::fail).orElse(0);
     }
@@ -193,6 +200,14 @@ public final class ConsumeCommand implements Callable<Integer> {
       found.error().map(CommandError::message).ifPresent(connection.err()::println);
     }
     return 0;
+  }
+
+  private boolean count(boolean matches) {
+    examined.incrementAndGet();
+    if (matches) {
+      matched = true;
+    }
+    return matches;
   }
 
   /** The start as it was meant when the command began. */

@@ -61,7 +61,11 @@ record JsonLines(
           "not a JSON object with fields such as key and value; without --json, each line is a"
               + " value");
     }
-    Map<String, JsonSource> json = fields(object, FIELDS, "; without --json, each line is a value");
+    Map<String, JsonSource> json =
+        fields(
+            object,
+            FIELDS,
+            "; without --json, each line is a value, and with --whole the file is one");
     boolean ofKcat = rename(json, "payload", "value");
     if (!ofKcat) { // kcat writes binary data into its strings as it is.
       LineFormat.text(line);

@@ -142,7 +142,7 @@ public final class ProduceCommand implements Callable<Integer> {
     } catch (IOException unreadable) {
       return connection.fail(unreadable("The input", unreadable));
     }
-    return send(new SendRun(kafka, report), format, report);
+    return send(new SendRun(kafka, report, report::warn), format, report);
   }
 
   /** With {@code --whole}, {@code --json} is only about what is printed. */

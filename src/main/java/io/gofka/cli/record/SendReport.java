@@ -6,8 +6,8 @@ import io.gofka.cli.ServerRunner;
 import io.gofka.cli.text.Counts;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
-import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import picocli.CommandLine;
 
 /** Tells which lines were not sent or are doubtful, and at the end how many were sent. */
@@ -21,7 +21,7 @@ final class SendReport implements SendRun.Complaints {
   private final CommandLine command;
   private final ClientConnection connection;
   private final String topic;
-  private final Set<String> warned = new HashSet<>();
+  private final Set<String> warned = ConcurrentHashMap.newKeySet();
   private volatile CommandError lastError;
   private boolean printed;
 

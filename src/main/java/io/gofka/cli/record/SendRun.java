@@ -3,9 +3,11 @@ package io.gofka.cli.record;
 import io.gofka.client.GofkaException;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Sender;
+import io.gofka.client.value.RecordToSend;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 
 /**
  * Sends the records of an input side by side, and counts what has become of them. Only a record
@@ -14,6 +16,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class SendRun {
   private static final int MAX_BYTES_UNDERWAY = 32 << 20;
   private static final int RECORD_OVERHEAD_BYTES = 512;
+  private static final String TIMESTAMP_REPLACED =
+      "the broker has replaced the timestamp with its own time; to keep timestamps, set the"
+          + " topic's message.timestamp.type to CreateTime";
 
   /** Is told of each line that wasn't sent. */
   @FunctionalInterface
@@ -22,6 +27,7 @@ final class SendRun {
   }
 
   private final Sender sender;
+  private final BiConsumer<String, String> warnings;
   private final Complaints complaints;
   private final Semaphore room = new Semaphore(MAX_BYTES_UNDERWAY, true);
   private final AtomicLong open = new AtomicLong();
@@ -29,7 +35,11 @@ final class SendRun {
   private final AtomicLong failed = new AtomicLong();
   private volatile boolean broken;
 
-  SendRun(Sender sender, Complaints complaints) {
+  /**
+   * @param warnings is told of a place and what has happened to its record, on any thread
+   */
+  SendRun(Sender sender, Complaints complaints, BiConsumer<String, String> warnings) {
+    this.warnings = warnings;
     this.sender = sender;
     this.complaints = complaints;
   }
@@ -44,6 +54,10 @@ final class SendRun {
         .subscribe()
         .with(
             done -> {
+              if (record instanceof RecordToSend<?, ?> given
+                  && given.hasOtherTimestamp(done.timestamp())) {
+                warnings.accept(place, TIMESTAMP_REPLACED);
+              }
               sent.incrementAndGet();
               open.decrementAndGet();
               room.release(needed);

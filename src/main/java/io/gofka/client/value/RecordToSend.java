@@ -83,6 +83,11 @@ public final class RecordToSend<K, V> implements NewRecord {
     return new RecordToSend<>(topic, key, value, headers, partition, timestamp.toEpochMilli());
   }
 
+  /** Whether the record was given a timestamp, and another one than this. */
+  public boolean hasOtherTimestamp(Instant timestamp) {
+    return timestampMs != NOW && timestampMs != timestamp.toEpochMilli();
+  }
+
   public String topic() {
     return topic.name();
   }

@@ -129,7 +129,7 @@ class JsonLinesTest {
           hello             | not JSON: Unrecognized token 'hello' at column 1
           {"value":"a"} {}  | not JSON: Trailing token at column 15
           ["a"]             | not a JSON object with fields such as key and value; without --json, each line is a value
-          {"id":7}          | unknown field 'id'; without --json, each line is a value
+          {"id":7}          | unknown field 'id'; without --json, each line is a value, and with --whole the file is one
           {"value":"a","valueFormat":"int32"} | the value is not a whole number from -2147483648 to 2147483647: 'a'
           {"key":"a","keyFormat":"avro"}      | the key is of an unknown format: 'avro'
           {"value":"a","timestamp":"soon"}    | the timestamp is neither a time such as 2026-01-01T09:14:00Z nor a number of milliseconds since 1970: "soon"

@@ -22,8 +22,12 @@ class SendRunTest {
 
   private final List<UniEmitter<? super SentRecord>> answers = new ArrayList<>();
   private final List<String> complaints = new ArrayList<>();
+  private final List<String> warned = new ArrayList<>();
   private final SendRun run =
-      new SendRun(new Later(), (line, cause) -> complaints.add(line + " " + cause.getMessage()));
+      new SendRun(
+          new Later(),
+          (line, cause) -> complaints.add(line + " " + cause.getMessage()),
+          (line, why) -> warned.add(line));
 
   /** Answers when the test wants it. */
   private final class Later implements Sender {
@@ -52,6 +56,16 @@ class SendRunTest {
     answers.get(2).complete(ANSWER);
     assertTrue(run.awaitAnswers(0));
     assertEquals(List.of(2L, 1L, 0L), List.of(run.sent(), run.failed(), run.open()));
+  }
+
+  @Test
+  void timestampThatTheBrokerHasReplacedGetsAWarning() throws InterruptedException {
+    run.send("none", 10, RECORD);
+    run.send("kept", 10, RECORD.timestamp(ANSWER.timestamp()));
+    run.send("replaced", 10, RECORD.timestamp(ANSWER.timestamp().plusMillis(1)));
+    answers.forEach(answer -> answer.complete(ANSWER));
+    assertEquals(List.of("replaced"), warned);
+    assertEquals(3, run.sent());
   }
 
   @Test

@@ -53,6 +53,7 @@
     <kafka2.version>2.8.2</kafka2.version>
     <junit.version>5.14.1</junit.version>
     <selenium.version>4.38.0</selenium.version>
+    <axe.version>4.10.1</axe.version>
     <archunit.version>1.4.1</archunit.version>
     <japicmp.version>0.26.5</japicmp.version>
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
@@ -292,6 +293,19 @@
       <artifactId>selenium-chrome-driver</artifactId>
       <version>${selenium.version}</version>
       <scope>test</scope>
+    </dependency>
+    <!-- For its axe.min.js, which checks pages for accessibility. -->
+    <dependency>
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <version>${axe.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>

@@ -48,6 +48,7 @@ public final class Browser
   private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
   private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
   private static final Duration LIMIT = Duration.ofSeconds(15);
+  private static final Duration SCRIPT_LIMIT = Duration.ofMinutes(2);
   private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+)/metrics");
 
   /**
@@ -123,6 +124,7 @@ public final class Browser
             .usingAnyFreePort()
             .withSilent(true)
             .build();
+    options.setScriptTimeout(SCRIPT_LIMIT);
     driver = new ChromeDriver(service, options);
   }
 

@@ -1,0 +1,143 @@
+// What PageCrawl runs in the page: opens an address, waits for it, and says what is wrong with what it shows.
+
+const DRAWN_MS = 30_000;
+/** Rows of one list are alike, and axe takes seconds for a thousand. */
+const FURTHER_ROWS = ':is(tbody > tr, li, option):nth-child(n+13)';
+/** Only these may scroll sideways: code, and what is made to be scrolled, also by keyboard. */
+const SIDEWAYS = 'pre, .json, .tabs, .operators, textarea, input, [role=region][tabindex]';
+/** Text must stay inside these. */
+const BOXES = '.panel, dialog, .rail, .node, .ctl, .end, .btn, .field, .say, td, th, li, .lagrow > *';
+/** What a page says in its sentence when its address names something that is not there. */
+const NOT_THERE = /There is no (?!topic yet)|can’t be shown/;
+
+// ---- waiting: a page is drawn when the node has answered all that it has asked ---------------------
+
+const unanswered = new Set(), sockets = new WeakSet(), send = WebSocket.prototype.send;
+let refusals = [];
+WebSocket.prototype.send = function (text) {
+  if (!sockets.has(this)) this.addEventListener('message', ({ data }) => received(JSON.parse(typeof data === 'string' ? data : new TextDecoder().decode(data))));
+  sockets.add(this);
+  const { replyAddress } = JSON.parse(text);
+  if (replyAddress) unanswered.add(replyAddress);
+  send.call(this, text);
+};
+
+function received(frame) {
+  unanswered.delete(frame.address);
+  const refusal = frame.type === 'err' && frame.address?.startsWith('dashboard.view.') ? frame.message : frame.body?.failed;
+  if (typeof refusal === 'string') refusals.push(refusal);
+}
+
+const frame = () => new Promise(requestAnimationFrame);
+const modal = () => document.querySelector('dialog:modal');
+const sentence = () => document.querySelector('#main:not(.coming) .said')?.textContent.trim();
+
+async function drawn(isThere) {
+  const deadline = performance.now() + DRAWN_MS;
+  for (let calm = 0; calm < 2; calm = isThere() && !unanswered.size && !document.querySelector('[aria-busy=true], .lost main') ? calm + 1 : 0) {
+    if (performance.now() > deadline) return false;
+    await frame();
+  }
+  return true;
+}
+
+// ---- links -----------------------------------------------------------------------------------------
+
+/** Goes to an address. Gives why it is a dead end, or an empty text. */
+async function follow(address) {
+  const url = new URL(address, location.href);
+  await closeDialog();
+  refusals = [];
+  await (await import('/js/app.js')).go(url.pathname + url.search + url.hash);
+  if (!await drawn(() => refusals.length || (sentence() && (!url.hash || modal())))) return url.hash ? 'no dialog opens' : 'nothing is drawn';
+  if (refusals.length) return refusals[0];
+  if (NOT_THERE.test(sentence())) return sentence();
+  // A list with details, such as Nodes, marks the item of the address.
+  return /^\/nodes\/./.test(url.pathname) && !document.querySelector('#main tr[aria-selected=true]') ? 'no node is chosen' : '';
+}
+
+async function closeDialog() {
+  const open = modal();
+  document.querySelector(':popover-open')?.hidePopover();
+  if (open) await new Promise(closed => { open.addEventListener('close', closed, { once: true }); open.close(); });
+}
+
+/** Opens the dialog or menu of a button. */
+async function press(selector) {
+  await closeDialog();
+  document.querySelector(selector).click();
+  return await drawn(() => document.querySelector('dialog:modal, :popover-open')) ? '' : 'nothing opens';
+}
+
+const isFile = link => link.hasAttribute('download') || link.target || link.dataset.outside !== undefined;
+const anchors = () => [...document.querySelectorAll('a[href]:not(.skip)')].filter(link => link.origin === location.origin);
+
+/** The addresses of the links that the page handles itself. */
+const links = () => [...new Set(anchors().filter(link => !isFile(link)).map(link => link.pathname + link.search + link.hash))];
+
+/** The other links, as far as the node does not answer them. */
+async function deadFiles() {
+  const answers = await Promise.all([...new Set(anchors().filter(isFile).map(link => link.href))].map(href => fetch(href)));
+  return answers.filter(answer => !answer.ok).map(answer => `${answer.url} answers ${answer.status}`);
+}
+
+// ---- overflow --------------------------------------------------------------------------------------
+
+const tag = element => element.localName + (element.id ? `#${element.id}` : '') + [...element.classList].map(name => `.${name}`).join('');
+const named = element => [element.parentElement?.parentElement, element.parentElement, element].filter(Boolean).map(tag).join(' > ');
+const overlap = (a, b) => a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
+
+function* textsIn(root) {
+  const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT), range = document.createRange();
+  while (walker.nextNode()) {
+    const element = walker.currentNode.parentElement;
+    if (!walker.currentNode.data.trim() || !element.checkVisibility({ visibilityProperty: true })) continue;
+    range.selectNodeContents(walker.currentNode);
+    yield [element, range];
+  }
+}
+
+/** The box that a text leaves, as far as nothing cuts the text off. */
+function boxLeftBy(element, { left, right }) {
+  for (let box = element; box !== document.body && left < right; box = box.parentElement) {
+    const edges = box.getBoundingClientRect();
+    if (getComputedStyle(box).overflowX !== 'visible') [left, right] = [Math.max(left, edges.left), Math.min(right, edges.right)];
+    else if (box.matches(BOXES) && (right > edges.right + 1 || left < edges.left - 1)) return box;
+  }
+  return undefined;
+}
+
+async function overflows() {
+  await frame();
+  await frame();
+  const root = modal() ?? document.body, found = new Set(), page = document.documentElement;
+  if (!modal() && page.scrollWidth > page.clientWidth) found.add('the page scrolls sideways');
+  for (const element of [root, ...root.querySelectorAll(`:not(${SIDEWAYS})`)]) {
+    if (element.scrollWidth > element.clientWidth + 1 && /auto|scroll/.test(getComputedStyle(element).overflowX)) found.add(`${named(element)} scrolls sideways`);
+  }
+  const buttons = [...root.querySelectorAll('.hero .btn')].map(button => button.getBoundingClientRect());
+  for (const [element, range] of textsIn(root)) {
+    const box = !element.closest('.operators') && boxLeftBy(element, range.getBoundingClientRect());
+    if (box) found.add(`the text of ${named(element)} leaves ${tag(box)}`);
+    if (element.closest('h1') && [...range.getClientRects()].some(line => buttons.some(button => overlap(line, button)))) found.add('a button covers the sentence');
+  }
+  return [...found];
+}
+
+// ---- axe -------------------------------------------------------------------------------------------
+
+/** What axe finds by these rules, or by all if none is given. */
+async function violations(rules) {
+  const exclude = [...document.querySelectorAll(FURTHER_ROWS)];
+  const feed = document.querySelector('.rail') && await import('/js/feed.js'); // The login page has none.
+  document.getAnimations().forEach(animation => animation.finish()); // Colours on their way to the other theme.
+  feed?.pause(true); // Axe takes many frames, and expects its elements to stay.
+  try {
+    const results = await axe.run({ include: [modal() ?? document], exclude }, { resultTypes: ['violations'], selectors: false, elementRef: true, ...(rules.length && { runOnly: rules }) });
+    return [...new Set(results.violations.flatMap(rule => rule.nodes.map(node => `axe ${rule.id} at ${named(node.element)}: ${[...node.any, ...node.all, ...node.none][0]?.message}`)))];
+  } finally {
+    feed?.pause(false);
+  }
+}
+
+window.inspection = { follow, press, links, deadFiles, overflows, violations };

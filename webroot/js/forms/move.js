@@ -57,7 +57,7 @@ export function open({ kind = 'balance', topic, drain = '', replicas = '' }) {
     say(values) {
       if (JSON.stringify(goal(values)) !== JSON.stringify(wanted)) preview(goal(values));
       if (!plan) return { go: title, hard: true, bad: failure, text: 'The plan is being made.' };
-      return { go: plan.title, picture: html`${elects ? nothing : brokers(plan)}${plan.partitions ? moves(plan, elects) : nothing}`, ...said() };
+      return { go: plan.title, picture: html`${elects ? nothing : html`${brokers(plan)}<p class="quiet small">With the partitions of internal topics.</p>`}${plan.partitions ? moves(plan, elects) : nothing}`, ...said() };
     },
     async send({ throttle }) {
       try {

@@ -84,6 +84,7 @@ final class BalanceReport {
           change(Bytes.text(before.bytes()), Bytes.text(after.bytes())));
     }
     table.print(out);
+    out.println("With the partitions of internal topics.");
     out.println();
     printWhoIsAway(out);
     printWhoIsToLeadAgain(out);

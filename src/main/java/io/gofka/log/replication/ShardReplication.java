@@ -90,7 +90,6 @@ public final class ShardReplication {
         following.copiedBytes());
   }
 
-  /** Replicas that are being added by a reassignment don't count. */
   private static int minInsyncReplicas(ShardPartition partition) {
     return Math.min(partition.config().minInsyncReplicas(), partition.image().replicas().size());
   }

@@ -1,12 +1,15 @@
 package io.gofka.system.browser;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
+import io.gofka.system.browser.PageCrawl.Names;
 import io.gofka.system.process.Demo;
 import io.gofka.system.process.TestFolders;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
@@ -66,6 +69,16 @@ class DemoPagesIT {
           BROWSER.open(page + path);
           BROWSER.see(text, RECOVERY);
         });
+  }
+
+  @Test
+  void noLinkIsDeadNothingOverflowsAndAxeFindsNothing() {
+    BROWSER.open(page + "/groups/sales-report");
+    BROWSER.see("tumbling 5s", RECOVERY);
+    List<String> problems =
+        new PageCrawl(BROWSER, Names.LONGEST)
+            .problems("/groups/sales-report", "/groups/couriers", "/chaos?table=1");
+    assertEquals("", String.join("\n", problems));
   }
 
   @Test

@@ -41,6 +41,10 @@
     <sockjs.version>1.6.1</sockjs.version>
     <pcollections.version>5.0.0</pcollections.version>
     <re2j.version>1.8</re2j.version>
+    <avro.version>1.12.2</avro.version>
+    <wire.version>7.2.2</wire.version>
+    <json-schema.version>2.0.8</json-schema.version>
+    <jackson3.version>3.1.8</jackson3.version>
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.8</snappy.version>
     <zstd.version>1.6.0-2</zstd.version>
@@ -144,6 +148,57 @@
     <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jsr310</artifactId>
+      <optional>true</optional>
+    </dependency>
+
+    <!-- For a mapper of Jackson 3 that the user gives to that codec; it is in none of our jars. -->
+    <dependency>
+      <groupId>tools.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson3.version}</version>
+      <scope>provided</scope>
+    </dependency>
+
+    <!-- The languages of schemas, each loaded at its first use. -->
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+      <version>${avro.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <!-- For Avro's files. -->
+        <exclusion>
+          <groupId>org.apache.commons</groupId>
+          <artifactId>commons-compress</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Reads .proto files. -->
+    <dependency>
+      <groupId>com.squareup.wire</groupId>
+      <artifactId>wire-schema-jvm</artifactId>
+      <version>${wire.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <!-- For generating code. -->
+        <exclusion>
+          <groupId>com.google.guava</groupId>
+          <artifactId>guava</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.palantir.javapoet</groupId>
+          <artifactId>javapoet</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.squareup</groupId>
+          <artifactId>kotlinpoet-jvm</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>com.networknt</groupId>
+      <artifactId>json-schema-validator</artifactId>
+      <version>${json-schema.version}</version>
       <optional>true</optional>
     </dependency>
 

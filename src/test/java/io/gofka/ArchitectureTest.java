@@ -163,7 +163,12 @@ class ArchitectureTest {
 
   @ArchTest
   static final ArchRule CLIENT_KNOWS_NO_NODE =
-      only("io.gofka.client..", "io.gofka.client..", "io.gofka.protocol..", "io.gofka.common..");
+      only(
+          "io.gofka.client..",
+          "io.gofka.client..",
+          "io.gofka.schema..",
+          "io.gofka.protocol..",
+          "io.gofka.common..");
 
   @ArchTest
   static final ArchRule BUS_KNOWS_NO_FEATURE =

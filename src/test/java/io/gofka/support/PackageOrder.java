@@ -9,6 +9,7 @@ public final class PackageOrder {
       List.of(
           "common",
           "protocol",
+          "schema",
           "platform",
           "metadata",
           "log",

@@ -1,0 +1,42 @@
+package io.gofka.schema.language;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A valid schema with all that it refers to. Immutable. Its methods do no I/O, but may compute for
+ * a while.
+ *
+ * <p>A payload is what follows the id in a key or value: for Protobuf, that includes the indexes of
+ * the message. JSON is UTF-8.
+ */
+public interface ParsedSchema {
+  /** The text that a registry stores: texts that differ only in their layout have the same. */
+  String canonical();
+
+  /** Also the same where only an order or a spelling differs that has no meaning. */
+  String normalized();
+
+  /** The full name of its record or first message, or its title. */
+  Optional<String> name();
+
+  /**
+   * Why a reader with this schema can't read all that is written with another of the same language;
+   * empty when it can. Each reason names its place, and says "the reader's schema" and "the
+   * writer's schema". A change that can't be judged is a reason.
+   */
+  List<String> whyItCantRead(ParsedSchema writer);
+
+  /**
+   * @throws IllegalArgumentException when the payload doesn't fit, or its JSON would be too large
+   */
+  byte[] toJson(byte[] bytes, int payloadOffset);
+
+  /**
+   * The payload for JSON as {@link #toJson} writes it, or as people do.
+   *
+   * @param message of a Protobuf schema; empty for its first
+   * @throws IllegalArgumentException that names the field that doesn't fit
+   */
+  byte[] fromJson(byte[] json, Optional<String> message);
+}

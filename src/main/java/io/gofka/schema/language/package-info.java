@@ -1,0 +1,5 @@
+/**
+ * What the languages of schemas have in common. {@link io.gofka.schema.language.Languages} parses a
+ * schema, and loads the library of its language when that is first needed.
+ */
+package io.gofka.schema.language;

@@ -1,0 +1,10 @@
+/**
+ * Schemas and their registries, as node, dashboard, command line and client share them. Not public
+ * API. {@link io.gofka.schema.Registry} is what any registry can do: that of this node, and one
+ * that is reached over HTTP.
+ *
+ * <ul>
+ *   <li>{@code language}: what Avro, Protobuf and JSON Schema have in common.
+ * </ul>
+ */
+package io.gofka.schema;

@@ -5,6 +5,7 @@
  *
  * <ul>
  *   <li>{@code language}: what Avro, Protobuf and JSON Schema have in common.
+ *   <li>{@code rest}: client and server of the REST API.
  * </ul>
  */
 package io.gofka.schema;

@@ -1,0 +1,84 @@
+package io.gofka.schema;
+
+import io.gofka.schema.language.SchemaLimits;
+import io.gofka.schema.language.SchemaSource;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Fetches all that one schema refers to. Of two references with one name, the first counts. */
+final class References {
+  private final Registry registry;
+  private final Set<String> names = new HashSet<>();
+  private final Set<SubjectVersion> path = new HashSet<>();
+  private final List<SchemaSource.Named> found = new ArrayList<>();
+  private long size;
+
+  private References(Registry registry) {
+    this.registry = registry;
+  }
+
+  static Future<SchemaSource> resolve(Registry registry, Schema schema) {
+    References all = new References(registry);
+    return all.follow(schema)
+        .map(done -> new SchemaSource(schema.type(), schema.text(), all.found));
+  }
+
+  private Future<Void> follow(Schema schema) {
+    size += schema.text().length();
+    if (size > SchemaLimits.MAX_BYTES_WITH_REFERENCES) {
+      return refused(
+          "has more than " + SchemaLimits.MAX_BYTES_WITH_REFERENCES + " bytes with its references");
+    }
+    if (schema.references().size() > SchemaLimits.MAX_REFERENCES) {
+      return tooMany();
+    }
+    Future<Void> all = Future.succeededFuture();
+    for (Reference reference : schema.references()) {
+      all = all.compose(before -> follow(reference));
+    }
+    return all;
+  }
+
+  private Future<Void> follow(Reference reference) {
+    SubjectVersion target = new SubjectVersion(reference.subject(), reference.version());
+    String named = "version " + target.version() + " of the subject \"" + target.subject() + "\"";
+    if (path.contains(target)) {
+      return refused("refers to " + named + ", which refers to itself");
+    }
+    if (!names.add(reference.name())) {
+      return Future.succeededFuture();
+    }
+    if (names.size() > SchemaLimits.MAX_REFERENCES) {
+      return tooMany();
+    }
+    path.add(target);
+    return registry
+        .version(target.subject(), target.version(), target.version() != Version.LATEST)
+        .recover(
+            cause ->
+                cause instanceof RegistryException e && e.status() == 404
+                    ? refused("refers to " + named + ", which the registry doesn't have")
+                    : Future.failedFuture(cause))
+        .compose(
+            version ->
+                follow(version.schema())
+                    .andThen(
+                        done -> {
+                          path.remove(target);
+                          found.add(
+                              new SchemaSource.Named(reference.name(), version.schema().text()));
+                        }));
+  }
+
+  private static Future<Void> tooMany() {
+    return refused("has more than " + SchemaLimits.MAX_REFERENCES + " references");
+  }
+
+  private static <T> Future<T> refused(String why) {
+    return Future.failedFuture(
+        new RegistryException(RegistryException.INVALID_SCHEMA, "The schema " + why + "."));
+  }
+}

@@ -11,6 +11,8 @@ import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.dashboard.login.LoginRule;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
+import io.gofka.dashboard.registry.Registries;
+import io.gofka.dashboard.registry.RegistrySettings;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.sasl.LoginAddresses;
@@ -36,7 +38,9 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private final ClusterMemory memory = new ClusterMemory();
   private Supplier<NodeLinks> links = () -> NodeLinks.NONE;
   private final PageSecurity security;
+  private final RegistrySettings registrySettings;
   private LoginsShell logins;
+  private Registries registries;
   private Future<DashboardShell> loaded;
   private Future<Handler<HttpServerRequest>> page;
 
@@ -50,8 +54,10 @@ public final class Dashboard implements Handler<HttpServerRequest> {
       LogShards shards,
       DashboardSettings settings,
       PageSecurity security,
+      RegistrySettings registrySettings,
       Supplier<Extension> extension) {
     this.security = security;
+    this.registrySettings = registrySettings;
     this.vertx = vertx;
     this.bus = bus;
     this.shards = shards;
@@ -136,6 +142,13 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     return logins;
   }
 
+  private Registries registries() {
+    if (registries == null) {
+      registries = new Registries(vertx, registrySettings, settings.commands(), security.audit());
+    }
+    return registries;
+  }
+
   /** The dashboard without its page. */
   Future<DashboardShell> load() {
     if (loaded == null) {
@@ -152,7 +165,8 @@ public final class Dashboard implements Handler<HttpServerRequest> {
                               links.get(),
                               memory,
                               extension.get(),
-                              logins())
+                              logins(),
+                              registries())
                           .start(traffic))
               .onFailure(cause -> LOG.error("The dashboard did not start because of a bug", cause));
     }
@@ -168,6 +182,9 @@ public final class Dashboard implements Handler<HttpServerRequest> {
 
   /** Releases everything; the node stops. */
   Future<Void> close() {
+    if (registries != null) {
+      registries.close();
+    }
     return loaded == null
         ? Future.succeededFuture()
         : loaded.compose(DashboardShell::close).otherwiseEmpty();

@@ -9,6 +9,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
+import io.gofka.schema.Registry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -24,6 +25,9 @@ import java.util.function.Function;
  * @param client a client of the cluster that acts as the caller, connected on first use. Fails
  *     while no broker is known
  * @param relay for further clients that act as the caller; empty without a login
+ * @param registry the schema registry as the caller may use it: it checks the rights for each
+ *     subject, writes the audit log, and completes on the loop of the HTTP server. For {@link
+ *     Caller#ANYBODY}, it reads everything
  * @param logins whether a login is needed, and what users may do
  * @param onPurpose what is being done to the nodes of a cluster on purpose
  */
@@ -35,5 +39,6 @@ public record DashboardContext(
     GroupLags lags,
     Function<Caller, Future<Gofka>> client,
     Function<Caller, Optional<Relay>> relay,
+    Function<Caller, Registry> registry,
     LoginsShell logins,
     Function<Cluster, OnPurpose> onPurpose) {}

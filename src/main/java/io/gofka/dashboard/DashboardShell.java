@@ -12,6 +12,7 @@ import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
+import io.gofka.dashboard.registry.Registries;
 import io.gofka.dashboard.web.Site;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
@@ -40,7 +41,8 @@ final class DashboardShell {
       NodeLinks links,
       ClusterMemory memory,
       Extension extension,
-      LoginsShell logins) {
+      LoginsShell logins,
+      Registries registries) {
     this.vertx = vertx;
     this.settings = settings;
     this.cluster = new ClusterShell(vertx, bus, settings.selfNodeId(), links, memory);
@@ -58,6 +60,7 @@ final class DashboardShell {
                 new GroupLags(cluster),
                 clients::of,
                 clients::relay,
+                registries::forPage,
                 logins,
                 extension::onPurpose),
             extension);

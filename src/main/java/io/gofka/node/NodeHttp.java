@@ -12,10 +12,12 @@ import io.gofka.dashboard.DashboardSettings;
 import io.gofka.dashboard.DashboardVerticle;
 import io.gofka.dashboard.PageSecurity;
 import io.gofka.dashboard.login.LoginRule;
+import io.gofka.dashboard.registry.RegistrySettings;
 import io.gofka.log.message.LogShards;
 import io.gofka.node.config.HttpEndpoint;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.node.config.RegistryKeys;
 import io.gofka.node.listener.BindFailure;
 import io.gofka.node.metrics.HttpSettings;
 import io.gofka.node.metrics.InitialSync;
@@ -27,6 +29,8 @@ import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.platform.security.tls.FileTls;
 import io.gofka.platform.security.tls.TlsException;
 import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.schema.Registry;
+import io.gofka.schema.RegistryException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.net.URI;
@@ -177,6 +181,7 @@ final class NodeHttp {
             shards,
             settings(),
             security(),
+            new RegistrySettings(this::ownRegistry, RegistryKeys.other(config)),
             () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
@@ -200,6 +205,12 @@ final class NodeHttp {
         .serve(
             new MetricsVerticle.Parts(count, sync, page.map(handler -> handler), dashboard::lags))
         .map(serving -> page.map(enabled -> page(server.verticle.actualPort())));
+  }
+
+  private Registry ownRegistry() {
+    throw new RegistryException(
+        RegistryException.UNREACHABLE,
+        "This node has no schema registry. Use the page of a broker, or name the registries of brokers in visualizer.registry.url.");
   }
 
   private Optional<Boolean> loginSetting() {

@@ -27,6 +27,9 @@ final class AllAreas {
             new GroupLags(cluster),
             caller -> Future.failedFuture("no client"),
             caller -> Optional.empty(),
+            caller -> {
+              throw new IllegalStateException("no registry");
+            },
             TestLogins.none(),
             chaos::onPurpose),
         chaos);

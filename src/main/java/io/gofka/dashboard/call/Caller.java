@@ -44,6 +44,11 @@ public record Caller(Principal principal, InetAddress host, Permissions permissi
     return permissions.mayOnEvery(this, operation, type);
   }
 
+  /** Whether it is allowed on at least one possible resource of the type. */
+  public boolean maySomewhere(Operation operation, ResourceType type) {
+    return permissions.maySomewhere(this, operation, type);
+  }
+
   public boolean seesTopic(String topic) {
     return may(Operation.DESCRIBE, ResourceType.TOPIC, topic);
   }

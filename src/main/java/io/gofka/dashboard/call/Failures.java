@@ -3,6 +3,7 @@ package io.gofka.dashboard.call;
 import io.gofka.client.GofkaException;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.schema.RegistryException;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -15,6 +16,7 @@ public final class Failures {
     return !(cause instanceof Refused
         || cause instanceof ApiException
         || cause instanceof GofkaException
+        || cause instanceof RegistryException
         || isWrongArgument(cause));
   }
 
@@ -38,6 +40,9 @@ public final class Failures {
           what + " because of a bug in Gofka. The log of the node has the details.");
     }
     String message = String.valueOf(cause.getMessage());
+    if (cause instanceof RegistryException ofRegistry) {
+      return new Refused(kind(ofRegistry), message);
+    }
     Optional<ErrorCode> code = code(cause);
     if (cause instanceof GofkaException.Unavailable unavailable && unavailable.outcomeUnknown()) {
       return refused(Refused.Kind.NO_ANSWER, code, message);
@@ -62,6 +67,19 @@ public final class Failures {
     return cause instanceof ApiException answer
         ? Optional.of(answer.errorCode())
         : Optional.empty();
+  }
+
+  /** Never NOT_LOGGED_IN: what another registry refuses is the node's login, not the user's. */
+  private static Refused.Kind kind(RegistryException cause) {
+    if (cause.code() == RegistryException.TIMED_OUT) {
+      return Refused.Kind.NO_ANSWER;
+    }
+    return switch (cause.status()) {
+      case 403 -> Refused.Kind.FORBIDDEN;
+      case 404 -> Refused.Kind.NOT_FOUND;
+      case 422 -> Refused.Kind.BAD_REQUEST;
+      default -> cause.isTemporary() ? Refused.Kind.UNAVAILABLE : Refused.Kind.CONFLICT;
+    };
   }
 
   private static Refused.Kind kind(ErrorCode code) {

@@ -59,6 +59,10 @@ public final class Permissions {
     return authorizer.may(caller.principal(), caller.host(), operation, type, name);
   }
 
+  boolean maySomewhere(Caller caller, Operation operation, ResourceType type) {
+    return authorizer.maySomewhere(caller.principal(), caller.host(), operation, type);
+  }
+
   /**
    * The answer for a name depends only on the ACLs that match it. So it is enough to ask for a name
    * that none of them mentions, and for each name and prefix that they do mention.

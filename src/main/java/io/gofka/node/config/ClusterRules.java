@@ -37,6 +37,7 @@ final class ClusterRules {
     rules.checkPorts();
     rules.mistakes.addAll(DiscoveryRules.check(values));
     rules.mistakes.addAll(ClusterSecurityKeys.check(values));
+    rules.mistakes.addAll(RegistryKeys.check(values));
     return rules.mistakes;
   }
 

@@ -21,7 +21,8 @@ public record Mistake(String where, String key, String value, String allowed, St
 
   /** Also matches misspelt names, whose values are secrets all the same. */
   private static final Pattern SECRET =
-      Pattern.compile("(?is).*(secre?t(?!_required)|password|jaas|login\\.user).*");
+      Pattern.compile(
+          "(?is).*(secre?t(?!_required)|password|jaas|login\\.user|registry\\.(url|token)).*");
 
   public static Mistake inFile(String where, String problem) {
     return new Mistake(where, "", "", problem, where + ": " + problem);

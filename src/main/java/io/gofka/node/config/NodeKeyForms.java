@@ -58,6 +58,10 @@ final class NodeKeyForms {
     return matching(text, "\\p{Graph}{1,249}");
   }
 
+  static String token(String text) {
+    return matching(text, "\\p{Graph}+");
+  }
+
   static String host(String text) {
     return matching(text, "[A-Za-z0-9._-]{1,255}|[0-9a-fA-F:.%]{2,64}");
   }

@@ -300,7 +300,8 @@ public final class NodeKeys {
               CLUSTER_KEYS,
               KeysWithoutEffect.of("node", Map.of("duration", NodeKeyForms.DURATION_RULE)),
               LoginKeys.KEYS,
-              HTTP_KEYS)
+              HTTP_KEYS,
+              RegistryKeys.KEYS)
           .flatMap(section -> section.keys().stream())
           .toList();
 

@@ -1,0 +1,45 @@
+package io.gofka.dashboard.registry;
+
+import io.gofka.dashboard.call.Caller;
+import io.gofka.platform.security.audit.AuditLog;
+import io.gofka.schema.Registry;
+import io.gofka.schema.rest.RemoteRegistry;
+import io.vertx.core.Vertx;
+import io.vertx.core.internal.ContextInternal;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Gives each caller the registry as it may use it. Created on the loop of the HTTP server. */
+public final class Registries {
+  private final ContextInternal loop;
+  private final Supplier<Registry> own;
+  private final Optional<RemoteRegistry> other;
+  private final boolean commands;
+  private final AuditLog audit;
+
+  /**
+   * @param commands whether this node carries out commands that come over HTTP
+   */
+  public Registries(Vertx vertx, RegistrySettings settings, boolean commands, AuditLog audit) {
+    this.loop = (ContextInternal) vertx.getOrCreateContext();
+    this.own = settings.own();
+    this.other = settings.other().map(address -> new RemoteRegistry(vertx, address));
+    this.commands = commands;
+    this.audit = audit;
+  }
+
+  /** The cluster's own. */
+  public Registry forRestApi(Caller caller) {
+    return new PermittedRegistry(loop, own, new SubjectRights(caller, commands), audit);
+  }
+
+  /** The one that a setting names, or else the cluster's own. */
+  public Registry forPage(Caller caller) {
+    Supplier<Registry> used = () -> other.isPresent() ? other.get() : own.get();
+    return new PermittedRegistry(loop, used, new SubjectRights(caller, commands), audit);
+  }
+
+  public void close() {
+    other.ifPresent(RemoteRegistry::close);
+  }
+}

@@ -63,6 +63,7 @@ class ArchitectureTest {
             }
             return simpleNameEndingWith("Verticle").test(outer)
                 || simpleNameEndingWith("Shell").test(outer)
+                || outer.getSimpleName().equals("NodeRegistry")
                 || simpleNameStartingWith("File").test(outer)
                 || simpleNameStartingWith("Grpc").test(outer);
           });

@@ -22,6 +22,9 @@ public enum HeapShare {
    * state.
    */
   COORDINATOR(4),
+  /** What the schema registry accepts; it loads twice as much. */
+  SCHEMAS(8),
+
   /** The stories of the groups' rebalances. */
   STORIES(16),
   /** The elements of one request, with what its answer needs. */

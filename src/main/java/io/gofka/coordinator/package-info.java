@@ -7,6 +7,7 @@
  *   <li>{@code group}: groups of all kinds, and committed offsets.
  *   <li>{@code transaction}: transactions, and the way of their markers to the partitions.
  *   <li>{@code share}: the delivery of records to share groups, and its state.
+ *   <li>{@code schema}: the schema registry.
  * </ul>
  */
 package io.gofka.coordinator;

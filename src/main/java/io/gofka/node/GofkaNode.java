@@ -20,6 +20,7 @@ import io.gofka.node.login.LoginVerticle;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.audit.AuditLog;
+import io.gofka.schema.Registry;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -197,7 +198,7 @@ public final class GofkaNode implements RunningNode {
     Future<?> protocol = others.load();
     return http.open()
         .compose(next -> startParts(protocol))
-        .compose(next -> http.serve(broker.initialSync()))
+        .compose(next -> http.serve(broker.initialSync(), broker.registry()))
         .onSuccess(opened -> page = opened)
         .mapEmpty();
   }
@@ -286,6 +287,11 @@ public final class GofkaNode implements RunningNode {
   @Override
   public Optional<URI> page() {
     return page;
+  }
+
+  /** The schema registry; empty on a node that is no broker. */
+  public Optional<Registry> registry() {
+    return broker.registry();
   }
 
   /** For tests that send requests to single verticles. */

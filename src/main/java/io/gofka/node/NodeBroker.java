@@ -8,6 +8,9 @@ import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.common.Loggers;
 import io.gofka.coordinator.group.GroupCoordinatorVerticle;
 import io.gofka.coordinator.group.table.GroupSettings;
+import io.gofka.coordinator.schema.NodeRegistry;
+import io.gofka.coordinator.schema.RegistryVerticle;
+import io.gofka.coordinator.schema.SchemaWriterVerticle;
 import io.gofka.coordinator.share.deadletter.DeadLetterVerticle;
 import io.gofka.coordinator.share.partition.SharePartitionCount;
 import io.gofka.coordinator.share.partition.SharePartitionsVerticle;
@@ -40,11 +43,14 @@ import io.gofka.node.metrics.InitialSync;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
+import io.gofka.schema.Registry;
+import io.gofka.schema.language.Languages;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.concurrent.ThreadLocalRandom;
 import org.slf4j.Logger;
 
 /** The broker of a node: its registration, log shards, coordinators and listeners. */
@@ -62,6 +68,7 @@ final class NodeBroker {
   private final OtherNodes others;
   private final NodeListeners listeners;
   private volatile Optional<BrokerLifecycleVerticle> lifecycle = Optional.empty();
+  private volatile Optional<Registry> registry = Optional.empty();
 
   NodeBroker(
       NodeContext node,
@@ -214,6 +221,7 @@ final class NodeBroker {
             next ->
                 stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))))
         .compose(next -> stages.data(1, only -> new ShareSessionVerticle(bus, shards, kafka)))
+        .compose(next -> startRegistry(brokerId))
         .compose(next -> clients.listenForTools(brokerId))
         .compose(
             next ->
@@ -221,6 +229,27 @@ final class NodeBroker {
                     brokerId,
                     broker -> BrokerApis.create(broker, stages.loops().dataLoops(), dirs),
                     this::announce));
+  }
+
+  private Future<Void> startRegistry(int brokerId) {
+    RegistryVerticle calls =
+        new RegistryVerticle(
+            node.bus(),
+            brokerId,
+            config.kafka(),
+            node.clock(),
+            () -> ThreadLocalRandom.current().nextLong());
+    return node.stages()
+        .control(new SchemaWriterVerticle(node.bus(), brokerId, node.shards(), node.clock()))
+        .compose(next -> node.stages().page(calls))
+        .onSuccess(
+            started ->
+                registry = Optional.of(new NodeRegistry(calls, Languages::parse, node.clock())));
+  }
+
+  /** Empty until the broker has started. */
+  Optional<Registry> registry() {
+    return registry;
   }
 
   private Future<Void> startShards(int brokerId, long brokerEpoch, LogDirs dirs) {

@@ -172,8 +172,9 @@ final class NodeHttp {
    * The rest of the node has started; completes with the address of the dashboard if there is one.
    *
    * @param sync empty when there are no other brokers to be in sync with
+   * @param registry empty on a node that is no broker
    */
-  Future<Optional<URI>> serve(Optional<InitialSync> sync) {
+  Future<Optional<URI>> serve(Optional<InitialSync> sync, Optional<Registry> registry) {
     dashboard =
         new Dashboard(
             vertx,
@@ -181,7 +182,7 @@ final class NodeHttp {
             shards,
             settings(),
             security(),
-            new RegistrySettings(this::ownRegistry, RegistryKeys.other(config)),
+            new RegistrySettings(() -> ownRegistry(registry), RegistryKeys.other(config)),
             () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
@@ -207,10 +208,12 @@ final class NodeHttp {
         .map(serving -> page.map(enabled -> page(server.verticle.actualPort())));
   }
 
-  private Registry ownRegistry() {
-    throw new RegistryException(
-        RegistryException.UNREACHABLE,
-        "This node has no schema registry. Use the page of a broker, or name the registries of brokers in visualizer.registry.url.");
+  private static Registry ownRegistry(Optional<Registry> registry) {
+    return registry.orElseThrow(
+        () ->
+            new RegistryException(
+                RegistryException.UNREACHABLE,
+                "This node has no schema registry. Use the page of a broker, or name the registries of brokers in visualizer.registry.url."));
   }
 
   private Optional<Boolean> loginSetting() {

@@ -54,7 +54,7 @@ class NodeHttpTest {
     return stages
         .control(new MetadataVerticle(bus))
         .compose(next -> http.open(ports))
-        .compose(opened -> http.serve(Optional.empty()));
+        .compose(opened -> http.serve(Optional.empty(), Optional.empty()));
   }
 
   @Test

@@ -3,11 +3,13 @@ package io.gofka.cluster.rpc;
 import io.gofka.cluster.rpc.BrokerCall.Since;
 import io.gofka.cluster.rpc.BrokerCall.Timeout;
 import io.gofka.cluster.rpc.replica.LeaderEpochForms;
+import io.gofka.cluster.rpc.schema.SchemaForms;
 import io.gofka.cluster.rpc.share.DeadLetterForms;
 import io.gofka.cluster.rpc.share.EndOffsetForms;
 import io.gofka.cluster.rpc.share.ShareStateForms;
 import io.gofka.cluster.rpc.transaction.TransactionForms;
 import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.coordinator.schema.SchemaAddresses;
 import io.gofka.coordinator.share.ShareAddresses;
 import io.gofka.coordinator.share.state.ShareStateAddresses;
 import io.gofka.coordinator.transaction.TransactionAddresses;
@@ -22,6 +24,11 @@ final class BrokerCalls {
       new Since(
           Limits.CLAIMS_VERSION,
           "the broker runs a release that can't be asked about orphaned transactions");
+
+  private static final Since SCHEMAS =
+      new Since(
+          Limits.SCHEMAS_VERSION,
+          "its leader runs a release without a schema registry, and must be upgraded");
 
   static final List<BrokerCall<?, ?, ?, ?>> ALL =
       List.of(
@@ -75,7 +82,21 @@ final class BrokerCalls {
               SHARE_GROUPS,
               // The partition waits up to ten seconds for its replicas.
               Timeout.onceConnected(15_000),
-              new DeadLetterForms()));
+              new DeadLetterForms()),
+          new BrokerCall<>(
+              SchemaAddresses.SCHEMAS_EXCHANGE,
+              NodeMethods.SCHEMAS,
+              SCHEMAS,
+              // The registry gives up after five seconds.
+              Timeout.onceConnected(8_000),
+              new SchemaForms.Exchanges()),
+          new BrokerCall<>(
+              SchemaAddresses.SCHEMAS_KNOWN_IDS,
+              NodeMethods.SCHEMA_IDS,
+              SCHEMAS,
+              // A registration waits meanwhile. A running broker answers within milliseconds.
+              Timeout.inAll(2_000),
+              new SchemaForms.KnownIds()));
 
   private BrokerCalls() {}
 }

@@ -3,7 +3,7 @@ package io.gofka.cluster.rpc;
 /** Sizes, counts and timeouts of the connections between nodes. */
 public final class Limits {
   /** The latest version of the protocol between nodes that this release speaks; see node.proto. */
-  static final int VERSION = 6;
+  static final int VERSION = 7;
 
   /** The first version with {@code Reports} and {@code Dashboard}. */
   public static final int DASHBOARD_VERSION = 3;
@@ -16,6 +16,9 @@ public final class Limits {
 
   /** The first version with {@code ClaimTransactions}. */
   static final int CLAIMS_VERSION = 6;
+
+  /** The first version with {@code Schemas} and {@code SchemaIds}. */
+  static final int SCHEMAS_VERSION = 7;
 
   /** The oldest version that this release speaks. */
   static final int LEAST_VERSION = 2;

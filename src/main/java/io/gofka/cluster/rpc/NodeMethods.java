@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
+import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import io.gofka.cluster.rpc.proto.ClaimsReply;
 import io.gofka.cluster.rpc.proto.ClaimsRequest;
@@ -110,6 +111,16 @@ public final class NodeMethods {
       method("EndOffsets", EndOffsetsRequest.parser(), EndOffsetsReply.parser());
   static final Method<DeadLettersRequest, DeadLettersReply> DEAD_LETTERS =
       method("DeadLetters", DeadLettersRequest.parser(), DeadLettersReply.parser());
+  static final Method<UnknownFieldSet, UnknownFieldSet> SCHEMAS =
+      method(
+          "Schemas",
+          UnknownFieldSet.getDefaultInstance().getParserForType(),
+          UnknownFieldSet.getDefaultInstance().getParserForType());
+  static final Method<UnknownFieldSet, UnknownFieldSet> SCHEMA_IDS =
+      method(
+          "SchemaIds",
+          UnknownFieldSet.getDefaultInstance().getParserForType(),
+          UnknownFieldSet.getDefaultInstance().getParserForType());
   static final Method<PromiseRequest, PromiseReply> PROMISE =
       method("Promise", PromiseRequest.parser(), PromiseReply.parser());
 

@@ -50,7 +50,7 @@
  * <p>Everything here runs on the control loop, except for the streams to leaders in {@code
  * rpc/replica}. {@link io.gofka.cluster.rpc.Limits} has the sizes and timeouts.
  *
- * <p>{@code metadata}, {@code replica} and {@code report} have the streams, {@code transaction} and
- * {@code share} the calls of those features.
+ * <p>{@code metadata}, {@code replica} and {@code report} have the streams, {@code transaction},
+ * {@code share} and {@code schema} the calls of those features.
  */
 package io.gofka.cluster.rpc;

@@ -39,6 +39,7 @@ record AppendOutcome(Fate fate, ErrorCode error) {
       case NONE -> new AppendOutcome(Fate.COMMITTED, ErrorCode.NONE);
       case MESSAGE_TOO_LARGE, RECORD_LIST_TOO_LARGE ->
           new AppendOutcome(Fate.REFUSED, ErrorCode.MESSAGE_TOO_LARGE);
+      case OFFSET_OUT_OF_RANGE -> new AppendOutcome(Fate.REFUSED, error);
       // Too few replicas are in sync, or no shard serves the log: nothing was written.
       case NOT_ENOUGH_REPLICAS, COORDINATOR_NOT_AVAILABLE ->
           new AppendOutcome(Fate.REFUSED, ErrorCode.COORDINATOR_NOT_AVAILABLE);

@@ -34,6 +34,7 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -271,11 +272,11 @@ final class CoordinatorLogShell<R> {
   }
 
   /** Completes with NONE when the batch is committed, otherwise with the error. Doesn't fail. */
-  Future<ErrorCode> append(RecordBatchBuilder builder) {
+  Future<ErrorCode> append(RecordBatchBuilder builder, OptionalLong expectedOffset) {
     ByteBuf batch = builder.build();
     AppendRecords append =
         new AppendRecords(
-            List.of(new PartitionAppend(partition, batch, leaderEpoch)),
+            List.of(new PartitionAppend(partition, batch, leaderEpoch, expectedOffset)),
             Origin.COORDINATOR,
             (short) -1,
             MAX_APPEND_WAIT_MS);

@@ -51,6 +51,9 @@ public sealed interface Effect<R> {
     }
   }
 
+  /** Like {@link Append}, but in a batch of its own, which must get this offset. */
+  record AppendAt<R>(long writeId, long offset, List<R> records) implements Write<R> {}
+
   /** A transaction marker. Its outcome is passed to {@link CoordinatorCore#onMarkerOutcome}. */
   record AppendMarker<R>(long writeId, PartitionMarker marker) implements Write<R> {}
 

@@ -9,6 +9,7 @@ import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.runtime.CoordinatorCore.Request;
 import io.gofka.coordinator.runtime.Effect.Answer;
 import io.gofka.coordinator.runtime.Effect.Append;
+import io.gofka.coordinator.runtime.Effect.AppendAt;
 import io.gofka.coordinator.runtime.Effect.AppendInTransaction;
 import io.gofka.coordinator.runtime.Effect.AppendMarker;
 import io.gofka.coordinator.runtime.Effect.Ask;
@@ -348,7 +349,11 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
     }
     appendInFlight = true;
     numBatches++;
-    lastAppend = log.append(batch).onSuccess(error -> onAppended(writes, error));
+    OptionalLong offset =
+        writes.get(0) instanceof AppendAt<R> at
+            ? OptionalLong.of(at.offset())
+            : OptionalLong.empty();
+    lastAppend = log.append(batch, offset).onSuccess(error -> onAppended(writes, error));
   }
 
   /** Moves the first write of the queue into the batch, and those that may share it. */
@@ -359,6 +364,10 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
       batch
           .producer(producer.producerId(), producer.epoch(), RecordBatch.NO_SEQUENCE)
           .transactional();
+      log.add(batch, write.records(), timestampMs);
+      return List.of(queue.remove());
+    }
+    if (queue.peek() instanceof AppendAt<R> write) {
       log.add(batch, write.records(), timestampMs);
       return List.of(queue.remove());
     }
@@ -438,6 +447,7 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
 
   private void logFailure(int numWrites, ErrorCode error) {
     if (error != ErrorCode.NONE
+        && error != ErrorCode.OFFSET_OUT_OF_RANGE
         && !AppendOutcome.isAboutProducer(error)
         && numRetries % FAILURES_PER_WARNING == 0) {
       LOG.warn("Coordinator of {}: {} writes ended with {}", log, numWrites, error);

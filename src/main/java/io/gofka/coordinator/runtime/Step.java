@@ -158,6 +158,14 @@ public final class Step<R> {
   }
 
   /**
+   * Like {@link #append}, for a topic that others write to as well. The records are refused with
+   * OFFSET_OUT_OF_RANGE unless the log ends at this offset.
+   */
+  public void appendAt(long offset, List<? extends R> records, Outcome<R> outcome) {
+    effects.add(new Effect.AppendAt<>(core.writes().begin(outcome), offset, List.copyOf(records)));
+  }
+
+  /**
    * Like {@link #append}, as part of the producer's transaction. The transaction's coordinator must
    * know of this partition, or it will never send a marker. The log refuses the records with
    * INVALID_PRODUCER_EPOCH if it has a later epoch of the producer.

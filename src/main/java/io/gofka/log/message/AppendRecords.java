@@ -5,6 +5,7 @@ import io.gofka.platform.bus.WaitingRequest;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Appends to partitions of one shard. Answered with one {@link AppendResult} for each partition, in
@@ -45,9 +46,18 @@ public record AppendRecords(
    * @param records from reader index to writer index; neither consumed nor released
    * @param expectedLeaderEpoch the records are refused unless this broker leads the partition in
    *     this leader epoch; -1 for the epoch at their arrival
+   * @param expectedOffset the records are refused with OFFSET_OUT_OF_RANGE unless the log ends here
    */
   public record PartitionAppend(
-      TopicIdPartition partition, ByteBuf records, int expectedLeaderEpoch) {
+      TopicIdPartition partition,
+      ByteBuf records,
+      int expectedLeaderEpoch,
+      OptionalLong expectedOffset) {
+    /** For any offset. */
+    public PartitionAppend(TopicIdPartition partition, ByteBuf records, int expectedLeaderEpoch) {
+      this(partition, records, expectedLeaderEpoch, OptionalLong.empty());
+    }
+
     /** For the leader epoch at their arrival. */
     public PartitionAppend(TopicIdPartition partition, ByteBuf records) {
       this(partition, records, ANY_EPOCH);

@@ -17,6 +17,7 @@ import io.gofka.protocol.record.RecordsRefusedException;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The records for one partition from a produce request, until they are answered. Holds a reference
@@ -98,6 +99,10 @@ public final class QueuedAppend {
   /** The leader epoch that the sender of the request expects, -1 for none. */
   public int expectedLeaderEpoch() {
     return append.expectedLeaderEpoch();
+  }
+
+  OptionalLong expectedOffset() {
+    return append.expectedOffset();
   }
 
   // ---- from the check to the answer

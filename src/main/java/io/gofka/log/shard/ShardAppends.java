@@ -188,6 +188,13 @@ public final class ShardAppends {
         return false;
       }
       PartitionLog log = partition.log();
+      if (next.expectedOffset().isPresent()
+          && (group.append().isPresent()
+              || next.expectedOffset().getAsLong() != log.logEndOffset())) {
+        throw new ApiException(
+            ErrorCode.OFFSET_OUT_OF_RANGE,
+            next.id() + " doesn't end at offset " + next.expectedOffset().getAsLong());
+      }
       if (!group.hasProducerOf(next)) {
         Optional<Duplicate> duplicate = next.checkProducers(log);
         if (duplicate.isPresent()) {

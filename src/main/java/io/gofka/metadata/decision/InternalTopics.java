@@ -19,8 +19,10 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.BrokerLogKeys;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -35,6 +37,15 @@ import java.util.Map;
  */
 public final class InternalTopics {
   private static final short CONTROLLERS_DEFAULT = -1;
+
+  private static final Map<String, String> SCHEMAS_SETTINGS =
+      Map.of(
+          "cleanup.policy",
+          "compact",
+          "compression.type",
+          "producer",
+          "unclean.leader.election.enable",
+          "false");
 
   private InternalTopics() {}
 
@@ -95,6 +106,28 @@ public final class InternalTopics {
                   Math.min(brokers, config.get(SHARE_COORDINATOR_STATE_TOPIC_MIN_ISR)))));
     }
     return topic(name, numPartitions(config), replicationFactor(config), Map.of());
+  }
+
+  /** The topic of the schema registry, with the replicas of the transactions' topic. */
+  public static CreatableTopic schemasTopic(BrokerConfig config, ClusterImage image) {
+    int replicas =
+        Math.min(
+            Math.max(1, image.brokers().size()),
+            config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR));
+    Map<String, String> settings = new HashMap<>(SCHEMAS_SETTINGS);
+    int minIsr = Math.min(replicas, config.get(TRANSACTION_STATE_LOG_MIN_ISR));
+    settings.put("min.insync.replicas", Integer.toString(minIsr));
+    return topic(TopicImage.SCHEMAS, 1, replicas, settings);
+  }
+
+  /**
+   * Whether {@code _schemas} has the settings of {@link #schemasTopic}; other registries set fewer.
+   */
+  public static boolean hasOwnSchemasTopic(ClusterImage image) {
+    return image
+        .overrides(ConfigResource.topic(TopicImage.SCHEMAS))
+        .entrySet()
+        .containsAll(SCHEMAS_SETTINGS.entrySet());
   }
 
   /** A topic with the default size to which share groups may write dead letters. */

@@ -20,6 +20,9 @@ public record TopicImage(UUID id, String name, List<PartitionImage> partitions) 
   /** The internal topic with what share groups have read. */
   public static final String SHARE_GROUP_STATE = "__share_group_state";
 
+  /** The state of the schema registry. Not internal: another registry may write it as a client. */
+  public static final String SCHEMAS = "_schemas";
+
   public static final Set<String> INTERNAL =
       Set.of(CONSUMER_OFFSETS, TRANSACTION_STATE, SHARE_GROUP_STATE);
 

@@ -1,6 +1,7 @@
 package io.gofka.metadata.node;
 
 import io.gofka.common.TopicPartition;
+import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -62,7 +63,13 @@ final class InternalTopicGrowth {
     }
     List<Move> moves = new ArrayList<>();
     for (Map.Entry<String, Integer> wanted : replicationFactors.entrySet()) {
-      Optional<TopicImage> topic = image.topic(wanted.getKey());
+      Optional<TopicImage> topic =
+          image
+              .topic(wanted.getKey())
+              .filter(
+                  found ->
+                      !found.name().equals(TopicImage.SCHEMAS)
+                          || InternalTopics.hasOwnSchemasTopic(image));
       if (topic.isEmpty()) {
         settled.removeIf(partition -> partition.topic().equals(wanted.getKey()));
       } else if (anyIsToBeSeenTo(topic.get())) {

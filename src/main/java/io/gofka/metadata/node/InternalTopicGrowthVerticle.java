@@ -50,6 +50,8 @@ public final class InternalTopicGrowthVerticle extends VerticleBase {
                 (int) config.get(OFFSETS_TOPIC_REPLICATION_FACTOR),
                 TopicImage.TRANSACTION_STATE,
                 (int) config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR),
+                TopicImage.SCHEMAS,
+                (int) config.get(TRANSACTION_STATE_LOG_REPLICATION_FACTOR),
                 TopicImage.SHARE_GROUP_STATE,
                 (int) config.get(SHARE_COORDINATOR_STATE_TOPIC_REPLICATION_FACTOR)));
   }

@@ -30,13 +30,26 @@ public final class InternalTopicShell {
     return create(bus, InternalTopics.deadLetterTopic(topic, config));
   }
 
-  private static Future<Void> create(Bus bus, CreateTopicsRequest.CreatableTopic topic) {
-    CreateTopicsRequest create = new CreateTopicsRequest().timeoutMs(TIMEOUT_MS);
+  /** The same for any topic. */
+  public static Future<Void> create(Bus bus, CreateTopicsRequest.CreatableTopic topic) {
+    return ask(bus, topic, false).compose(InternalTopicShell::outcome);
+  }
+
+  /** Whether the active controller has this topic; nothing is created. */
+  public static Future<Boolean> exists(Bus bus, CreateTopicsRequest.CreatableTopic topic) {
+    return ask(bus, topic, true)
+        .map(result -> result.errorCode() == ErrorCode.TOPIC_ALREADY_EXISTS.code());
+  }
+
+  private static Future<CreateTopicsResponse.CreatableTopicResult> ask(
+      Bus bus, CreateTopicsRequest.CreatableTopic topic, boolean validateOnly) {
+    CreateTopicsRequest create =
+        new CreateTopicsRequest().timeoutMs(TIMEOUT_MS).validateOnly(validateOnly);
     create.topics().add(topic);
     return ForwardingVerticle.ask(
             bus,
             new CommandRequest<>(Commands.CREATE_TOPICS, create, Principal.ANONYMOUS, TIMEOUT_MS))
-        .compose(response -> outcome(response.topics().get(0)));
+        .map(response -> response.topics().get(0));
   }
 
   private static Future<Void> outcome(CreateTopicsResponse.CreatableTopicResult result) {

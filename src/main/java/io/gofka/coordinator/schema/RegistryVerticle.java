@@ -1,0 +1,343 @@
+package io.gofka.coordinator.schema;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.Backoff;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.HeapShare;
+import io.gofka.common.Loggers;
+import io.gofka.coordinator.schema.LoadedTopic.Progress;
+import io.gofka.coordinator.schema.SchemaAddresses.Entry;
+import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
+import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
+import io.gofka.metadata.decision.InternalTopics;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.EffectiveConfigs;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.node.InternalTopicShell;
+import io.gofka.platform.bus.BrokerBus;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.Schema;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+
+/**
+ * Carries out the calls of this broker's registry, one at a time. A call is decided after the topic
+ * has been read to its end by a request that was sent after the call's arrival; calls that wait
+ * together share that request. Reading records and deciding happen on a worker thread.
+ */
+public final class RegistryVerticle extends VerticleBase {
+  private static final Logger LOG = Loggers.of(RegistryVerticle.class);
+
+  static final int MAX_EXCHANGE_MS = 5_000;
+
+  /** How long a call is tried again, for example while the topic gets another leader. */
+  private static final int MAX_CALL_MS = 15_000;
+
+  private static final int MAX_WAITING_CALLS = 2_000;
+  private static final int FIRST_PAUSE_MS = 2;
+  private static final int MAX_PAUSE_MS = 200;
+
+  private final Bus bus;
+  private final BusHandlers handlers;
+  private final BrokerBus brokers;
+  private final int brokerId;
+  private final Clock clock;
+  private final BrokerConfig config;
+  private final EffectiveConfigs configs;
+  private final LongSupplier changeIds;
+  private final KnownIds known = new KnownIds();
+  private final Deque<Call<?>> calls = new ArrayDeque<>();
+  private volatile Optional<LoadedTopic> loaded = Optional.empty();
+  private long numRequests;
+
+  /** The number of the latest request that has read the topic to its end. */
+  private long lastComplete;
+
+  /** Why the latest step has failed, if it has. */
+  private Optional<String> trouble = Optional.empty();
+
+  private final class Call<T> {
+    final Function<LoadedTopic, Decision<T>> rule;
+    final Promise<T> answer;
+    final Backoff pauses = Backoff.withoutJitter(FIRST_PAUSE_MS, MAX_PAUSE_MS);
+    final long arrivedAfter = numRequests;
+    long deadlineMs = clock.nowMs() + MAX_CALL_MS;
+    int tries;
+    boolean hasAskedBrokers;
+    Optional<Proposal<T>> proposal = Optional.empty();
+
+    Call(Function<LoadedTopic, Decision<T>> rule, Promise<T> answer) {
+      this.rule = rule;
+      this.answer = answer;
+    }
+  }
+
+  /** A change that is sent until the log has it, or something else, at its offset. */
+  private record Proposal<T>(LoadedTopic topic, long offset, List<Entry> entries, T answer) {}
+
+  /**
+   * @param changeIds random numbers
+   */
+  public RegistryVerticle(
+      Bus bus, int brokerId, BrokerConfig config, Clock clock, LongSupplier changeIds) {
+    this.bus = bus;
+    this.handlers = new BusHandlers(bus);
+    this.brokers = new BrokerBus(bus, brokerId);
+    this.brokerId = brokerId;
+    this.clock = clock;
+    this.config = config;
+    this.configs = new EffectiveConfigs(config, brokerId);
+    this.changeIds = changeIds;
+  }
+
+  @Override
+  public Future<?> start() {
+    return handlers.serve(
+        SchemaAddresses.SCHEMAS_KNOWN_IDS, id -> Future.succeededFuture(known.tell(id)));
+  }
+
+  @Override
+  public Future<?> stop() {
+    calls.forEach(call -> call.answer.tryFail(unavailable("the broker stops")));
+    return handlers.withdraw();
+  }
+
+  /** For any thread. */
+  Optional<Schema> loadedSchema(int id) {
+    return loaded.flatMap(topic -> topic.subjects().schema(id));
+  }
+
+  /** For any thread. */
+  <T> void submit(Function<LoadedTopic, Decision<T>> rule, Promise<T> answer) {
+    context.runOnContext(
+        now -> {
+          if (calls.size() >= MAX_WAITING_CALLS) {
+            answer.fail(unavailable(MAX_WAITING_CALLS + " calls are waiting"));
+            return;
+          }
+          calls.add(new Call<>(rule, answer));
+          if (calls.size() == 1) {
+            proceed();
+          }
+        });
+  }
+
+  private void proceed() {
+    while (!calls.isEmpty() && isOver(calls.peek())) {
+      calls.remove();
+    }
+    Call<?> call = calls.peek();
+    if (call != null) {
+      bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())
+          .compose(image -> step(call, image))
+          .onComplete(
+              done -> {
+                trouble = Optional.empty();
+                context.runOnContext(next -> proceed());
+              },
+              cause -> onFailure(call, cause));
+    }
+  }
+
+  private boolean isOver(Call<?> call) {
+    if (clock.nowMs() >= call.deadlineMs && (trouble.isPresent() || call.tries > 0)) {
+      String why = trouble.orElse("other changes keep overtaking this one");
+      call.answer.tryFail(
+          call.tries == 0
+              ? unavailable(why)
+              : Queries.refusal(
+                  RegistryException.TIMED_OUT,
+                  "It is unknown whether the change was written to _schemas: %s. Try again.",
+                  why));
+      // A load skips what compaction has removed, so it can't be continued much later.
+      loaded = loaded.filter(LoadedTopic::isLoaded);
+    }
+    return call.answer.future().isComplete();
+  }
+
+  private void onFailure(Call<?> call, Throwable cause) {
+    if (cause instanceof RegistryException) {
+      call.answer.tryFail(cause);
+    } else if (cause instanceof ApiException refused) {
+      trouble = Optional.of(refused.getMessage());
+      if (refused.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE) {
+        loaded = Optional.empty();
+      }
+      vertx.setTimer(call.pauses.nextMs(), timer -> proceed());
+      return;
+    } else {
+      LOG.error("A call of the schema registry failed because of a bug", cause);
+      call.answer.tryFail(new RegistryException(RegistryException.STORE_FAILED, cause.toString()));
+    }
+    context.runOnContext(next -> proceed());
+  }
+
+  private static RegistryException unavailable(String why) {
+    return Queries.refusal(
+        RegistryException.UNREACHABLE,
+        "The topic _schemas is not available: %s. Try again later.",
+        why);
+  }
+
+  private <T> Future<?> step(Call<T> call, ClusterImage image) {
+    UUID topicId = image.topic(TopicImage.SCHEMAS).map(TopicImage::id).orElse(LoadedTopic.NO_TOPIC);
+    if (loaded.filter(topic -> topic.topicId().equals(topicId)).isEmpty()) {
+      long maxBytes = HeapShare.SCHEMAS.of(HeapShare.HEAP_BYTES);
+      loaded = Optional.of(new LoadedTopic(topicId, known, maxBytes, LOG::warn));
+      lastComplete = 0;
+    }
+    LoadedTopic topic = loaded.orElseThrow();
+    if (call.proposal
+        .filter(sent -> sent.topic == topic && sent.offset == topic.offset())
+        .isPresent()) {
+      return propose(call, call.proposal.get(), image);
+    }
+    if (lastComplete <= call.arrivedAfter) {
+      return topicId.equals(LoadedTopic.NO_TOPIC)
+          ? confirmAbsence(image)
+          : exchange(call, topic, topic.exchange(List.of(), 0), image);
+    }
+    return vertx
+        .executeBlocking(() -> call.rule.apply(topic), false)
+        .compose(decision -> carryOut(call, decision, topic, image));
+  }
+
+  /** Another broker may have created the topic and acknowledged a change a moment ago. */
+  private Future<Void> confirmAbsence(ClusterImage image) {
+    long number = ++numRequests;
+    return InternalTopicShell.exists(bus, InternalTopics.schemasTopic(config, image))
+        .map(
+            exists -> {
+              if (exists) {
+                throw new ApiException(
+                    ErrorCode.LEADER_NOT_AVAILABLE, "this broker's metadata is behind");
+              }
+              lastComplete = number;
+              return null;
+            });
+  }
+
+  private <T> Future<?> carryOut(
+      Call<T> call, Decision<T> decision, LoadedTopic topic, ClusterImage image) {
+    if (decision.records().isEmpty()) {
+      call.answer.tryComplete(decision.answer());
+      return Future.succeededFuture();
+    }
+    if (topic.topicId().equals(LoadedTopic.NO_TOPIC)) {
+      lastComplete = 0;
+      return InternalTopicShell.create(bus, InternalTopics.schemasTopic(config, image));
+    }
+    TopicConfig settings =
+        TopicConfig.of(
+            configs.broker(image), image.overrides(ConfigResource.topic(TopicImage.SCHEMAS)));
+    if (settings.get(TopicConfigs.CLEANUP_POLICY).contains("delete")) {
+      throw Queries.refusal(
+          RegistryException.NOT_PERMITTED,
+          "The topic _schemas would lose old schemas. Set its cleanup.policy to compact.");
+    }
+    // Other brokers may have read ids in a topic that was deleted.
+    int id =
+        decision.records().get(0) instanceof SchemaRecord.VersionSet set ? set.version().id() : 0;
+    boolean mayBeFormerId = id > 0 && id <= known.highest() && known.of(id).isEmpty();
+    if (!call.hasAskedBrokers
+        && (topic.offset() == 0 || topic.isWrittenByOthers() || mayBeFormerId)) {
+      call.hasAskedBrokers = true;
+      return askBrokers(id, image);
+    }
+    long changeId = changeIds.getAsLong();
+    return vertx
+        .executeBlocking(() -> topic.entries(decision.records(), changeId), false)
+        .onSuccess(
+            entries ->
+                call.proposal =
+                    Optional.of(new Proposal<>(topic, topic.offset(), entries, decision.answer())));
+  }
+
+  /** A broker that doesn't answer can't stop the registry. */
+  private Future<?> askBrokers(int id, ClusterImage image) {
+    return Future.join(
+            image.brokers().values().stream()
+                .filter(broker -> broker.id() != brokerId && broker.isActive())
+                .map(
+                    broker ->
+                        brokers
+                            .request(broker.id(), SchemaAddresses.SCHEMAS_KNOWN_IDS, id)
+                            .onSuccess(known::learn))
+                .toList())
+        .otherwiseEmpty();
+  }
+
+  private <T> Future<?> propose(Call<T> call, Proposal<T> proposal, ClusterImage image) {
+    LoadedTopic topic = proposal.topic;
+    return exchange(call, topic, topic.exchange(proposal.entries, call.tries++), image)
+        .map(
+            read -> {
+              if (topic.hasChange()) {
+                call.answer.tryComplete(proposal.answer);
+              } else if (topic.offset() == proposal.offset) {
+                throw new ApiException(
+                    ErrorCode.REQUEST_TIMED_OUT, "an earlier change is not committed yet");
+              }
+              return null;
+            });
+  }
+
+  private Future<?> exchange(Call<?> call, LoadedTopic topic, Exchange asked, ClusterImage image) {
+    int leader = image.topic(TopicImage.SCHEMAS).orElseThrow().partitions().get(0).leader();
+    if (leader == PartitionImage.NO_LEADER) {
+      throw new ApiException(ErrorCode.LEADER_NOT_AVAILABLE, "it has no leader");
+    }
+    long number = ++numRequests;
+    Promise<Excerpt> reply = Promise.promise();
+    long timer =
+        vertx.setTimer(
+            MAX_EXCHANGE_MS,
+            late ->
+                reply.tryFail(
+                    new ApiException(
+                        ErrorCode.REQUEST_TIMED_OUT, "its leader or a replica doesn't answer")));
+    brokers
+        .request(leader, SchemaAddresses.SCHEMAS_EXCHANGE, asked)
+        .onComplete(reply::tryComplete, reply::tryFail);
+    return reply
+        .future()
+        .andThen(ended -> vertx.cancelTimer(timer))
+        .compose(
+            excerpt ->
+                excerpt.batches().isReadable()
+                    ? vertx.executeBlocking(() -> topic.read(excerpt), false)
+                    : Future.succeededFuture(topic.read(excerpt)))
+        .map(
+            progress -> {
+              if (progress == Progress.GAP) {
+                loaded = Optional.empty();
+              } else if (progress == Progress.AT_END) {
+                lastComplete = number;
+              } else if (topic.offset() == asked.offset()) {
+                throw new ApiException(
+                    ErrorCode.OFFSET_NOT_AVAILABLE, "its leader sends no records");
+              } else if (!topic.isLoaded()) {
+                call.deadlineMs = clock.nowMs() + MAX_CALL_MS;
+              }
+              return null;
+            });
+  }
+}

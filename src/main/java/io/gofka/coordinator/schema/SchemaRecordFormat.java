@@ -1,0 +1,249 @@
+package io.gofka.coordinator.schema;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.gofka.coordinator.schema.SchemaAddresses.Entry;
+import io.gofka.coordinator.schema.SchemaRecord.ConfigSet;
+import io.gofka.coordinator.schema.SchemaRecord.IdRetired;
+import io.gofka.coordinator.schema.SchemaRecord.ModeSet;
+import io.gofka.coordinator.schema.SchemaRecord.SubjectCleared;
+import io.gofka.coordinator.schema.SchemaRecord.SubjectDeleted;
+import io.gofka.coordinator.schema.SchemaRecord.VersionRemoved;
+import io.gofka.coordinator.schema.SchemaRecord.VersionSet;
+import io.gofka.coordinator.schema.SchemaRecord.Written;
+import io.gofka.schema.Compatibility;
+import io.gofka.schema.Config;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Reference;
+import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Version;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+
+/**
+ * The records of {@code _schemas} as Confluent's registry writes them: key and value are JSON.
+ * Compaction compares keys as bytes, so their fields have Confluent's order. What only Gofka needs
+ * is in records of the type NOOP, which other registries skip.
+ */
+final class SchemaRecordFormat {
+  private static final String WRITTEN = "gofka:written";
+  private static final String RETIRED = "gofka:id:";
+  private static final String LEVEL = "compatibilityLevel";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private SchemaRecordFormat() {}
+
+  static Entry write(SchemaRecord record) {
+    return new Entry(key(record), value(record).map(JsonNode::toString));
+  }
+
+  static String key(SchemaRecord record) {
+    if (record instanceof VersionSet set) {
+      return key(set.version().subject(), set.version().version());
+    } else if (record instanceof VersionRemoved removed) {
+      return key(removed.name().subject(), removed.name().version());
+    } else if (record instanceof ConfigSet set) {
+      return key("CONFIG", set.subject());
+    } else if (record instanceof ModeSet set) {
+      return key("MODE", set.subject());
+    } else if (record instanceof SubjectDeleted deleted) {
+      return key("DELETE_SUBJECT", Optional.of(deleted.subject()));
+    } else if (record instanceof SubjectCleared cleared) {
+      return key("CLEAR_SUBJECT", cleared.subject());
+    }
+    return key("NOOP", Optional.of(record instanceof IdRetired id ? RETIRED + id.id() : WRITTEN));
+  }
+
+  private static String key(String subject, int version) {
+    return about(Optional.of(subject), "SCHEMA").put("version", version).put("magic", 1).toString();
+  }
+
+  private static String key(String type, Optional<String> subject) {
+    return about(subject, type).put("magic", 0).toString();
+  }
+
+  private static ObjectNode about(Optional<String> subject, String type) {
+    return JSON.createObjectNode().put("keytype", type).put("subject", subject.orElse(null));
+  }
+
+  private static Optional<JsonNode> value(SchemaRecord record) {
+    ObjectNode value = JSON.createObjectNode();
+    if (record instanceof VersionSet set) {
+      Version version = set.version();
+      value.put("subject", version.subject()).put("version", version.version());
+      put(value.put("id", version.id()), version.schema());
+      return Optional.of(value.put("deleted", version.deleted()));
+    } else if (record instanceof ConfigSet set) {
+      set.subject().ifPresent(subject -> value.put("subject", subject));
+      return set.config().map(config -> put(value, config));
+    } else if (record instanceof ModeSet set) {
+      set.subject().ifPresent(subject -> value.put("subject", subject));
+      return set.mode().map(mode -> value.put("mode", mode.name()));
+    } else if (record instanceof SubjectDeleted deleted) {
+      return Optional.of(value.put("subject", deleted.subject()).put("version", deleted.version()));
+    } else if (record instanceof IdRetired retired) {
+      return Optional.of(value.put("id", retired.id()).put("fingerprint", retired.fingerprint()));
+    } else if (record instanceof Written written) {
+      value.put("topicId", written.topicId().toString()).put("changeId", written.changeId());
+      return Optional.of(value.put("highestId", written.highestId()));
+    }
+    return Optional.empty();
+  }
+
+  private static void put(ObjectNode value, Schema schema) {
+    if (schema.type() != SchemaType.AVRO) {
+      value.put("schemaType", schema.type().name());
+    }
+    if (!schema.references().isEmpty()) {
+      ArrayNode references = value.putArray("references");
+      for (Reference each : schema.references()) {
+        ObjectNode reference = references.addObject().put("name", each.name());
+        reference.put("subject", each.subject()).put("version", each.version());
+      }
+    }
+    schema.metadata().ifPresent(json -> value.set("metadata", object(json)));
+    schema.ruleSet().ifPresent(json -> value.set("ruleSet", object(json)));
+    value.put("schema", schema.text());
+  }
+
+  private static ObjectNode put(ObjectNode value, Config config) {
+    config
+        .others()
+        .ifPresent(
+            json ->
+                object(json)
+                    .properties()
+                    .forEach(field -> value.putIfAbsent(field.getKey(), field.getValue())));
+    config.normalize().ifPresent(normalize -> value.put("normalize", normalize));
+    config.compatibility().ifPresent(level -> value.put(LEVEL, level.name()));
+    return value;
+  }
+
+  /**
+   * Empty for a type that isn't known or has no effect, and for a subject in a context: each
+   * context has ids of its own.
+   *
+   * @throws IllegalArgumentException when it can't be read
+   */
+  static Optional<SchemaRecord> read(Entry entry) {
+    ObjectNode key = object(entry.key());
+    Optional<String> subject = field(key, "subject").map(JsonNode::asText);
+    String name = subject.orElse("");
+    if (name.startsWith(":.")) {
+      return Optional.empty();
+    }
+    Optional<String> value = entry.value();
+    return switch (text(key, "keytype")) {
+      case "SCHEMA" -> {
+        var version = new SubjectVersion(text(key, "subject"), number(key, "version"));
+        yield Optional.of(
+            value.isEmpty() ? new VersionRemoved(version) : version(version, object(value.get())));
+      }
+      case "CONFIG" -> Optional.of(new ConfigSet(subject, value.map(json -> config(object(json)))));
+      case "MODE" ->
+          Optional.of(
+              new ModeSet(subject, value.map(json -> Mode.valueOf(text(object(json), "mode")))));
+      case "DELETE_SUBJECT" ->
+          value.map(json -> new SubjectDeleted(name, number(object(json), "version")));
+      case "CLEAR_SUBJECT" -> value.map(json -> new SubjectCleared(subject));
+      case "NOOP" ->
+          value
+              .filter(json -> name.equals(WRITTEN) || name.startsWith(RETIRED))
+              .map(json -> own(name, object(json)));
+      default -> Optional.empty();
+    };
+  }
+
+  private static SchemaRecord own(String name, ObjectNode value) {
+    return name.equals(WRITTEN)
+        ? new Written(
+            UUID.fromString(text(value, "topicId")),
+            value.path("changeId").asLong(),
+            number(value, "highestId"))
+        : new IdRetired(number(value, "id"), value.path("fingerprint").asLong());
+  }
+
+  private static VersionSet version(SubjectVersion name, ObjectNode value) {
+    List<Reference> references = new ArrayList<>();
+    for (JsonNode each : value.path("references")) {
+      references.add(
+          new Reference(text(each, "name"), text(each, "subject"), number(each, "version")));
+    }
+    Schema schema =
+        new Schema(
+            SchemaType.valueOf(field(value, "schemaType").map(JsonNode::asText).orElse("AVRO")),
+            text(value, "schema"),
+            references,
+            field(value, "metadata").map(json -> sorted(json).toString()),
+            field(value, "ruleSet").map(json -> sorted(json).toString()));
+    boolean deleted = value.path("deleted").asBoolean();
+    return new VersionSet(
+        new Version(name.subject(), name.version(), number(value, "id"), schema, deleted));
+  }
+
+  private static Config config(ObjectNode value) {
+    var level = field(value, LEVEL).map(name -> Compatibility.valueOf(name.asText()));
+    Optional<Boolean> normalize = field(value, "normalize").map(JsonNode::asBoolean);
+    value.remove(List.of(LEVEL, "normalize", "subject", "offset", "ts"));
+    value.properties().removeIf(field -> field.getValue().isNull());
+    return new Config(
+        level, normalize, value.isEmpty() ? Optional.empty() : Optional.of(value.toString()));
+  }
+
+  /** The fields of both objects; those of {@code change} win. */
+  static String merged(String json, String change) {
+    return object(json).setAll(object(change)).toString();
+  }
+
+  /** The same text for objects that differ only in layout and in the order of their fields. */
+  static String sorted(String json) {
+    return sorted(object(json)).toString();
+  }
+
+  private static JsonNode sorted(JsonNode json) {
+    if (json.isArray()) {
+      return JSON.createArrayNode().addAll(json.valueStream().map(each -> sorted(each)).toList());
+    }
+    Map<String, JsonNode> fields = new TreeMap<>();
+    json.forEachEntry((name, value) -> fields.put(name, sorted(value)));
+    return json.isObject() ? JSON.createObjectNode().setAll(fields) : json;
+  }
+
+  private static ObjectNode object(String json) {
+    try {
+      if (JSON.readTree(json) instanceof ObjectNode object) {
+        return object;
+      }
+    } catch (JsonProcessingException malformed) {
+      throw new IllegalArgumentException("it is not JSON", malformed);
+    }
+    throw new IllegalArgumentException("it is not a JSON object");
+  }
+
+  private static Optional<JsonNode> field(JsonNode object, String name) {
+    return Optional.ofNullable(object.get(name)).filter(value -> !value.isNull());
+  }
+
+  private static String text(JsonNode object, String name) {
+    if (!object.path(name).isTextual()) {
+      throw new IllegalArgumentException("it has no text \"" + name + "\"");
+    }
+    return object.get(name).textValue();
+  }
+
+  private static int number(JsonNode object, String name) {
+    if (!object.path(name).isInt()) {
+      throw new IllegalArgumentException("it has no number \"" + name + "\"");
+    }
+    return object.get(name).intValue();
+  }
+}

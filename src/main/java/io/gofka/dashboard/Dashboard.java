@@ -13,6 +13,7 @@ import io.gofka.dashboard.login.LoginsShell;
 import io.gofka.dashboard.login.MetricsLogin;
 import io.gofka.dashboard.registry.Registries;
 import io.gofka.dashboard.registry.RegistrySettings;
+import io.gofka.dashboard.web.RegistryRoutes;
 import io.gofka.log.message.LogShards;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.security.sasl.LoginAddresses;
@@ -29,6 +30,9 @@ import org.slf4j.Logger;
 public final class Dashboard implements Handler<HttpServerRequest> {
   private static final Logger LOG = Loggers.of(Dashboard.class);
 
+  private static final String REGISTRY = "/registry";
+  private static final String JSON_CLASS = "io.vertx.core.json.jackson.DatabindCodec";
+
   private final Vertx vertx;
   private final TrafficHistoryShell traffic;
   private final Bus bus;
@@ -42,6 +46,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   private LoginsShell logins;
   private Registries registries;
   private Future<DashboardShell> loaded;
+  private Future<RegistryRoutes> registryRoutes;
   private Future<Handler<HttpServerRequest>> page;
 
   /**
@@ -105,6 +110,42 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   }
 
   /**
+   * Answers a request below {@code /registry}, also behind {@code http.path}, and tells whether it
+   * is one. A dashboard whose {@code http.path} is such a path keeps it.
+   */
+  public boolean handleIfForRegistry(HttpServerRequest request) {
+    String root = (isBelow(request.path(), settings.path()) ? settings.path() : "") + REGISTRY;
+    if (isBelow(request.path(), root)) {
+      handleForRegistry(request, root);
+      return true;
+    }
+    return false;
+  }
+
+  private static boolean isBelow(String path, String root) {
+    return (path + "/").startsWith(root + "/");
+  }
+
+  /** The first request loads the routes of the schema registry, but not the dashboard. */
+  public void handleForRegistry(HttpServerRequest request, String root) {
+    if (registryRoutes == null) {
+      registryRoutes =
+          classes(JSON_CLASS)
+              .compose(done -> classes("io.gofka.schema.rest.RestApi"))
+              .map(
+                  done ->
+                      new RegistryRoutes(
+                          vertx, settings.hosts(), logins(), registries()::forRestApi));
+    }
+    String query = request.query() == null ? "" : "?" + request.query();
+    request.pause();
+    registryRoutes.onComplete(
+        routes -> routes.answer(request, request.path().substring(root.length()) + query),
+        cause ->
+            request.resume().response().setStatusCode(503).end("the registry did not start\n"));
+  }
+
+  /**
    * Runs {@code answer} if a request for metrics or health has a login, and refuses it otherwise.
    */
   public void requireLogin(HttpServerRequest request, Runnable answer) {
@@ -136,6 +177,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
                   () -> memory.image().acls(),
                   security.chaosUsers()),
               check -> bus.request(LoginAddresses.CHECK_PASSWORD, check),
+              step -> bus.request(LoginAddresses.SASL_STEP, step),
               security.audit(),
               Clock.SYSTEM);
     }
@@ -153,7 +195,7 @@ public final class Dashboard implements Handler<HttpServerRequest> {
   Future<DashboardShell> load() {
     if (loaded == null) {
       loaded =
-          classes("io.vertx.core.json.jackson.DatabindCodec")
+          classes(JSON_CLASS)
               .compose(done -> classes("io.gofka.dashboard.cluster.RecordJson"))
               .map(
                   done ->

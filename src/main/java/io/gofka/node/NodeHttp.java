@@ -22,6 +22,7 @@ import io.gofka.node.listener.BindFailure;
 import io.gofka.node.metrics.HttpSettings;
 import io.gofka.node.metrics.InitialSync;
 import io.gofka.node.metrics.MetricsVerticle;
+import io.gofka.node.metrics.RegistryPortVerticle;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.ListenerConfig;
 import io.gofka.platform.security.Authorizer;
@@ -33,6 +34,7 @@ import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServerOptions;
 import java.net.URI;
 import java.util.HashSet;
 import java.util.List;
@@ -41,8 +43,8 @@ import java.util.Set;
 import org.slf4j.Logger;
 
 /**
- * Starts the HTTP server of a node, which has the dashboard, metrics and health checks. Without
- * that server, the node still reports to the dashboards of other nodes.
+ * Starts the HTTP server of a node, which has the dashboard, metrics, health checks and the schema
+ * registry. Without that server, the node still reports to the dashboards of other nodes.
  */
 final class NodeHttp {
   private static final Logger LOG = Loggers.of(NodeHttp.class);
@@ -90,7 +92,8 @@ final class NodeHttp {
    * use stops the start; if not, the next free port is used.
    */
   Future<Void> open() {
-    return config.get(NodeKeys.HTTP_TLS) && !http.ports().isEmpty()
+    return config.get(NodeKeys.HTTP_TLS)
+            && (!http.ports().isEmpty() || config.find(RegistryKeys.PORT).isPresent())
         ? vertx
             .executeBlocking(this::loadTls)
             .compose(
@@ -142,17 +145,7 @@ final class NodeHttp {
             allowsCommands()
                 ? new HttpSettings(http.address(), port, DashboardSettings.MAX_MESSAGE_BYTES)
                 : new HttpSettings(http.address(), port));
-    tls.ifPresent(
-        files ->
-            server.useTls(
-                options -> {
-                  files.applyTo(
-                      options
-                          .setSsl(true)
-                          .setKeyCertOptions(files.keyCertOptions())
-                          .getSslOptions());
-                  return options;
-                }));
+    server.useTls(this::withTls);
     if (config.get(NodeKeys.HTTP_METRICS_LOGIN)) {
       server.requireLogin((request, answer) -> dashboard.requireLogin(request, answer));
     }
@@ -166,6 +159,25 @@ final class NodeHttp {
                 ports.size() > 1 && BindFailure.isPortInUse(cause)
                     ? open(ports.subList(1, ports.size()))
                     : Future.failedFuture(http.asStartException(port, cause)));
+  }
+
+  private HttpServerOptions withTls(HttpServerOptions options) {
+    tls.ifPresent(
+        files ->
+            files.applyTo(
+                options.setSsl(true).setKeyCertOptions(files.keyCertOptions()).getSslOptions()));
+    return options;
+  }
+
+  private Future<Void> openRegistryPort(int port) {
+    HttpServerOptions options = MetricsVerticle.options(new HttpSettings(http.address(), port));
+    return stages
+        .page(
+            new RegistryPortVerticle(
+                withTls(options), request -> dashboard.handleForRegistry(request, "")))
+        .recover(
+            cause ->
+                Future.failedFuture(http.asStartException(RegistryKeys.PORT.name(), port, cause)));
   }
 
   /**
@@ -188,6 +200,13 @@ final class NodeHttp {
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
         .compose(
             started ->
+                config
+                    .find(RegistryKeys.PORT)
+                    .filter(port -> registry.isPresent())
+                    .map(this::openRegistryPort)
+                    .orElseGet(Future::succeededFuture))
+        .compose(
+            started ->
                 opened.isEmpty()
                     ? Future.succeededFuture(Optional.empty())
                     : serve(opened.get(), sync));
@@ -204,7 +223,12 @@ final class NodeHttp {
     return server
         .verticle
         .serve(
-            new MetricsVerticle.Parts(count, sync, page.map(handler -> handler), dashboard::lags))
+            new MetricsVerticle.Parts(
+                count,
+                sync,
+                dashboard::handleIfForRegistry,
+                page.map(handler -> handler),
+                dashboard::lags))
         .map(serving -> page.map(enabled -> page(server.verticle.actualPort())));
   }
 

@@ -9,6 +9,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.Listener;
 import io.gofka.platform.config.SaslConfig;
 import io.gofka.platform.security.Authorizer;
 import io.gofka.platform.security.Operation;
@@ -201,6 +202,15 @@ public final class LoginRule {
   /** The SCRAM users, and the PLAIN users of this node. A name may come twice. */
   public Stream<String> passwordUsers() {
     return Stream.concat(plainUsers().stream(), ScramCredentialImage.users(images.get()).stream());
+  }
+
+  /** The first listener of this node that takes bearer tokens. */
+  Optional<String> bearerListener() {
+    return configured.get(LISTENERS).stream()
+        .map(Listener::name)
+        .filter(name -> configured.listener(name).securityProtocol().sasl())
+        .filter(name -> new SaslConfig(configured.listener(name)).bearer().isPresent())
+        .findFirst();
   }
 
   /** Those in the {@code sasl.jaas.config} of a listener of this node. */

@@ -10,8 +10,10 @@ import io.gofka.dashboard.call.Permissions;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.metadata.image.ScramCredentialImage;
 import io.gofka.platform.security.audit.AuditLog;
+import io.gofka.platform.security.sasl.BearerMessage;
 import io.gofka.platform.security.sasl.LoginResult;
 import io.gofka.platform.security.sasl.PasswordCheck;
+import io.gofka.platform.security.sasl.SaslStep;
 import io.netty.util.NetUtil;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -28,8 +30,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * Finds out who sends an HTTP request: by the cookie of a session, or by Basic authentication.
- * Confined to the loop of the HTTP server. Its futures fail with nothing but {@link Refused}.
+ * Finds out who sends an HTTP request: by the cookie of a session, by Basic authentication, or at
+ * the schema registry by a bearer token. Confined to the loop of the HTTP server. Its futures fail
+ * with nothing but {@link Refused}.
  */
 public final class LoginsShell {
   /** Passwords are checked one by one, so that parallel attempts can't avoid the wait. */
@@ -39,6 +42,7 @@ public final class LoginsShell {
   private static final int SECRET_BYTES = 32;
   private static final Pattern COOKIE_PATH = Pattern.compile("/[\\x21-\\x7e&&[^;]]{0,1000}");
   private static final String BASIC = "Basic ";
+  private static final String BEARER = "Bearer ";
   private static final String NO_USERS =
       "This node needs a login, but no user has a password. Add one below login.users in the"
           + " configuration of a node and restart it, or create one with 'gofka users'.";
@@ -53,14 +57,19 @@ public final class LoginsShell {
   private final boolean behindProxy;
   private final Permissions permissions;
   private final Function<PasswordCheck, Future<LoginResult>> passwords;
+  private final Function<SaslStep, Future<LoginResult>> tokens;
   private final AuditLog audit;
   private final Clock clock;
   private final Sessions sessions;
   private final FailedLogins failures = new FailedLogins();
+  private final RecentPasswords recent = new RecentPasswords();
   private Future<?> lastCheck = Future.succeededFuture();
   private int waiting;
 
-  /** Created for the first session, so that a node without logins starts no slower. */
+  /** So that the digests in {@link #recent} are of no use elsewhere. */
+  private String salt;
+
+  /** Created for the first login, so that a node without logins starts no slower. */
   private SecureRandom random;
 
   /**
@@ -71,12 +80,14 @@ public final class LoginsShell {
       boolean behindProxy,
       Permissions permissions,
       Function<PasswordCheck, Future<LoginResult>> passwords,
+      Function<SaslStep, Future<LoginResult>> tokens,
       AuditLog audit,
       Clock clock) {
     this.rule = rule;
     this.behindProxy = behindProxy;
     this.permissions = permissions;
     this.passwords = passwords;
+    this.tokens = tokens;
     this.audit = audit;
     this.clock = clock;
     this.sessions = new Sessions(rule::credentials);
@@ -143,6 +154,44 @@ public final class LoginsShell {
     return basicPassword(String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION)))
         .map(given -> check(given, request))
         .orElseGet(() -> Future.failedFuture(missing(request)));
+  }
+
+  /** The sender of a request to the schema registry, where no cookie counts. */
+  public Future<Caller> ofProgram(HttpServerRequest request) {
+    if (!rule.isRequired()) {
+      return Future.succeededFuture(
+          new Caller(Principal.ANONYMOUS, host(request), Permissions.ALL));
+    }
+    String header = String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION));
+    if (refusalOfAll(request).isPresent() || basicPassword(header).isPresent()) {
+      return basic(request);
+    }
+    Optional<String> listener = rule.bearerListener();
+    if (listener.isEmpty() || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
+      return Future.failedFuture(
+          new Refused(
+              Refused.Kind.NOT_LOGGED_IN,
+              "The schema registry needs a login. Send a user and a password with Basic"
+                  + " authentication"
+                  + (listener.isPresent()
+                      ? ", or a bearer token."
+                      : ". It takes bearer tokens only if a listener does (login.oauth.issuer).")));
+    }
+    return tokens
+        .apply(BearerMessage.step(listener.get(), header.substring(BEARER.length()).strip()))
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    Refused.unavailable("The token can't be checked at the moment. Try again.")))
+        .map(
+            result -> {
+              if (result instanceof LoginResult.Refused refused) {
+                audit.loginFailed(refused.user(), host(request), "Registry", refused.forLog());
+                throw new Refused(Refused.Kind.NOT_LOGGED_IN, refused.forClient());
+              }
+              Principal principal = ((LoginResult.Accepted) result).principal();
+              return new Caller(principal, host(request), permissions);
+            });
   }
 
   /** The refusal of a request without a login. */
@@ -234,8 +283,7 @@ public final class LoginsShell {
       return Future.failedFuture(early.get());
     }
     String host = claimed.host().getHostAddress();
-    return passwords
-        .apply(given)
+    return resultOf(given)
         .recover(cause -> Future.failedFuture(busy()))
         .map(
             result -> {
@@ -251,6 +299,21 @@ public final class LoginsShell {
                   ((LoginResult.Refused) result).forLog());
               throw wrong();
             });
+  }
+
+  private Future<LoginResult> resultOf(PasswordCheck given) {
+    salt = salt == null ? secret() : salt;
+    String key = digest(salt + digest(given.user()) + given.password());
+    List<ScramCredentialImage> credentials = rule.credentials(given.user());
+    return recent
+        .find(key, credentials, clock.nowMs())
+        .map(Future::succeededFuture)
+        .orElseGet(
+            () ->
+                passwords
+                    .apply(given)
+                    .onSuccess(
+                        result -> recent.onChecked(key, credentials, result, clock.nowMs())));
   }
 
   private Optional<Refused> tooEarly(Caller claimed) {

@@ -43,6 +43,29 @@ final class Guard {
                 request.getHeader(HttpHeaders.HOST), origin, request.getHeader("Sec-Fetch-Site")));
   }
 
+  /**
+   * For the schema registry, which programs may reach by any name: both checks, but only for
+   * browsers. Logs the refusal.
+   */
+  Optional<String> refusesBrowser(HttpServerRequest request) {
+    if (!isBrowser(request)) {
+      return Optional.empty();
+    }
+    String host = request.getHeader(HttpHeaders.HOST);
+    String origin = request.getHeader(HttpHeaders.ORIGIN);
+    Optional<String> refusal =
+        page.refusesHost(host)
+            .or(() -> page.refusesOrigin(host, origin, request.getHeader("Sec-Fetch-Site")));
+    refusal.ifPresent(why -> log(String.valueOf(request.remoteAddress()), why));
+    return refusal;
+  }
+
+  /** A page can't remove these headers. Each change has the first, and each request the second. */
+  static boolean isBrowser(HttpServerRequest request) {
+    return request.headers().contains(HttpHeaders.ORIGIN)
+        || request.headers().contains(HttpHeaders.ACCEPT_LANGUAGE);
+  }
+
   private void refuseOrGoOn(RoutingContext context, Optional<String> refusal) {
     if (refusal.isEmpty()) {
       context.next();

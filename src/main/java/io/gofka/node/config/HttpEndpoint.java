@@ -47,8 +47,12 @@ public record HttpEndpoint(String address, OptionalInt port, Optional<Boolean> c
   }
 
   public StartException asStartException(int tried, Throwable cause) {
+    return asStartException("http.port", tried, cause);
+  }
+
+  public StartException asStartException(String setting, int tried, Throwable cause) {
     String reason = BindFailure.reason(cause).orElse(String.valueOf(cause.getMessage()));
     return new StartException(
-        "http.port: the HTTP server can't listen at " + address + ":" + tried + ": " + reason);
+        setting + ": the HTTP server can't listen at " + address + ":" + tried + ": " + reason);
   }
 }

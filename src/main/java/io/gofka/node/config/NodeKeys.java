@@ -217,7 +217,8 @@ public final class NodeKeys {
       HTTP_KEYS.add(
           ofSwitch("http.commands", null),
           "Whether the dashboard and its HTTP API show the content of records and carry out"
-              + " commands, such as deleting a topic; if not, they only show figures. Default: true"
+              + " commands, such as deleting a topic, and the schema registry takes changes; if not,"
+              + " they only show figures and schemas. Default: true"
               + " if http.address is an address that only this machine can reach or the page"
               + " needs a login, otherwise"
               + " false.");
@@ -270,8 +271,8 @@ public final class NodeKeys {
   public static final ConfigKey<Boolean> VISUALIZER_ENABLED =
       HTTP_KEYS.add(
           ofSwitch("visualizer.enabled", "true"),
-          "Whether this node serves the dashboard; if not, its HTTP server has only metrics and"
-              + " health checks.");
+          "Whether this node serves the dashboard; if not, its HTTP server has only metrics,"
+              + " health checks and the schema registry.");
 
   public static final ConfigKey<HostPort> VISUALIZER_ADDRESS =
       HTTP_KEYS.add(

@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import static io.gofka.node.config.NodeKeyForms.ofPort;
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
 import io.gofka.platform.config.ConfigKey;
@@ -14,6 +15,13 @@ import java.util.stream.Stream;
 /** The settings for schema registries. They belong to {@link NodeKeys#ALL}. */
 public final class RegistryKeys {
   static final KeySection KEYS = new KeySection("Schema registry");
+
+  public static final ConfigKey<Integer> PORT =
+      KEYS.add(
+          ofPort("http.registry_port", null, 0),
+          "A port at whose root a broker serves the schema registry, 8081 by custom; 0 takes any free"
+              + " port. Address, TLS and login are those of http.port. Default: the registry is only"
+              + " at /registry of http.port.");
 
   static final ConfigKey<RegistryAddress> URL =
       KEYS.add(

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 
@@ -47,12 +48,14 @@ public final class MetricsVerticle extends VerticleBase {
    *
    * @param shards number of log shards
    * @param sync empty when there are no other brokers to be in sync with
+   * @param registry answers a request if it is for the schema registry, and tells whether it is
    * @param dashboard answers all other requests; empty without a dashboard
    * @param lags measures how far the groups of this broker are behind
    */
   public record Parts(
       int shards,
       Optional<InitialSync> sync,
+      Predicate<HttpServerRequest> registry,
       Optional<Handler<HttpServerRequest>> dashboard,
       Function<List<Followed>, Future<List<TopicLag>>> lags) {}
 
@@ -94,18 +97,7 @@ public final class MetricsVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    HttpServerOptions options =
-        new HttpServerOptions()
-            .setHost(settings.address())
-            .setPort(settings.port())
-            .setIdleTimeout(IDLE_SECONDS)
-            .setIdleTimeoutUnit(TimeUnit.SECONDS)
-            .setMaxInitialLineLength(MAX_REQUEST_LINE_BYTES)
-            .setMaxHeaderSize(MAX_HEADER_BYTES)
-            .setHttp2ClearTextEnabled(false)
-            .setPerMessageWebSocketCompressionSupported(false)
-            .setMaxWebSocketFrameSize(settings.maxMessageBytes())
-            .setMaxWebSocketMessageSize(settings.maxMessageBytes());
+    HttpServerOptions options = options(settings);
     server =
         vertx
             .createHttpServer(tls.map(keys -> keys.apply(options)).orElse(options))
@@ -120,6 +112,21 @@ public final class MetricsVerticle extends VerticleBase {
                     options.isSsl() ? "https" : "http",
                     settings.address(),
                     listening.actualPort()));
+  }
+
+  /** Of each HTTP server of a node, without TLS. */
+  public static HttpServerOptions options(HttpSettings settings) {
+    return new HttpServerOptions()
+        .setHost(settings.address())
+        .setPort(settings.port())
+        .setIdleTimeout(IDLE_SECONDS)
+        .setIdleTimeoutUnit(TimeUnit.SECONDS)
+        .setMaxInitialLineLength(MAX_REQUEST_LINE_BYTES)
+        .setMaxHeaderSize(MAX_HEADER_BYTES)
+        .setHttp2ClearTextEnabled(false)
+        .setPerMessageWebSocketCompressionSupported(false)
+        .setMaxWebSocketFrameSize(settings.maxMessageBytes())
+        .setMaxWebSocketMessageSize(settings.maxMessageBytes());
   }
 
   /** The node's start is complete. */
@@ -164,7 +171,7 @@ public final class MetricsVerticle extends VerticleBase {
           read(request, MetricsVerticle::notFound);
         } else if (parts.isEmpty()) {
           end(request, 503, STARTING);
-        } else {
+        } else if (!parts.get().registry().test(request)) {
           parts
               .get()
               .dashboard()

@@ -220,7 +220,7 @@ public final class RemoteRegistry implements Registry {
     return new Version(version.subject(), version.version(), version.id(), version.schema(), true);
   }
 
-  private static <T> Future<T> orIfMissing(Future<T> answer, T instead) {
+  static <T> Future<T> orIfMissing(Future<T> answer, T instead) {
     return answer.recover(
         cause ->
             cause instanceof RegistryException refusal && refusal.status() == 404

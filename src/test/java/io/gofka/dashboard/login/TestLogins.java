@@ -20,6 +20,7 @@ public final class TestLogins {
         false,
         Permissions.ALL,
         check -> Future.failedFuture("no password is checked"),
+        step -> Future.failedFuture("no token is checked"),
         new AuditLog((delayMs, action) -> {}),
         Clock.SYSTEM);
   }

@@ -55,6 +55,7 @@ class MetricsVerticleTest {
             new Parts(
                 1,
                 Optional.empty(),
+                request -> false,
                 Optional.empty(),
                 groups -> Future.succeededFuture(List.of()))));
   }
@@ -265,6 +266,7 @@ class MetricsVerticleTest {
             new Parts(
                 1,
                 Optional.empty(),
+                request -> false,
                 Optional.of(request -> request.response().end("page")),
                 groups -> Future.succeededFuture(List.of()))));
     for (String path : List.of("/health", "/health/", "/healthz", "/health/x", "/metrics/")) {

@@ -2,6 +2,7 @@ package io.gofka.platform.security.sasl;
 
 import io.gofka.platform.security.sasl.LoginResult.Accepted;
 import io.gofka.platform.security.sasl.LoginResult.Refused;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -29,6 +30,12 @@ public final class BearerMessage {
           "", "an OAUTHBEARER message must contain auth=Bearer TOKEN");
     }
     token = auth.group(1);
+  }
+
+  /** The step that logs in with a token, as at this listener. */
+  public static SaslStep step(String listener, String token) {
+    return new SaslStep(
+        listener, MECHANISM, Optional.empty(), "n,,\1auth=Bearer " + token + "\1\1");
   }
 
   public String token() {

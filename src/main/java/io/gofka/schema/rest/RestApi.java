@@ -1,0 +1,327 @@
+package io.gofka.schema.rest;
+
+import io.gofka.schema.Config;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Registry;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Version;
+import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The routes of Confluent's REST API: answers one request from a registry. */
+public final class RestApi {
+  public static final String MEDIA_TYPE = Forms.MEDIA_TYPE;
+
+  private static final int NOT_FOUND = 404;
+  private static final int WRONG_METHOD = 405;
+
+  /**
+   * @param path with * for any one part
+   */
+  private record Route(String method, List<String> path, Function<RestApi, Future<?>> answer) {
+    boolean matches(List<String> asked) {
+      return asked.size() == path.size()
+          && IntStream.range(0, path.size())
+              .allMatch(i -> path.get(i).equals("*") || path.get(i).equals(asked.get(i)));
+    }
+  }
+
+  private static final List<Route> ROUTES =
+      List.of(
+          route("GET /", api -> Future.succeededFuture(new JsonObject())),
+          route("POST /", api -> Future.succeededFuture(new JsonObject())),
+          route("GET /contexts", api -> api.listed(Future.succeededFuture(List.of(".")))),
+          route("GET /schemas", RestApi::schemas),
+          route("GET /schemas/types", RestApi::types),
+          route("GET /schemas/ids/*", RestApi::schema),
+          route("GET /schemas/ids/*/schema", api -> api.schema().map(RestApi::textOnly)),
+          route("GET /schemas/ids/*/subjects", RestApi::subjectsOfId),
+          route("GET /schemas/ids/*/versions", RestApi::versionsOfId),
+          route("GET /subjects", RestApi::subjects),
+          route("POST /subjects/*", RestApi::lookup),
+          route("DELETE /subjects/*", RestApi::deleteSubject),
+          route("GET /subjects/*/metadata", RestApi::latestWithMetadata),
+          route("GET /subjects/*/versions", RestApi::versions),
+          route("POST /subjects/*/versions", RestApi::register),
+          route("GET /subjects/*/versions/*", RestApi::version),
+          route("DELETE /subjects/*/versions/*", RestApi::deleteVersion),
+          route("GET /subjects/*/versions/*/schema", api -> api.version().map(RestApi::textOnly)),
+          route("GET /subjects/*/versions/*/referencedby", RestApi::referencedBy),
+          route("POST /compatibility/subjects/*/versions", api -> api.test(OptionalInt.empty())),
+          route(
+              "POST /compatibility/subjects/*/versions/*",
+              api -> api.test(OptionalInt.of(api.asked.version()))),
+          route("GET /config", RestApi::config),
+          route("GET /config/*", RestApi::config),
+          route("PUT /config", RestApi::setConfig),
+          route("PUT /config/*", RestApi::setConfig),
+          route("DELETE /config", RestApi::deleteConfig),
+          route("DELETE /config/*", RestApi::deleteConfig),
+          route("GET /mode", RestApi::mode),
+          route("GET /mode/*", RestApi::mode),
+          route("PUT /mode", RestApi::setMode),
+          route("PUT /mode/*", RestApi::setMode),
+          route("DELETE /mode/*", RestApi::deleteMode));
+
+  /** With the status 404, on which clients that ask for associations use the topic's name. */
+  private static final List<String> LEFT_OUT =
+      List.of("exporters", "contexts", "dek-registry", "associations", "guids", "tags");
+
+  private final Registry registry;
+  private final RestRequest asked;
+
+  private RestApi(Registry registry, RestRequest asked) {
+    this.registry = registry;
+    this.asked = asked;
+  }
+
+  private static Route route(String text, Function<RestApi, Future<?>> answer) {
+    List<String> parts = List.of(text.split(" ?/"));
+    return new Route(parts.get(0), parts.subList(1, parts.size()), answer);
+  }
+
+  /**
+   * Completes with a JSON value, a {@link Stream} of them for a list, or a String that is sent as
+   * it is.
+   *
+   * @param uri path and query, still encoded
+   */
+  public static Future<Object> answer(Registry registry, String method, String uri, Buffer body) {
+    return Future.succeededFuture()
+        .compose(start -> new RestApi(registry, new RestRequest(uri, body)).route(method));
+  }
+
+  public static JsonObject error(RegistryException refusal) {
+    return JsonObject.of("error_code", refusal.code(), "message", refusal.getMessage());
+  }
+
+  private Future<Object> route(String method) {
+    List<Route> found = ROUTES.stream().filter(route -> route.matches(asked.path())).toList();
+    for (Route route : found) {
+      if (route.method.equals(method)) {
+        return route.answer.apply(this).map(answer -> answer);
+      }
+    }
+    if (!found.isEmpty()) {
+      throw new RegistryException(
+          WRONG_METHOD, "This path takes only " + found.stream().map(Route::method).toList() + ".");
+    }
+    throw new RegistryException(
+        NOT_FOUND,
+        LEFT_OUT.stream()
+            .filter(asked.path()::contains)
+            .map(name -> "Gofka's schema registry has no " + name + ".")
+            .findFirst()
+            .orElse("The schema registry has no such path. In a subject, write %2F for a slash."));
+  }
+
+  private <T> Future<Stream<T>> listed(Future<List<T>> all) {
+    return all.map(asked::page);
+  }
+
+  /** Follows the parameters deleted and deletedOnly. */
+  private <T> Future<Stream<T>> listed(Function<Boolean, Future<List<T>>> withDeleted) {
+    if (!asked.flag("deletedOnly")) {
+      return listed(withDeleted.apply(asked.flag("deleted")));
+    }
+    Future<Set<T>> live =
+        RemoteRegistry.orIfMissing(withDeleted.apply(false), List.of()).map(HashSet::new);
+    return listed(
+        live.compose(known -> withDeleted.apply(true))
+            .map(all -> all.stream().filter(one -> !live.result().contains(one)).toList()));
+  }
+
+  private Future<?> types() {
+    return Future.succeededFuture(Arrays.stream(SchemaType.values()).map(SchemaType::name));
+  }
+
+  private Future<?> schemas() {
+    return listed(registry.all(asked.prefix(), asked.flag("deleted"), asked.flag("latestOnly")))
+        .map(page -> page.map(this::json));
+  }
+
+  private Future<JsonObject> schema() {
+    Future<JsonObject> found =
+        registry.schema(asked.id()).compose(schema -> formatted(schema, Forms.json(schema)));
+    if (!asked.flag("fetchMaxId")) {
+      return found;
+    }
+    return found
+        .compose(json -> registry.all("", true, false))
+        .map(all -> all.stream().mapToInt(Version::id).max().orElse(0))
+        .map(maxId -> found.result().put("maxId", maxId));
+  }
+
+  private static String textOnly(JsonObject json) {
+    return json.getString("schema");
+  }
+
+  private Future<?> subjectsOfId() {
+    return listed(
+        registry
+            .usesOf(asked.id(), asked.flag("deleted"))
+            .map(uses -> uses.stream().map(SubjectVersion::subject).distinct().toList()));
+  }
+
+  private Future<?> versionsOfId() {
+    return listed(registry.usesOf(asked.id(), asked.flag("deleted")))
+        .map(page -> page.map(Forms::json));
+  }
+
+  private Future<?> subjects() {
+    return listed(deleted -> registry.subjects(asked.prefix(), deleted));
+  }
+
+  private Future<?> versions() {
+    return listed(deleted -> registry.versions(asked.subject(), deleted));
+  }
+
+  private Future<JsonObject> version() {
+    return registry
+        .version(asked.subject(), asked.version(), asked.flag("deleted"))
+        .compose(this::formatted);
+  }
+
+  private Future<?> referencedBy() {
+    return listed(registry.referencedBy(asked.subject(), asked.version()));
+  }
+
+  private Future<?> lookup() {
+    return registry
+        .lookup(asked.subject(), asked.schema(), asked.flag("normalize"), asked.flag("deleted"))
+        .compose(this::formatted);
+  }
+
+  private Future<?> latestWithMetadata() {
+    String subject = asked.subject();
+    if (asked.texts("key").size() != asked.texts("value").size()) {
+      throw new RegistryException(RestRequest.BAD_REQUEST, "Each key needs one value.");
+    }
+    return registry
+        .versions(subject, asked.flag("deleted"))
+        .compose(known -> registry.all(subject, asked.flag("deleted"), false))
+        .compose(
+            all ->
+                all.stream()
+                    .filter(one -> one.subject().equals(subject) && hasMetadata(one.schema()))
+                    .reduce((earlier, later) -> later)
+                    .map(this::formatted)
+                    .orElseThrow(
+                        () ->
+                            new RegistryException(
+                                RegistryException.SCHEMA_NOT_FOUND,
+                                "No version of " + subject + " has this metadata.")));
+  }
+
+  private boolean hasMetadata(Schema schema) {
+    Object properties = new JsonObject(schema.metadata().orElse("{}")).getMap().get("properties");
+    List<String> keys = asked.texts("key");
+    return properties instanceof Map<?, ?> given
+        && IntStream.range(0, keys.size())
+            .allMatch(i -> asked.texts("value").get(i).equals(given.get(keys.get(i))));
+  }
+
+  private Future<?> register() {
+    Schema schema = asked.schema();
+    requireFormat(schema);
+    return registry
+        .register(
+            asked.subject(),
+            schema,
+            asked.flag("normalize"),
+            asked.given("id"),
+            asked.given("version"))
+        .compose(this::formatted);
+  }
+
+  private Future<?> test(OptionalInt version) {
+    boolean verbose = asked.flag("verbose");
+    return registry
+        .incompatibilities(asked.subject(), version, asked.schema(), asked.flag("normalize"))
+        .map(
+            reasons -> {
+              JsonObject answer = JsonObject.of("is_compatible", reasons.isEmpty());
+              return verbose ? answer.put("messages", new JsonArray(reasons)) : answer;
+            });
+  }
+
+  private Future<?> deleteSubject() {
+    return registry.deleteSubject(asked.subject(), asked.flag("permanent")).map(List::stream);
+  }
+
+  private Future<?> deleteVersion() {
+    return registry.deleteVersion(asked.subject(), asked.version(), asked.flag("permanent"));
+  }
+
+  private Future<?> config() {
+    return registry
+        .config(asked.scope(), asked.flag("defaultToGlobal"))
+        .map(config -> Forms.json(config, Forms.LEVEL));
+  }
+
+  private Future<?> setConfig() {
+    asked.refuse("alias", "compatibilityGroup");
+    Config change = Forms.config(asked.body());
+    return registry.setConfig(asked.scope(), change).map(Forms.json(change, Forms.NEW_LEVEL));
+  }
+
+  private Future<?> deleteConfig() {
+    return registry.deleteConfig(asked.scope()).map(config -> Forms.json(config, Forms.LEVEL));
+  }
+
+  private Future<?> mode() {
+    return registry.mode(asked.scope(), asked.flag("defaultToGlobal")).map(Forms::json);
+  }
+
+  private Future<?> setMode() {
+    Mode mode = Forms.mode(asked.body());
+    return registry.setMode(asked.scope(), mode, asked.flag("force")).map(Forms.json(mode));
+  }
+
+  private Future<?> deleteMode() {
+    return registry.deleteMode(asked.subject()).map(Forms::json);
+  }
+
+  private JsonObject json(Version version) {
+    JsonObject json = Forms.json(version);
+    return asked.flag("deleted") ? json.put("deleted", version.deleted()) : json;
+  }
+
+  private Future<JsonObject> formatted(Version version) {
+    return formatted(version.schema(), json(version));
+  }
+
+  private Future<JsonObject> formatted(Schema schema, JsonObject json) {
+    requireFormat(schema);
+    return Future.succeededFuture(json);
+  }
+
+  /** Each format belongs to one language, and leaves the schemas of the others as they are. */
+  private void requireFormat(Schema schema) {
+    String format = asked.text("format").orElse("default");
+    boolean missing =
+        switch (format) {
+          case "default", "serialized" -> false;
+          case "resolved" -> schema.type() == SchemaType.AVRO && !schema.references().isEmpty();
+          default -> true;
+        };
+    if (missing) {
+      throw new RegistryException(
+          RestRequest.BAD_REQUEST, "Gofka doesn't support the format " + format + ".");
+    }
+  }
+}

@@ -6,6 +6,7 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.schema.RegistryException;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 
@@ -24,7 +25,10 @@ public record CommandError(String code, String message) {
   static final String USAGE = "USAGE";
 
   /** The code and the sentence for a failure of the client. */
-  static CommandError of(Throwable cause) {
+  public static CommandError of(Throwable cause) {
+    if (cause instanceof RegistryException refusal) {
+      return ofRegistry(refusal);
+    }
     if (cause instanceof GofkaException failure) {
       String code = failure.code().orElse(kind(failure));
       return new CommandError(code, withRemedy(code, Sentences.begin(failure.getMessage())));
@@ -36,6 +40,18 @@ public record CommandError(String code, String message) {
     return cause instanceof ClientException failure
         ? unanswered(failure.kind(), failure.getMessage())
         : new CommandError("BUG", "Bug in Gofka: " + cause);
+  }
+
+  private static CommandError ofRegistry(RegistryException refusal) {
+    String remedy =
+        switch (refusal.code()) {
+          case RegistryException.UNREACHABLE -> " Name the registry with --registry.";
+          case RegistryException.NOT_LOGGED_IN, 40101 ->
+              " Give --registry-user, or --registry-login to send it the cluster's login, which"
+                  + " needs HTTPS unless it is on this machine.";
+          default -> "";
+        };
+    return new CommandError("REGISTRY_" + refusal.code(), refusal.getMessage() + remedy);
   }
 
   static CommandError unanswered(Kind kind, String problem) {

@@ -2,11 +2,13 @@ package io.gofka.cli;
 
 import io.gofka.cli.login.LoginOptions;
 import io.gofka.cli.login.ProfileOption;
+import io.gofka.cli.login.RegistryLogin;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.common.HostPort;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,6 +46,7 @@ public class ConnectionOptions extends CommandOutput {
   private LoginOptions.Given login;
 
   private ClientSecurity security;
+  private RegistryLogin.Given registry;
 
   /** How long to wait for an answer. */
   public final Duration timeout() {
@@ -72,6 +75,19 @@ public class ConnectionOptions extends CommandOutput {
       security = checked(login()::security);
     }
     return security;
+  }
+
+  /** The first call may ask for a password. */
+  public final RegistryLogin.Given registry() {
+    if (registry == null) {
+      registry = checked(login()::registry);
+    }
+    return registry;
+  }
+
+  /** The dashboard that a profile or {@code --command-config} names. */
+  public final Optional<String> page() {
+    return login().config().page();
   }
 
   /** Further properties for the client, from a profile or {@code --command-config}. */

@@ -10,7 +10,7 @@
  * perf}, {@code chaos}, {@code certs}, {@code profile}, {@code demo} and {@code completion} have
  * the commands of these names; {@code record} produces, and {@code consume} consumes; {@code
  * cluster} has the commands about nodes and replicas; {@code access} those about users, ACLs and
- * quotas. {@code login} reads addresses, TLS, logins and profiles, and {@code text} writes amounts
- * and times.
+ * quotas. {@code schema} is about schemas and their registry. {@code login} reads addresses, TLS,
+ * logins and profiles, and {@code text} writes amounts and times.
  */
 package io.gofka.cli;

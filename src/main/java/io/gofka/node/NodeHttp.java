@@ -2,6 +2,7 @@ package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
+import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.cluster.rpc.RpcSettings;
@@ -40,6 +41,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
@@ -229,7 +231,16 @@ final class NodeHttp {
                 dashboard::handleIfForRegistry,
                 page.map(handler -> handler),
                 dashboard::lags))
+        .compose(serving -> tellRegistry(server.verticle.actualPort()))
         .map(serving -> page.map(enabled -> page(server.verticle.actualPort())));
+  }
+
+  private Future<Void> tellRegistry(int port) {
+    Function<NetworkAddresses.AskRegistry, Future<URI>> url =
+        asked -> Future.succeededFuture(uri(http.address(), port).resolve("registry"));
+    return config.server().isBroker()
+        ? stages.loops().callOnControlLoop(() -> bus.serve(NetworkAddresses.REGISTRY, url))
+        : Future.succeededFuture();
   }
 
   private static Registry ownRegistry(Optional<Registry> registry) {
@@ -300,10 +311,10 @@ final class NodeHttp {
 
   /** As people on this machine can open it. */
   private URI page(int port) {
-    String host = http.address();
-    if (host.matches("0\\.0\\.0\\.0|[0:]+")) {
-      host = "127.0.0.1";
-    }
+    return uri(http.address().matches("0\\.0\\.0\\.0|[0:]+") ? "127.0.0.1" : http.address(), port);
+  }
+
+  private URI uri(String host, int port) {
     return URI.create(
         (tls.isPresent() ? "https://" : "http://")
             + (host.contains(":") ? "[" + host + "]" : host)

@@ -72,7 +72,14 @@ public final class CommandConfig {
 
   boolean hasSecrets() {
     return values.keySet().stream()
-        .anyMatch(name -> name.matches(".*\\.(password|key|jaas.config)"));
+        .anyMatch(
+            name ->
+                name.matches(".*\\.(password|key|jaas.config)")
+                    || RegistryLogin.isSecret(name, values.get(name)));
+  }
+
+  Map<String, String> values() {
+    return values;
   }
 
   /** The properties of this file, with these in place of its own. */

@@ -107,10 +107,11 @@ public final class LoginOptions {
       return new Given(options, environment, ProfileOption.choose(options, environment, PAGE));
     }
 
-    /** Takes nothing from other profiles, and no dashboard from the environment. */
+    /** Takes nothing from other profiles, and no dashboard or registry from the environment. */
     public static Given forNewProfile(
         Function<String, Optional<String>> options, Map<String, String> environment) {
       Map<String, String> variables = new HashMap<>(environment);
+      variables.keySet().removeIf(name -> name.startsWith(variableOf(RegistryLogin.URL)));
       variables.remove(variableOf(PAGE));
       return new Given(options, variables, Optional.empty());
     }
@@ -139,7 +140,12 @@ public final class LoginOptions {
       return value(PAGE).or(config::page);
     }
 
-    private Optional<String> value(String option) {
+    /** May ask for a password. */
+    public RegistryLogin.Given registry() {
+      return new RegistryLogin.Given(this);
+    }
+
+    Optional<String> value(String option) {
       boolean named = options.apply(ProfileOption.OPTION).isPresent();
       return options
           .apply(option)
@@ -173,7 +179,9 @@ public final class LoginOptions {
     public Map<String, String> asProperties() {
       Optional<SslProperties> tls = clusterTls();
       tls.ifPresent(SslProperties::options); // Its files are checked before they are relied on.
-      return config.with(bootstrap(), tls, clusterLogin(), page());
+      Map<String, String> all = config.with(bootstrap(), tls, clusterLogin(), page());
+      registry().writeTo(all);
+      return all;
     }
 
     private Optional<SslProperties> clusterTls() {
@@ -221,25 +229,27 @@ public final class LoginOptions {
       Optional<String> only =
           value(MECHANISM).map(name -> CommandConfig.mechanism(MECHANISM, name));
       Optional<Login> login =
-          value(USER).map(name -> new Login(name, password(name))).or(config::login);
+          value(USER)
+              .map(name -> new Login(name, password(name, PASSWORD_FILE, PASSWORD_VARIABLE)))
+              .or(config::login);
       if (login.isEmpty() && (only.isPresent() || options.apply(PASSWORD_FILE).isPresent())) {
         throw new IllegalArgumentException("A login needs " + USER + " or the variable GOFKA_USER");
       }
       return login.map(found -> only.or(config::mechanism).map(found::withMechanism).orElse(found));
     }
 
-    private String password(String name) {
+    String password(String name, String fileOption, String variable) {
       return options
-          .apply(PASSWORD_FILE)
+          .apply(fileOption)
           .map(file -> Passwords.of(Path.of(file)))
-          .or(() -> variable(PASSWORD_VARIABLE))
-          .or(() -> value(PASSWORD_FILE).map(file -> Passwords.of(Path.of(file))))
+          .or(() -> variable(variable))
+          .or(() -> value(fileOption).map(file -> Passwords.of(Path.of(file))))
           .or(() -> Passwords.typed("Password of " + name))
           .orElseThrow(
               () ->
                   new IllegalArgumentException(
                       "The user %s needs a password: give %s, or set the variable %s"
-                          .formatted(name, PASSWORD_FILE, PASSWORD_VARIABLE)));
+                          .formatted(name, fileOption, variable)));
     }
   }
 }

@@ -43,6 +43,11 @@ final class SslProperties {
     optionNames.put(store + ".location", option);
   }
 
+  SslProperties with(String name, Optional<String> value) {
+    value.ifPresent(given -> values.put(name, given));
+    return this;
+  }
+
   /** The properties, with absolute paths. */
   Map<String, String> forAnyFolder() {
     Map<String, String> own = new HashMap<>(values);

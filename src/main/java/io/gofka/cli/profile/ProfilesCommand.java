@@ -7,6 +7,7 @@ import io.gofka.cli.chaos.PageAddress;
 import io.gofka.cli.login.CommandConfig;
 import io.gofka.cli.login.LoginOptions;
 import io.gofka.cli.login.Profiles;
+import io.gofka.cli.login.RegistryLogin;
 import io.gofka.cli.text.TextTable;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -142,6 +143,9 @@ public final class ProfilesCommand implements Callable<Integer> {
 
     @ArgGroup(validate = false, heading = LoginOptions.HEADING)
     private LoginOptions login;
+
+    @ArgGroup(validate = false, heading = "%nSchema registry:%n")
+    private RegistryLogin registry;
 
     @Override
     public Integer call() {

@@ -24,9 +24,10 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.Scram;
 import io.gofka.common.TopicPartition;
-import io.gofka.protocol.GroupHistoryField;
+import io.gofka.protocol.GofkaField;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
@@ -244,6 +245,21 @@ public final class ClientAdmin implements Admin {
     return loop.uni(() -> settings.describeFully(of));
   }
 
+  // ---- Schemas
+
+  /**
+   * The registry of one of the brokers; empty when it has none that this client can reach.
+   *
+   * @param onlyIfUsed also empty while that has never had a schema
+   */
+  public Uni<Optional<String>> registryUrl(boolean onlyIfUsed) {
+    return loop.uni(() -> nodes.registryUrl(onlyIfUsed));
+  }
+
+  public Vertx vertx() {
+    return loop.vertx();
+  }
+
   // ---- Records, beyond Admin
 
   /** The offsets between the start and the end of each of these partitions, which need leaders. */
@@ -269,9 +285,9 @@ public final class ClientAdmin implements Admin {
   }
 
   /**
-   * The last rebalances of a group of any type, as {@link GroupHistoryField} carries them. Empty if
-   * the coordinator doesn't send any: it is another product or an earlier release, or there is no
-   * such group.
+   * The last rebalances of a group of any type, as {@link GofkaField} carries them. Empty if the
+   * coordinator doesn't send any: it is another product or an earlier release, or there is no such
+   * group.
    */
   public Uni<Optional<JsonObject>> history(String group) {
     return loop.uni(() -> members.history(group));

@@ -12,6 +12,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.NodeNames;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
@@ -46,6 +47,16 @@ final class ClusterReader {
                     .recover(this::otherwiseControllers)
                     .map(cluster -> description(cluster, quorum)))
         .onSuccess(this::updateAddresses);
+  }
+
+  Future<Optional<String>> registryUrl(boolean onlyIfUsed) {
+    var request =
+        new DescribeClusterRequest()
+            .unknownTaggedFields(GofkaField.of(onlyIfUsed ? GofkaField.IF_USED : ""));
+    return cluster
+        .askOnce(
+            new Call<>(ApiKey.DESCRIBE_CLUSTER, version -> request, DescribeClusterResponse.class))
+        .map(response -> GofkaField.in(response.unknownTaggedFields()));
   }
 
   private void updateAddresses(ClusterDescription description) {

@@ -7,7 +7,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
-import io.gofka.protocol.GroupHistoryField;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.DescribeGroupsRequest;
 import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.LeaveGroupRequest;
@@ -40,8 +40,8 @@ final class GroupMembers {
             ApiKey.DESCRIBE_GROUPS,
             version -> {
               DescribeGroupsRequest request = new DescribeGroupsRequest().groups(List.of(group));
-              if (version >= GroupHistoryField.FIRST_VERSION) {
-                request.unknownTaggedFields(GroupHistoryField.question());
+              if (version >= GofkaField.FIRST_DESCRIBE_GROUPS) {
+                request.unknownTaggedFields(GofkaField.question());
               }
               return request;
             },
@@ -55,7 +55,7 @@ final class GroupMembers {
       AdminCalls.check(answer.errorCode(), "the history of " + group + " can't be read", null);
     }
     try {
-      return GroupHistoryField.in(answer.unknownTaggedFields()).map(JsonObject::new);
+      return GofkaField.in(answer.unknownTaggedFields()).map(JsonObject::new);
     } catch (DecodeException foreign) {
       return Optional.empty(); // Another product may use the same tag.
     }

@@ -5,25 +5,33 @@ import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
+import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.HostPort;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
 import io.gofka.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
 import io.vertx.core.Future;
+import java.net.InetAddress;
+import java.net.URI;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * DescribeCluster, key 60, versions 0 to 2: who belongs to the cluster (KIP-700). v1 asks for
  * brokers or controllers (KIP-919); v2 may include fenced brokers (KIP-1073).
  *
  * <p>A broker's listener tells of brokers and a controller's of controllers; who asks one for the
- * others has come to the wrong place, and is told so, as in Kafka.
+ * others has come to the wrong place, and is told so, as in Kafka. With a {@link GofkaField}, a
+ * broker tells where its schema registry is.
  */
 public final class DescribeClusterHandler implements ApiHandler<DescribeClusterRequest> {
   private static final int UNKNOWN_CONTROLLER = -1;
@@ -53,7 +61,44 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
     } else {
       addBrokers(response, image, request.includeFencedBrokers(), context);
     }
-    return Future.succeededFuture(Reply.of(response));
+    boolean asksForRegistry =
+        GofkaField.in(request.unknownTaggedFields())
+            .filter(
+                asked ->
+                    !asked.equals(GofkaField.IF_USED)
+                        || image.topic(TopicImage.SCHEMAS).isPresent())
+            .isPresent();
+    return asksForRegistry
+        ? addRegistry(response, context)
+        : Future.succeededFuture(Reply.of(response));
+  }
+
+  private Future<Reply> addRegistry(DescribeClusterResponse response, RequestContext context) {
+    return broker
+        .bus()
+        .request(NetworkAddresses.REGISTRY, new NetworkAddresses.AskRegistry())
+        .map(bound -> urlForClient(bound, response, context))
+        .otherwise(Optional.empty())
+        .map(
+            url ->
+                Reply.of(
+                    url.map(GofkaField::of).map(response::unknownTaggedFields).orElse(response)));
+  }
+
+  /** For a client on another machine, a loopback address would lead to another registry. */
+  private Optional<String> urlForClient(
+      URI bound, DescribeClusterResponse cluster, RequestContext context) {
+    if (bound.getHost().matches("0\\.0\\.0\\.0|\\[[0:]+]")) {
+      return cluster.brokers().stream()
+          .filter(one -> one.brokerId() == broker.brokerId())
+          .findAny()
+          .map(own -> new HostPort(own.host(), bound.getPort()))
+          .map(address -> bound.getScheme() + "://" + address + bound.getPath());
+    }
+    InetAddress client = context.connection().remote().getAddress();
+    return HostPort.parse(bound.getAuthority()).isLoopback() && !client.isLoopbackAddress()
+        ? Optional.empty()
+        : Optional.of(bound.toString());
   }
 
   private void requireEndpointType(byte code) {

@@ -14,7 +14,7 @@ import io.gofka.coordinator.group.story.GroupStory;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
-import io.gofka.protocol.GroupHistoryField;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.DescribeGroupsRequest;
 import io.gofka.protocol.message.DescribeGroupsResponse;
 import io.gofka.protocol.message.DescribeGroupsResponse.DescribedGroup;
@@ -29,7 +29,7 @@ import java.util.List;
  * are error messages (KIP-1043).
  *
  * <p>Beyond Kafka: a request for one group of any type may ask for its last rebalances, see {@link
- * GroupHistoryField}.
+ * GofkaField}.
  */
 public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsRequest> {
   private static final short FIRST_WITH_OPERATIONS = 3;
@@ -80,8 +80,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
             })
         .compose(
             done ->
-                request.groups().size() == 1
-                        && GroupHistoryField.isIn(request.unknownTaggedFields())
+                request.groups().size() == 1 && GofkaField.isIn(request.unknownTaggedFields())
                     ? addHistory(response.groups().get(0), context)
                     : Future.succeededFuture())
         .map(done -> Reply.of(response));
@@ -102,8 +101,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
                             topic ->
                                 broker.may(context, Operation.DESCRIBE, ResourceType.TOPIC, topic));
                 answer.unknownTaggedFields(
-                    GroupHistoryField.answer(
-                        HistoryJson.of(told.groupId(), story, namesTopics).encode()));
+                    GofkaField.of(HistoryJson.of(told.groupId(), story, namesTopics).encode()));
               } else if (told.error() != ErrorCode.GROUP_ID_NOT_FOUND) {
                 answer.errorCode(told.error().code());
               }

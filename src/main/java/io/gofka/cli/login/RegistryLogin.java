@@ -1,0 +1,162 @@
+package io.gofka.cli.login;
+
+import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.Login;
+import io.gofka.schema.rest.RegistryAddress;
+import io.vertx.core.net.ClientSSLOptions;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/**
+ * The options for a schema registry, with the precedence of {@link LoginOptions}. A file has the
+ * properties of Confluent's clients; its login goes only with its own URL.
+ */
+@SuppressWarnings("unused") // The values are read by name, since they may precede a subcommand.
+public final class RegistryLogin {
+  public static final String HEADING =
+      "%nSchema registry (--registry is also the variable GOFKA_REGISTRY, and so on):%n";
+
+  static final String URL = "--registry";
+  private static final String USER = "--registry-user";
+  private static final String PASSWORD_FILE = "--registry-password-file";
+  private static final String TOKEN_FILE = "--registry-token-file";
+  private static final String SAME_LOGIN = "--registry-login";
+  private static final String CA = "--registry-ca";
+  private static final String PASSWORD_VARIABLE = "GOFKA_REGISTRY_PASSWORD";
+
+  private static final String URL_KEY = "schema.registry.url";
+  private static final String USER_KEY = "basic.auth.user.info";
+  private static final String TOKEN_KEY = "bearer.auth.token";
+  private static final String SAME_LOGIN_KEY = "gofka.registry.login";
+  private static final String TLS_PREFIX = "schema.registry.";
+  private static final String CA_KEY = TLS_PREFIX + "ssl.truststore.location";
+
+  @Option(names = URL, paramLabel = "URL", description = "Default: the cluster's own.")
+  private String url;
+
+  @Option(
+      names = SAME_LOGIN,
+      description = "Send it the user and password of the cluster, and trust the same CA.")
+  private boolean sameLogin;
+
+  @Option(names = USER, paramLabel = "USER", description = "Log in there as this user.")
+  private String user;
+
+  @Option(
+      names = PASSWORD_FILE,
+      paramLabel = "FILE",
+      description = "Its password. Default: " + PASSWORD_VARIABLE + ", or it is asked for.")
+  private String passwordFile;
+
+  @Option(names = TOKEN_FILE, paramLabel = "FILE", description = "File with a bearer token.")
+  private String tokenFile;
+
+  @Option(names = CA, paramLabel = "FILE", description = "Trust this CA there (PEM).")
+  private String ca;
+
+  static boolean isSecret(String property, String value) {
+    return property.equals(URL_KEY)
+        ? value.contains("@")
+        : property.equals(USER_KEY) || property.equals(TOKEN_KEY);
+  }
+
+  /** The values of the options. */
+  public static final class Given {
+    private final Map<String, String> values = new HashMap<>();
+
+    /** May ask for the password. */
+    Given(LoginOptions.Given all) {
+      Optional<String> named = all.value(URL);
+      Map<String, String> ofFile = all.config().values();
+      if (named.isEmpty() || named.get().equals(ofFile.get(URL_KEY))) {
+        values.putAll(ofFile);
+      }
+      named.ifPresent(given -> values.put(URL_KEY, given));
+      all.value(CA).ifPresent(file -> values.put(CA_KEY, Path.of(file).toAbsolutePath() + ""));
+      Map<String, String> login = login(all);
+      if (!login.isEmpty()) {
+        Stream.of(USER_KEY, TOKEN_KEY, SAME_LOGIN_KEY).forEach(values::remove);
+        values.putAll(login);
+      } else if (!values.containsKey(URL_KEY) && all.config().page().isPresent()) {
+        values.putIfAbsent(SAME_LOGIN_KEY, "true"); // The user has named it for this login.
+      }
+    }
+
+    private static Map<String, String> login(LoginOptions.Given all) {
+      Map<String, String> login = new HashMap<>();
+      all.value(SAME_LOGIN)
+          .filter(text -> text.matches("(?i)true|yes|on|1"))
+          .ifPresent(text -> login.put(SAME_LOGIN_KEY, "true"));
+      all.value(TOKEN_FILE).ifPresent(file -> login.put(TOKEN_KEY, Passwords.of(Path.of(file))));
+      if (all.value(USER).isPresent()) {
+        String name = all.value(USER).get();
+        login.put(USER_KEY, name + ":" + all.password(name, PASSWORD_FILE, PASSWORD_VARIABLE));
+      } else if (all.value(PASSWORD_FILE).isPresent()) {
+        throw new IllegalArgumentException(PASSWORD_FILE + " needs " + USER);
+      }
+      if (login.size() > 1) {
+        throw new IllegalArgumentException(
+            "Give only one of %s, %s and %s".formatted(SAME_LOGIN, USER, TOKEN_FILE));
+      }
+      return login;
+    }
+
+    /** Empty for the cluster's own. */
+    public Optional<String> url() {
+      return Optional.ofNullable(values.get(URL_KEY));
+    }
+
+    /** Puts these in the place of what a profile says about a registry. */
+    void writeTo(Map<String, String> profile) {
+      url().ifPresent(RegistryAddress::of);
+      for (String key : new String[] {URL_KEY, USER_KEY, TOKEN_KEY, SAME_LOGIN_KEY, CA_KEY}) {
+        profile.compute(key, (name, before) -> values.get(name));
+      }
+    }
+
+    /**
+     * @param at {@link #url}, or that of the cluster's own
+     */
+    public RegistryAddress address(String at, Supplier<ClientSecurity> cluster) {
+      RegistryAddress address = RegistryAddress.of(at);
+      boolean isSame = Boolean.parseBoolean(values.get(SAME_LOGIN_KEY));
+      if (values.containsKey(TOKEN_KEY)) {
+        address = address.withToken(values.get(TOKEN_KEY));
+      } else if (values.containsKey(USER_KEY)) {
+        String[] both = values.get(USER_KEY).split(":", 2);
+        address = address.withLogin(both[0], both.length > 1 ? both[1] : "");
+      } else if (isSame && cluster.get().login().isPresent() && isSafe(address)) {
+        Login login = cluster.get().login().get();
+        address = address.withLogin(login.user(), login.password());
+      }
+      Optional<ClientSSLOptions> tls =
+          values.containsKey(CA_KEY)
+              ? Optional.of(ownTls())
+              : isSame || url().isEmpty() ? cluster.get().tls() : Optional.empty();
+      return tls.map(ClientSSLOptions::getTrustOptions).map(address::withTrust).orElse(address);
+    }
+
+    /** Nodes refuse a password that comes over plain HTTP from another machine. */
+    private static boolean isSafe(RegistryAddress address) {
+      return address.servers().stream()
+          .map(server -> URI.create(server.url()))
+          .allMatch(
+              uri ->
+                  uri.getScheme().equalsIgnoreCase("https")
+                      || String.valueOf(uri.getHost()).matches("localhost|127\\.[\\d.]+|\\[::1]"));
+    }
+
+    private ClientSSLOptions ownTls() {
+      String password = "ssl.truststore.password";
+      SslProperties tls = new SslProperties(Map.of());
+      tls.replace("ssl.truststore", CA, values.get(CA_KEY));
+      return tls.with(password, Optional.ofNullable(values.get(TLS_PREFIX + password))).options();
+    }
+  }
+}

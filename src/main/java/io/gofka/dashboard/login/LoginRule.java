@@ -156,6 +156,10 @@ public final class LoginRule {
     };
   }
 
+  public String clusterId() {
+    return images.get().clusterId();
+  }
+
   public boolean hasAuthorizer() {
     return hasAuthorizer(configured);
   }

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.web;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.common.Loggers;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Refused;
@@ -17,10 +19,12 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
+import java.net.URLEncoder;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -47,6 +51,9 @@ public final class RegistryRoutes {
   private static final Pattern JSON =
       Pattern.compile(
           "(?i)application/(json|octet-stream|vnd\\.schemaregistry(\\.v1)?\\+json) *(;.*)?");
+
+  /** In the URL that a broker tells: behind a forwarded port, another cluster may answer there. */
+  private static final Pattern OF_CLUSTER = Pattern.compile("^/of/([^/?]+)");
 
   private static final Logger LOG = Loggers.of(RegistryRoutes.class);
 
@@ -76,11 +83,29 @@ public final class RegistryRoutes {
     Buffer body = Buffer.buffer();
     bytesInProgress += BYTES_OF_REQUEST;
     Future.succeededFuture()
+        .map(start -> requireThisCluster(uri))
         .compose(start -> admit(request))
         .compose(caller -> read(request, body).map(caller))
-        .compose(caller -> RestApi.answer(registries.apply(caller), method, uri, body))
+        .compose(
+            caller ->
+                RestApi.answer(
+                    registries.apply(caller),
+                    method,
+                    OF_CLUSTER.matcher(uri).replaceFirst(""),
+                    body))
         .transform(result -> write(request, result))
         .onComplete(done -> bytesInProgress -= BYTES_OF_REQUEST + body.length());
+  }
+
+  private Void requireThisCluster(String uri) {
+    Matcher named = OF_CLUSTER.matcher(uri);
+    if (named.find()
+        && !named.group(1).equals(URLEncoder.encode(logins.rule().clusterId(), UTF_8))) {
+      throw new RegistryException(
+          RegistryException.UNREACHABLE,
+          "The schema registry at the broker's HTTP port belongs to another cluster.");
+    }
+    return null;
   }
 
   private Future<Caller> admit(HttpServerRequest request) {

@@ -22,6 +22,8 @@ import io.gofka.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
 import io.vertx.core.Future;
 import java.net.InetAddress;
 import java.net.URI;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -74,10 +76,11 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
   }
 
   private Future<Reply> addRegistry(DescribeClusterResponse response, RequestContext context) {
+    String ofCluster = "/of/" + URLEncoder.encode(response.clusterId(), StandardCharsets.UTF_8);
     return broker
         .bus()
         .request(NetworkAddresses.REGISTRY, new NetworkAddresses.AskRegistry())
-        .map(bound -> urlForClient(bound, response, context))
+        .map(bound -> urlForClient(bound, response, context).map(url -> url + ofCluster))
         .otherwise(Optional.empty())
         .map(
             url ->

@@ -1,6 +1,7 @@
 package io.gofka.schema.language;
 
 import io.gofka.schema.RegistryException;
+import io.gofka.schema.avro.AvroSchema;
 
 /** The one place where the text of a schema is parsed. */
 public final class Languages {
@@ -12,8 +13,27 @@ public final class Languages {
    * @throws RegistryException INVALID_SCHEMA, with the place and the cause
    */
   public static ParsedSchema parse(SchemaSource source) {
+    try {
+      SchemaLimits.check(source);
+      return inItsLanguage(source);
+    } catch (IllegalArgumentException e) {
+      throw invalid(source, e.getMessage());
+    } catch (StackOverflowError e) {
+      // The parsers also recurse along names, which the nesting of the text doesn't show.
+      throw invalid(source, "Its types refer to each other in too long a chain.");
+    }
+  }
+
+  private static RegistryException invalid(SchemaSource source, String why) {
+    return new RegistryException(
+        RegistryException.INVALID_SCHEMA, "Invalid " + source.type() + " schema: " + why);
+  }
+
+  private static ParsedSchema inItsLanguage(SchemaSource source) {
     switch (source.type()) {
-      case AVRO -> throw unsupported(source);
+      case AVRO -> {
+        return new AvroSchema(source);
+      }
 
       case PROTOBUF -> throw unsupported(source);
 

@@ -1,0 +1,191 @@
+package io.gofka.schema.avro;
+
+import io.gofka.schema.language.SchemaLimits;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.apache.avro.AvroRuntimeException;
+import org.apache.avro.Schema;
+import org.apache.avro.SchemaCompatibility;
+import org.apache.avro.SchemaCompatibility.Incompatibility;
+
+/** Avro's own check of a reader's schema against a writer's, with its results in plain words. */
+final class AvroCompatibility {
+  private static final int MAX_STEPS = 500_000;
+  private static final int MAX_LEVELS = 4 * SchemaLimits.MAX_DEPTH;
+
+  private final Set<String> reasons = new LinkedHashSet<>();
+  private final Set<Schema> explained = Collections.newSetFromMap(new IdentityHashMap<>());
+  private long steps;
+
+  private AvroCompatibility() {}
+
+  static List<String> reasons(Schema reader, Schema writer) {
+    AvroCompatibility check = new AvroCompatibility();
+    try {
+      check.compare(reader, writer, "");
+    } catch (AvroRuntimeException e) {
+      check.reasons.add(
+          "The reader's schema can't be compared with the writer's schema: "
+              + e.getMessage()
+              + ".");
+    }
+    return List.copyOf(check.reasons);
+  }
+
+  private void compare(Schema reader, Schema writer, String path) {
+    measure(reader, writer, new IdentityHashMap<>(), 0);
+    for (Incompatibility found :
+        SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
+            .getResult()
+            .getIncompatibilities()) {
+      if (reasons.size() < SchemaLimits.MAX_REASONS) {
+        explain(found, path(path, reader, found.getLocation()));
+      }
+    }
+  }
+
+  /**
+   * Avro's check has no bound, and lists a fault once for each way that leads to it, which can be
+   * exponentially many. This visits the same pairs first, and counts those ways.
+   */
+  private long measure(
+      Schema reader,
+      Schema writer,
+      IdentityHashMap<Schema, IdentityHashMap<Schema, Long>> seen,
+      int level) {
+    IdentityHashMap<Schema, Long> ofReader =
+        seen.computeIfAbsent(reader, any -> new IdentityHashMap<>(2));
+    Long known = ofReader.putIfAbsent(writer, 1L);
+    long ways = known == null ? 1 : known;
+    if (known == null && level < MAX_LEVELS) {
+      if (writer.isUnion()) {
+        for (Schema branch : writer.getTypes()) {
+          ways += measure(reader, branch, seen, level + 1);
+        }
+      } else if (reader.isUnion()) {
+        reader.getTypes().forEach(branch -> measure(branch, writer, seen, level + 1));
+      } else if (reader.getType() == Schema.Type.RECORD && writer.getType() == Schema.Type.RECORD) {
+        for (Schema.Field field : reader.getFields()) {
+          Schema.Field written = SchemaCompatibility.lookupWriterField(writer, field);
+          ways += written == null ? 1 : measure(field.schema(), written.schema(), seen, level + 1);
+        }
+      } else if (reader.getType() == writer.getType()
+          && List.of(Schema.Type.ARRAY, Schema.Type.MAP).contains(reader.getType())) {
+        ways += measure(element(reader), element(writer), seen, level + 1);
+      }
+      ofReader.put(writer, ways);
+    }
+    steps += ways;
+    if (steps > MAX_STEPS || level == MAX_LEVELS) {
+      throw new AvroRuntimeException("they are too complex");
+    }
+    return ways;
+  }
+
+  private static Schema element(Schema schema) {
+    return switch (schema.getType()) {
+      case ARRAY -> schema.getElementType();
+      case MAP -> schema.getValueType();
+      default -> schema;
+    };
+  }
+
+  /** From a location such as /fields/2/type/items to the names of the fields. */
+  private static String path(String start, Schema reader, String location) {
+    String path = start;
+    Schema at = reader;
+    for (Iterator<String> parts = List.of(location.split("/")).iterator(); parts.hasNext(); ) {
+      String part = parts.next();
+      if (part.equals("fields")) {
+        Schema.Field field = at.getFields().get(Integer.parseInt(parts.next()));
+        path += (path.isEmpty() ? "" : ".") + field.name();
+        at = field.schema();
+      } else if (part.equals("items") || part.equals("values")) {
+        path += "[]";
+        at = element(at);
+      }
+    }
+    return path;
+  }
+
+  private void explain(Incompatibility found, String path) {
+    Schema reader = found.getReaderFragment();
+    Schema writer = found.getWriterFragment();
+    switch (found.getType()) {
+      case READER_FIELD_MISSING_DEFAULT_VALUE ->
+          add(path, "has no default in the reader's schema, and is missing in the writer's schema");
+      case MISSING_ENUM_SYMBOLS ->
+          add(
+              path,
+              "can be "
+                  + found.getMessage().replaceAll("[\\[\\]]", "")
+                  + " in the writer's schema, but the enum in the reader's schema has no such symbol and no default");
+      case FIXED_SIZE_MISMATCH ->
+          add(
+              path,
+              "has "
+                  + writer.getFixedSize()
+                  + " bytes in the writer's schema, but "
+                  + reader.getFixedSize()
+                  + " in the reader's schema");
+      case NAME_MISMATCH ->
+          add(
+              path,
+              "has the type name "
+                  + writer.getFullName()
+                  + " in the writer's schema, but "
+                  + reader.getFullName()
+                  + " in the reader's schema, without an alias");
+      case TYPE_MISMATCH ->
+          add(
+              path,
+              "can be "
+                  + Unions.describe(writer)
+                  + " in the writer's schema, which the reader's schema can't read as "
+                  + Unions.describe(reader));
+      case MISSING_UNION_BRANCH -> {
+        String at = found.getLocation();
+        explainBranch(
+            reader,
+            writer.isUnion()
+                ? writer.getTypes().get(Integer.parseInt(at.substring(at.lastIndexOf('/') + 1)))
+                : writer,
+            path);
+      }
+    }
+  }
+
+  /** Avro only says that no branch fits. The reason lies in the branch of the same name. */
+  private void explainBranch(Schema union, Schema written, String path) {
+    Integer same = union.getIndexNamed(written.getFullName());
+    if (same == null) {
+      add(
+          path,
+          "can be "
+              + Unions.describe(written)
+              + " in the writer's schema, but only "
+              + Unions.describe(union)
+              + " in the reader's schema");
+      return;
+    }
+    Schema branch = union.getTypes().get(same);
+    if (explained.add(branch)) {
+      compare(branch, written, path);
+    }
+    if (reasons.isEmpty()) {
+      add(
+          path,
+          "is "
+              + Unions.describe(written)
+              + " in the writer's schema, which differs from that in the reader's schema");
+    }
+  }
+
+  private void add(String path, String reason) {
+    reasons.add(Misfit.place(path) + " " + reason + ".");
+  }
+}

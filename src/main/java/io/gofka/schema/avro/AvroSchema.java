@@ -1,0 +1,123 @@
+package io.gofka.schema.avro;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import io.gofka.schema.language.JsonText;
+import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.SchemaSource;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import org.apache.avro.NameValidator;
+import org.apache.avro.Schema;
+
+/** An Avro schema. Defaults are checked when they are used: registries hold many invalid ones. */
+public final class AvroSchema implements ParsedSchema {
+  /** Connectors put the names of servers and topics into namespaces, with their hyphens. */
+  private static final NameValidator NAMES =
+      new NameValidator() {
+        @Override
+        public Result validate(String name) {
+          return name != null && UTF_VALIDATOR.validate(name.replace('-', '_')).isOK()
+              ? OK
+              : UTF_VALIDATOR.validate(name);
+        }
+      };
+
+  private final List<SchemaSource.Named> referenced;
+  private final Schema schema;
+  private final String canonical;
+
+  /**
+   * @throws IllegalArgumentException when it is not valid
+   */
+  public AvroSchema(SchemaSource source) {
+    this(source.text(), source.referenced());
+  }
+
+  @SuppressWarnings("deprecation") // Nothing else writes referenced types by their names.
+  private AvroSchema(String text, List<SchemaSource.Named> referenced) {
+    Schema.Parser parser = new Schema.Parser(NAMES).setValidateDefaults(false);
+    List<Schema> known = new ArrayList<>();
+    for (SchemaSource.Named other : referenced) {
+      known.add(parse(parser, other.text(), "In the reference " + other.name() + ": "));
+    }
+    this.referenced = referenced;
+    this.schema = parse(parser, text, "");
+    this.canonical = schema.toString(known, false);
+  }
+
+  private static Schema parse(Schema.Parser parser, String text, String place) {
+    try {
+      return parser.parse(text);
+    } catch (RuntimeException e) { // Avro throws many kinds, NullPointerException among them.
+      Exception cause = e.getCause() instanceof IOException json ? JsonText.malformed(json) : e;
+      String why = String.valueOf(cause.getMessage());
+      throw new IllegalArgumentException(
+          place + (why.contains("UnresolvedSchema") ? "Undefined schema: " + text.strip() : why),
+          e);
+    }
+  }
+
+  /** With the referenced types in it. */
+  public Schema avro() {
+    return schema;
+  }
+
+  @Override
+  public String canonical() {
+    return canonical;
+  }
+
+  @Override
+  public String normalized() {
+    JsonNode tree = JsonText.schema(canonical.getBytes(UTF_8));
+    sortAliases(tree);
+    return new AvroSchema(JsonText.sorted(tree), referenced).canonical;
+  }
+
+  private static void sortAliases(JsonNode node) {
+    if (node.isArray()) {
+      node.forEach(AvroSchema::sortAliases);
+    } else if (node.isObject()) {
+      if (node.has("name") && node.get("aliases") instanceof ArrayNode aliases) {
+        TreeSet<String> names = new TreeSet<>();
+        aliases.forEach(alias -> names.add(alias.asText()));
+        aliases.removeAll();
+        names.forEach(aliases::add);
+      }
+      List.of("type", "fields", "items", "values").forEach(key -> sortAliases(node.path(key)));
+    }
+  }
+
+  @Override
+  public Optional<String> name() {
+    return Unions.isNamed(schema) ? Optional.of(schema.getFullName()) : Optional.empty();
+  }
+
+  @Override
+  public List<String> whyItCantRead(ParsedSchema writer) {
+    AvroSchema other = (AvroSchema) writer;
+    return canonical.equals(other.canonical) && referenced.equals(other.referenced)
+        ? List.of()
+        : AvroCompatibility.reasons(schema, other.schema);
+  }
+
+  @Override
+  public byte[] toJson(byte[] bytes, int payloadOffset) {
+    return AvroToJson.convert(schema, bytes, payloadOffset);
+  }
+
+  @Override
+  public byte[] fromJson(byte[] json, Optional<String> message) {
+    if (message.isPresent()) {
+      throw new IllegalArgumentException(
+          "Only a Protobuf schema has messages to choose from, and this one is Avro.");
+    }
+    return JsonToAvro.convert(schema, JsonText.record(json));
+  }
+}

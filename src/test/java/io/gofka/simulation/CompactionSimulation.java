@@ -28,7 +28,8 @@ public final class CompactionSimulation {
     return new Result(seed, world.hash(), workload.comparisons(), violation, trace);
   }
 
-  private static void run(Cluster cluster, CompactionWorkload workload) {
+  /** Faults, then healing; also for other workloads of a compacted topic. */
+  static void run(Cluster cluster, ReplicationWorkload workload) {
     World world = cluster.world();
     Nemesis nemesis = new Nemesis(cluster);
     Liveness liveness = new Liveness(cluster);

@@ -49,6 +49,7 @@ public final class MutationProof {
     return Stream.of(
             ReplicationMutants.all(),
             CompactionMutants.all(),
+            SchemaMutants.all(),
             GroupMutants.all(),
             TransactionMutants.all(),
             AllGroupsMutants.all())
@@ -94,6 +95,9 @@ public final class MutationProof {
     if (CompactionMutants.all().contains(mutant)) {
       return "CompactionSimulation";
     }
+    if (SchemaMutants.all().contains(mutant)) {
+      return "SchemaSimulation";
+    }
     if (AllGroupsMutants.all().contains(mutant)) {
       return "AllGroupsSimulation";
     }
@@ -110,6 +114,7 @@ public final class MutationProof {
         Map.of(
             "replication", ReplicationMutants.all(),
             "compaction", CompactionMutants.all(),
+            "schemas", SchemaMutants.all(),
             "groups", GroupMutants.all(),
             "all-groups", AllGroupsMutants.all(),
             "transactions", TransactionMutants.all(),

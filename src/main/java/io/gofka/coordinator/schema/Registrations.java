@@ -174,14 +174,13 @@ final class Registrations {
     }
     Schema canonical = withText(given, text(parsed()));
     OptionalLong meaning = subjects.known().of(id);
+    boolean wasCanonical = meaning.equals(OptionalLong.of(KnownIds.fingerprint(canonical)));
     Schema schema =
         subjects
             .schema(id)
-            .filter(this::isSame)
+            .filter(held -> isSame(id))
             .orElse(
-                meaning.equals(OptionalLong.of(KnownIds.fingerprint(canonical)))
-                    ? canonical
-                    : normalize ? canonical : given);
+                normalize || wasCanonical ? canonical : given);
     if (meaning.isPresent() && meaning.getAsLong() != KnownIds.fingerprint(schema)) {
       throw refusal(
           NOT_PERMITTED,
@@ -276,11 +275,12 @@ final class Registrations {
     return latestFirst.stream()
         .filter(each -> each.schema().equals(given))
         .findFirst()
-        .or(() -> latestFirst.stream().filter(each -> isSame(each.schema())).findFirst());
+        .or(() -> latestFirst.stream().filter(each -> isSame(each.id())).findFirst());
   }
 
   /** The stored text is parsed too, since other registries lay it out in their own way. */
-  private boolean isSame(Schema stored) {
+  private boolean isSame(int id) {
+    Schema stored = subjects.schema(id).orElseThrow();
     if (stored.type() != given.type()
         || !Set.copyOf(stored.references()).equals(Set.copyOf(given.references()))
         || (given.metadata().isPresent() && !given.metadata().equals(stored.metadata()))
@@ -288,10 +288,16 @@ final class Registrations {
       return false;
     }
     String wanted = text(parsed());
+    return stored.text().equals(wanted)
+        || (subjects.textHashes(id).computeIfAbsent(normalize, first -> text(stored).hashCode()) == wanted.hashCode()
+            && text(stored).equals(wanted));
+  }
+
+  private String text(Schema stored) {
     try {
-      return stored.text().equals(wanted) || text(parse(stored)).equals(wanted);
+      return text(parse(stored));
     } catch (RegistryException invalid) {
-      return false;
+      return stored.text();
     }
   }
 

@@ -46,7 +46,7 @@ final class Subjects {
   private long heapBytes;
 
   /** A schema that at least one version has. */
-  private record Held(Schema schema, long fingerprint, Set<SubjectVersion> uses) {}
+  private record Held(Schema schema, long fingerprint, Set<SubjectVersion> uses, Map<Boolean, Integer> textHashes) {}
 
   Subjects(KnownIds known) {
     this.known = known;
@@ -117,7 +117,7 @@ final class Subjects {
       referrers.computeIfAbsent(name(each), target -> new TreeSet<>()).add(id);
     }
     heapBytes += bytes(schema);
-    return new Held(schema, fingerprint, new HashSet<>(2));
+    return new Held(schema, fingerprint, new HashSet<>(2), new HashMap<>(2));
   }
 
   private void remove(Version version) {
@@ -179,6 +179,14 @@ final class Subjects {
   Optional<Integer> idOf(Schema schema) {
     return Optional.ofNullable(byFingerprint.get(KnownIds.fingerprint(schema)))
         .filter(id -> byId.get(id).schema.equals(schema));
+  }
+
+  /**
+   * A cache for the caller, so that it parses a stored schema once: the hashes of its normalized
+   * (true) and canonical text.
+   */
+  Map<Boolean, Integer> textHashes(int id) {
+    return byId.get(id).textHashes;
   }
 
   /** The versions that have an id that exists. */

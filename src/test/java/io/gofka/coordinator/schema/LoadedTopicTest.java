@@ -1,0 +1,165 @@
+package io.gofka.coordinator.schema;
+
+import static io.gofka.coordinator.schema.MemoryTopic.refused;
+import static io.gofka.schema.RegistryException.NOT_PERMITTED;
+import static io.gofka.schema.RegistryException.STORE_FAILED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.schema.Version;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.Reference;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Config;
+import io.gofka.schema.Compatibility;
+import io.gofka.schema.Schema;
+import io.gofka.schema.language.SchemaLimits;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+/** The records of {@code _schemas}, also of other registries and after compaction. */
+class LoadedTopicTest {
+  private final MemoryTopic topic = new MemoryTopic(Integer.MAX_VALUE);
+
+  private void othersAppend(String subject, int id, String text) {
+    topic.append(
+        "{'subject':'%s','version':1,'magic':1,'keytype':'SCHEMA'}".formatted(subject),
+        "{'subject':'%s','version':1,'id':%d,'guid':'g','schema':'%s','deleted':false}".formatted(subject, id, text));
+  }
+
+  @Test
+  void recordsHaveConfluentsFormat() {
+    topic.register("a", "x");
+    topic.register("b", Schema.of(SchemaType.JSON, "y", List.of(new Reference("n", "a", 1))));
+    topic.setLevel(Optional.empty(), Compatibility.FULL);
+    topic.commit(topic.changes().setMode(Optional.of("a"), Mode.READONLY, false));
+    topic.purge("b");
+
+    assertEquals(
+        """
+        {"keytype":"SCHEMA","subject":"a","version":1,"magic":1} {"subject":"a","version":1,"id":1,"schema":"x","deleted":false}
+        {"keytype":"SCHEMA","subject":"b","version":1,"magic":1} {"subject":"b","version":1,"id":2,"schemaType":"JSON","references":[{"name":"n","subject":"a","version":1}],"schema":"y","deleted":false}
+        {"keytype":"CONFIG","subject":null,"magic":0} {"compatibilityLevel":"FULL"}
+        {"keytype":"MODE","subject":"a","magic":0} {"subject":"a","mode":"READONLY"}
+        {"keytype":"DELETE_SUBJECT","subject":"b","magic":0} {"subject":"b","version":1}
+        {"keytype":"SCHEMA","subject":"b","version":1,"magic":1} null
+        """.lines().toList(),
+        topic.log.values().stream()
+            .filter(entry -> !entry.key().contains("NOOP"))
+            .map(entry -> entry.key() + " " + entry.value().orElse(null))
+            .toList());
+  }
+
+  @Test
+  void storedFingerprintsStayValid() {
+    assertEquals(0L, KnownIds.fingerprint(Words.schema("x", new Reference("n", "a", 1))));
+  }
+
+  @Test
+  void idOfAPermanentlyDeletedSchemaMeansNoOtherAfterCompactionAndARestart() {
+    topic.register("a", "x");
+    topic.purge("a");
+    topic.compact();
+    topic.restart();
+
+    assertEquals(2, topic.register("a", "y").id());
+    topic.setMode(Mode.IMPORT, true);
+    refused(NOT_PERMITTED, () -> topic.imported("b", "z", 1, 1));
+    assertEquals(1, topic.imported("b", "x", 1, 1).id());
+  }
+
+  @Test
+  void brokerThatMayHaveMissedATombstoneLoadsAgain() {
+    topic.register("a", "x");
+    topic.append("{'keytype':'SCHEMA','subject':'a','version':1,'magic':1}", null);
+    othersAppend("b", 2, "y");
+    topic.compact();
+
+    assertEquals(LoadedTopic.Progress.GAP, topic.read());
+  }
+
+  @Test
+  void topicOfAnotherRegistryIsOnlyReadUntilItIsHandedOver() {
+    topic.append("{'keytype':'NOOP','magic':0}", null);
+    othersAppend("a", 7, "x  y");
+    topic.read();
+
+    assertEquals(Mode.READONLY, topic.queries().mode(Optional.empty(), true));
+    assertEquals(7, topic.register("a", "x y").id());
+    assertTrue(refused(NOT_PERMITTED, () -> topic.register("b", "z")).contains("/mode?force=true"));
+    refused(NOT_PERMITTED, () -> topic.setMode(Mode.READWRITE, false));
+    topic.setMode(Mode.READWRITE, true);
+    assertEquals(8, topic.register("b", "z").id());
+    assertEquals(List.of(), topic.warnings);
+  }
+
+  @Test
+  void mirrorOfGofkasTopicIsOnlyRead() {
+    topic.register("a", "x");
+    topic.loaded = new LoadedTopic(new UUID(2, 2), new KnownIds(), 1 << 20, topic.warnings::add);
+    topic.read();
+
+    assertEquals("x", topic.queries().schema(1).text());
+    refused(NOT_PERMITTED, () -> topic.register("b", "y"));
+  }
+
+  @Test
+  void secondSchemaForAnIdIsIgnoredForGoodAndStopsChanges() {
+    topic.register("a", "x");
+    othersAppend("b", 1, "y");
+    topic.read();
+
+    refused(NOT_PERMITTED, () -> topic.register("c", "z"));
+    assertTrue(topic.warnings.get(0).contains("has the id 1 of another schema"));
+    assertTrue(topic.warnings.get(1).startsWith("Somebody else has written to _schemas at offset 2"));
+    topic.setMode(Mode.READWRITE, true);
+    topic.commit(topic.changes().deleteVersion("a", 1, false));
+    topic.compact();
+    topic.restart();
+    assertEquals("x", topic.queries().schema(1).text());
+  }
+
+  @Test
+  void deletedVersionOfAnotherRegistryStaysDeletedHoweverItsKeyIsSpelled() {
+    othersAppend("a", 1, "x");
+    topic.read();
+    topic.setMode(Mode.READWRITE, true);
+    topic.purge("a");
+    topic.compact();
+    topic.restart();
+
+    assertEquals(List.of(), topic.queries().subjects("", true));
+  }
+
+  @Test
+  void unknownAndUnreadableRecordsAndContextsAreSkipped() {
+    topic.append("nonsense", "x");
+    topic.append("{'keytype':'CONTEXT','tenant':'default','context':'.c','magic':0}", "{}");
+    topic.append("{'keytype':'SCHEMA','subject':'broken','version':1,'magic':1}", "{'id':");
+    topic.append("{'keytype':'CONFIG','subject':null,'magic':0}", "{'compatibilityLevel':'FULL','ts':1}");
+    othersAppend(":.c:a", 1, "in a context");
+    othersAppend("a", 1, "x");
+    othersAppend("cleared", 2, "y");
+    topic.append("{'keytype':'DELETE_SUBJECT','subject':'cleared','magic':0}", "{'version':1}");
+    topic.append("{'keytype':'CLEAR_SUBJECT','subject':null,'magic':0}", "{}");
+    topic.restart();
+
+    assertEquals(List.of(new Version("a", 1, 1, Words.schema("x"), false)), topic.queries().all("", true, false));
+    assertEquals(
+        new Config(Optional.of(Compatibility.FULL), Optional.empty(), Optional.empty()),
+        topic.queries().config(Optional.of("a"), true));
+    assertEquals(2, topic.warnings.size());
+  }
+
+  @Test
+  void topicThatDoesNotFitIntoMemoryIsRefused() {
+    MemoryTopic small = new MemoryTopic(1_000);
+    for (int i = 0; i < 10; i++) {
+      small.append("{'keytype':'MODE','subject':'s" + i + "','magic':0}", "{'mode':'IMPORT'}");
+    }
+
+    refused(STORE_FAILED, small::read);
+  }
+}

@@ -1,0 +1,166 @@
+package io.gofka.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.gofka.common.MovableClock;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.schema.Version;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.Mode;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.Registry;
+import io.gofka.schema.Schema;
+import io.gofka.system.process.Ports;
+import io.gofka.metadata.image.ImageAddresses;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The registries of three brokers in this process. Each test begins without {@code _schemas}. */
+class SchemaRegistryTest {
+  private static final String TOPIC = "_schemas";
+  private static final List<Machine> MACHINES = new ArrayList<>();
+  private static final List<GofkaNode> BROKERS = new ArrayList<>();
+  private static Admin admin;
+
+  @BeforeAll
+  static void start() throws Exception {
+    int port = Ports.free();
+    await(start(100, port, Map.of("server.roles", "controller")));
+    var broker = Map.of("server.roles", "broker", "broker.controller_address", "127.0.0.1:" + port);
+    List<Future<GofkaNode>> starting = List.of(start(1, Ports.free(), broker), start(2, Ports.free(), broker), start(3, Ports.free(), broker));
+    BROKERS.addAll(await(Future.all(starting)).list());
+    admin = Admin.create(bootstrap());
+  }
+
+  private static Future<GofkaNode> start(int id, int port, Map<String, String> role) {
+    Map<String, String> settings = new HashMap<>(role);
+    settings.putAll(
+        Map.of(
+            "server.id", String.valueOf(id),
+            "server.address", "127.0.0.1",
+            "server.port", String.valueOf(port),
+            "server.data_dir", "/gofka/" + id,
+            "server.initial_backoff", "20ms",
+            "http.port", "-1",
+            "kafka.listeners", "PLAINTEXT://127.0.0.1:" + Ports.free()));
+    Machine machine = Machine.inMemory(new MovableClock(), 1, 200 << 20);
+    MACHINES.add(machine);
+    return GofkaNode.start(NodeConfigReader.read(settings), machine);
+  }
+
+  @AfterEach
+  void deleteTopic() throws Exception {
+    admin.deleteTopics(List.of(TOPIC)).all().get();
+    // The leader learns of that a moment later, and answers from the old topic until then.
+    for (GofkaNode broker : BROKERS) {
+      while (await(broker.bus().request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())).topic(TOPIC).isPresent()) {
+        Thread.onSpinWait();
+      }
+    }
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    admin.close();
+    await(Future.join(MACHINES.stream().map(Machine::kill).toList()));
+    MACHINES.forEach(Machine::close);
+  }
+
+  @Test
+  void registrationsAtOnceGetIdsOfTheirOwnThatEveryBrokerAnswers() throws Exception {
+    assertEquals(List.of(), await(registry(0).subjects("", false)));
+    assertFalse(admin.listTopics().names().get().contains(TOPIC));
+
+    List<Version> versions = await(Future.all(IntStream.range(0, 60).mapToObj(i -> register(i % 3, "s" + i, i / 2)).toList())).list();
+
+    assertEquals(30, versions.stream().map(Version::id).distinct().count());
+    for (int i = 0; i < versions.size(); i++) {
+      assertEquals(schema(i / 2), await(registry((i + 1) % 3).schema(versions.get(i).id())));
+    }
+    var partitions = admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC).partitions();
+    assertEquals(List.of(3), partitions.stream().map(each -> each.replicas().size()).toList());
+  }
+
+  @Test
+  void idsOfADeletedTopicAreNotGivenAgainByABrokerThatNeverReadThem() throws Exception {
+    int former = await(register(0, "a", 100)).id();
+    deleteTopic();
+
+    assertTrue(await(register(1, "a", 101)).id() > former);
+
+    await(registry(2).setMode(Optional.of("b"), Mode.IMPORT, false));
+    OptionalInt id = OptionalInt.of(former);
+    assertEquals(RegistryException.NOT_PERMITTED, refusal(registry(2).register("b", schema(102), false, id, OptionalInt.empty())).code());
+    assertEquals(former, await(registry(2).register("b", schema(100), false, id, OptionalInt.empty())).id());
+  }
+
+  @Test
+  void topicOfKafkaClientsIsReadAndThenHandedOver() throws Exception {
+    admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3).configs(Map.of("cleanup.policy", "compact")))).all().get();
+    try (var producer = new KafkaProducer<>(bootstrap(), new StringSerializer(), new StringSerializer())) {
+      for (int id = 1_001; id <= 1_003; id++) {
+        String key = "{\"keytype\":\"SCHEMA\",\"subject\":\"s%d\",\"version\":1,\"magic\":1}";
+        String value = "{\"id\":%d,\"schema\":\"\\\"int\\\"\"}";
+        producer.send(new ProducerRecord<>(TOPIC, key.formatted(id), value.formatted(id))).get();
+        assertEquals("\"int\"", await(registry(0).schema(id)).text());
+      }
+    }
+    assertTrue(refusal(register(1, "a", 200)).getMessage().contains("hand the topic over"));
+
+    await(registry(2).setMode(Optional.empty(), Mode.READWRITE, true));
+
+    assertEquals(1_004, await(register(1, "a", 200)).id());
+  }
+
+  @Test
+  void topicThatDeletesOldRecordsGetsNoSchemas() throws Exception {
+    admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3))).all().get();
+
+    assertTrue(refusal(register(0, "a", 300)).getMessage().contains("cleanup.policy"));
+  }
+
+  private static Map<String, Object> bootstrap() {
+    return Map.of("bootstrap.servers", BROKERS.get(0).bootstrapAddresses().get(0));
+  }
+
+  private static Registry registry(int broker) {
+    return BROKERS.get(broker).registry().orElseThrow();
+  }
+
+  private static Schema schema(int number) {
+    String text = "{\"type\":\"fixed\",\"name\":\"F" + number + "\",\"size\":1}";
+    return Schema.of(SchemaType.AVRO, text, List.of());
+  }
+
+  private static Future<Version> register(int broker, String subject, int number) {
+    return registry(broker).register(subject, schema(number), false, OptionalInt.empty(), OptionalInt.empty());
+  }
+
+  private static RegistryException refusal(Future<?> call) {
+    return (RegistryException) assertThrows(ExecutionException.class, () -> await(call)).getCause();
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+  }
+}

@@ -1,21 +1,23 @@
 package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.MovableClock;
-import io.gofka.node.config.NodeConfigReader;
-import io.gofka.schema.Version;
-import io.gofka.schema.SchemaType;
-import io.gofka.schema.Mode;
-import io.gofka.schema.RegistryException;
-import io.gofka.schema.Registry;
-import io.gofka.schema.Schema;
-import io.gofka.system.process.Ports;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Registry;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.Version;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -47,7 +49,11 @@ class SchemaRegistryTest {
     int port = Ports.free();
     await(start(100, port, Map.of("server.roles", "controller")));
     var broker = Map.of("server.roles", "broker", "broker.controller_address", "127.0.0.1:" + port);
-    List<Future<GofkaNode>> starting = List.of(start(1, Ports.free(), broker), start(2, Ports.free(), broker), start(3, Ports.free(), broker));
+    List<Future<GofkaNode>> starting =
+        List.of(
+            start(1, Ports.free(), broker),
+            start(2, Ports.free(), broker),
+            start(3, Ports.free(), broker));
     BROKERS.addAll(await(Future.all(starting)).list());
     admin = Admin.create(bootstrap());
   }
@@ -56,13 +62,20 @@ class SchemaRegistryTest {
     Map<String, String> settings = new HashMap<>(role);
     settings.putAll(
         Map.of(
-            "server.id", String.valueOf(id),
-            "server.address", "127.0.0.1",
-            "server.port", String.valueOf(port),
-            "server.data_dir", "/gofka/" + id,
-            "server.initial_backoff", "20ms",
-            "http.port", "-1",
-            "kafka.listeners", "PLAINTEXT://127.0.0.1:" + Ports.free()));
+            "server.id",
+            String.valueOf(id),
+            "server.address",
+            "127.0.0.1",
+            "server.port",
+            String.valueOf(port),
+            "server.data_dir",
+            "/gofka/" + id,
+            "server.initial_backoff",
+            "20ms",
+            "http.port",
+            "-1",
+            "kafka.listeners",
+            "PLAINTEXT://127.0.0.1:" + Ports.free()));
     Machine machine = Machine.inMemory(new MovableClock(), 1, 200 << 20);
     MACHINES.add(machine);
     return GofkaNode.start(NodeConfigReader.read(settings), machine);
@@ -73,9 +86,17 @@ class SchemaRegistryTest {
     admin.deleteTopics(List.of(TOPIC)).all().get();
     // The leader learns of that a moment later, and answers from the old topic until then.
     for (GofkaNode broker : BROKERS) {
-      while (await(broker.bus().request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage())).topic(TOPIC).isPresent()) {
-        Thread.onSpinWait();
-      }
+      Await.until(
+          "the broker knows of the deletion",
+          Duration.ofSeconds(30),
+          () ->
+              await(
+                      broker
+                          .bus()
+                          .request(
+                              ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
+                  .topic(TOPIC)
+                  .isEmpty());
     }
   }
 
@@ -91,13 +112,18 @@ class SchemaRegistryTest {
     assertEquals(List.of(), await(registry(0).subjects("", false)));
     assertFalse(admin.listTopics().names().get().contains(TOPIC));
 
-    List<Version> versions = await(Future.all(IntStream.range(0, 60).mapToObj(i -> register(i % 3, "s" + i, i / 2)).toList())).list();
+    List<Version> versions =
+        await(
+                Future.all(
+                    IntStream.range(0, 60).mapToObj(i -> register(i % 3, "s" + i, i / 2)).toList()))
+            .list();
 
     assertEquals(30, versions.stream().map(Version::id).distinct().count());
     for (int i = 0; i < versions.size(); i++) {
       assertEquals(schema(i / 2), await(registry((i + 1) % 3).schema(versions.get(i).id())));
     }
-    var partitions = admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC).partitions();
+    var partitions =
+        admin.describeTopics(List.of(TOPIC)).allTopicNames().get().get(TOPIC).partitions();
     assertEquals(List.of(3), partitions.stream().map(each -> each.replicas().size()).toList());
   }
 
@@ -110,14 +136,22 @@ class SchemaRegistryTest {
 
     await(registry(2).setMode(Optional.of("b"), Mode.IMPORT, false));
     OptionalInt id = OptionalInt.of(former);
-    assertEquals(RegistryException.NOT_PERMITTED, refusal(registry(2).register("b", schema(102), false, id, OptionalInt.empty())).code());
-    assertEquals(former, await(registry(2).register("b", schema(100), false, id, OptionalInt.empty())).id());
+    assertEquals(
+        RegistryException.NOT_PERMITTED,
+        refusal(registry(2).register("b", schema(102), false, id, OptionalInt.empty())).code());
+    assertEquals(
+        former, await(registry(2).register("b", schema(100), false, id, OptionalInt.empty())).id());
   }
 
   @Test
   void topicOfKafkaClientsIsReadAndThenHandedOver() throws Exception {
-    admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3).configs(Map.of("cleanup.policy", "compact")))).all().get();
-    try (var producer = new KafkaProducer<>(bootstrap(), new StringSerializer(), new StringSerializer())) {
+    admin
+        .createTopics(
+            List.of(new NewTopic(TOPIC, 1, (short) 3).configs(Map.of("cleanup.policy", "compact"))))
+        .all()
+        .get();
+    try (var producer =
+        new KafkaProducer<>(bootstrap(), new StringSerializer(), new StringSerializer())) {
       for (int id = 1_001; id <= 1_003; id++) {
         String key = "{\"keytype\":\"SCHEMA\",\"subject\":\"s%d\",\"version\":1,\"magic\":1}";
         String value = "{\"id\":%d,\"schema\":\"\\\"int\\\"\"}";
@@ -153,7 +187,8 @@ class SchemaRegistryTest {
   }
 
   private static Future<Version> register(int broker, String subject, int number) {
-    return registry(broker).register(subject, schema(number), false, OptionalInt.empty(), OptionalInt.empty());
+    return registry(broker)
+        .register(subject, schema(number), false, OptionalInt.empty(), OptionalInt.empty());
   }
 
   private static RegistryException refusal(Future<?> call) {

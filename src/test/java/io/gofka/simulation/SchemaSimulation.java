@@ -14,7 +14,8 @@ public final class SchemaSimulation {
 
   static Result run(long seed, boolean tracing) {
     World world = new World(seed, tracing);
-    Cluster cluster = new Cluster(world, FaultMix.ofReplication(new SplittableRandom(seed)), SchemaWorkload::new);
+    Cluster cluster =
+        new Cluster(world, FaultMix.ofReplication(new SplittableRandom(seed)), SchemaWorkload::new);
     SchemaWorkload workload = (SchemaWorkload) cluster.workload();
     String finding = "";
     try {

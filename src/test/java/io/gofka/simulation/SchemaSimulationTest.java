@@ -20,9 +20,15 @@ class SchemaSimulationTest {
   void idNeverMeansTwoSchemasAndEveryBrokerSeesWhatIsAcknowledged() {
     long from = Long.getLong("gofka.sim.from", 0);
 
-    List<Result> results = LongStream.range(from, from + SEEDS).parallel().mapToObj(seed -> SchemaSimulation.run(seed, false)).toList();
+    List<Result> results =
+        LongStream.range(from, from + SEEDS)
+            .parallel()
+            .mapToObj(seed -> SchemaSimulation.run(seed, false))
+            .toList();
 
-    assertEquals(List.of(), results.stream().map(Result::finding).filter(found -> !found.isEmpty()).toList());
+    assertEquals(
+        List.of(),
+        results.stream().map(Result::finding).filter(found -> !found.isEmpty()).toList());
     int numChecks = results.stream().mapToInt(Result::numChecks).sum();
     System.out.printf("Schema simulation: %d seeds, %d checks%n", SEEDS, numChecks);
     assertTrue(numChecks > 30 * SEEDS, "hardly anything was checked");

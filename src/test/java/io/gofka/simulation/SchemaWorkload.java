@@ -12,11 +12,11 @@ import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.record.RecordBatchBuilder;
-import io.gofka.schema.Version;
 import io.gofka.schema.Mode;
-import io.gofka.schema.RegistryException;
 import io.gofka.schema.Registry;
+import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
+import io.gofka.schema.Version;
 import io.gofka.support.Requests;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -83,7 +83,9 @@ final class SchemaWorkload extends ReplicationWorkload {
     int id = idOf(broker);
     lateCalls.forward(broker, SchemaAddresses.SCHEMAS_EXCHANGE);
     lateCalls.forward(broker, SchemaAddresses.SCHEMAS_KNOWN_IDS);
-    var calls = new RegistryVerticle(bus, id, BrokerConfig.DEFAULTS, broker, world.random().split()::nextLong);
+    var calls =
+        new RegistryVerticle(
+            bus, id, BrokerConfig.DEFAULTS, broker, world.random().split()::nextLong);
     broker.services().loop().start(new SchemaWriterVerticle(bus, id, new LogShards(1), broker));
     broker.services().loop().start(calls);
     registries.put(broker, new NodeRegistry(calls, Words::parse, broker));
@@ -109,7 +111,9 @@ final class SchemaWorkload extends ReplicationWorkload {
       case 4, 5 -> delete();
       case 6, 7 -> anyOf(deleted).ifPresent(this::expectDeleted);
       case 8 -> anyOf(kept).ifPresent(this::expectKept);
-      default -> brokers().forEach(broker -> replicas(broker).ifPresent(here -> here.shard().clean(partition)));
+      default ->
+          brokers()
+              .forEach(broker -> replicas(broker).ifPresent(here -> here.shard().clean(partition)));
     }
     if (!isHealed() && world.chance(0.02)) {
       anyOf(brokers()).flatMap(this::replicas).ifPresent(here -> produce(here.shard(), partition));
@@ -118,10 +122,15 @@ final class SchemaWorkload extends ReplicationWorkload {
 
   private void produce(SimulatedShard shard, TopicIdPartition partition) {
     byte[] key = "{\"keytype\":\"NOOP\",\"magic\":0}".getBytes(StandardCharsets.UTF_8);
-    ByteBuf built = new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT).add(0, Optional.of(Unpooled.wrappedBuffer(key)), Optional.empty()).build();
+    ByteBuf built =
+        new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT)
+            .add(0, Optional.of(Unpooled.wrappedBuffer(key)), Optional.empty())
+            .build();
     var append = new AppendRecords.PartitionAppend(partition, Unpooled.copiedBuffer(built));
     built.release();
-    shard.append(new AppendRecords(List.of(append), AppendRecords.Origin.CLIENT, (short) 1, 1_000), results -> {});
+    shard.append(
+        new AppendRecords(List.of(append), AppendRecords.Origin.CLIENT, (short) 1, 1_000),
+        results -> {});
   }
 
   private void register() {
@@ -129,12 +138,17 @@ final class SchemaWorkload extends ReplicationWorkload {
     Schema schema = Words.schema(world.chance(0.3) ? "shared" + world.between(1, 3) : subject);
     boolean healed = isHealed();
     call(
-        registry -> registry.register(subject, schema, false, OptionalInt.empty(), OptionalInt.empty()),
+        registry ->
+            registry.register(subject, schema, false, OptionalInt.empty(), OptionalInt.empty()),
         version -> {
           registeredAfterHealing |= healed;
           onRegistered(version, schema);
         },
-        refusal -> call(registry -> registry.setMode(Optional.empty(), Mode.READWRITE, true), done -> {}, this::unexpected));
+        refusal ->
+            call(
+                registry -> registry.setMode(Optional.empty(), Mode.READWRITE, true),
+                done -> {},
+                this::unexpected));
   }
 
   private void importWithALowId() {
@@ -144,7 +158,10 @@ final class SchemaWorkload extends ReplicationWorkload {
         registry ->
             registry
                 .setMode(Optional.of(subject), Mode.IMPORT, false)
-                .compose(set -> registry.register(subject, Words.schema(subject), false, id, OptionalInt.empty())),
+                .compose(
+                    set ->
+                        registry.register(
+                            subject, Words.schema(subject), false, id, OptionalInt.empty())),
         version -> onRegistered(version, Words.schema(subject)),
         this::expectNotPermitted);
   }
@@ -156,17 +173,22 @@ final class SchemaWorkload extends ReplicationWorkload {
   }
 
   private void delete() {
-    anyOf(kept).ifPresent(version -> {
-      kept.remove(version);
-      call(
-          registry -> registry.deleteSubject(version.subject(), false).compose(soft -> registry.deleteSubject(version.subject(), true)),
-          versions -> {
-            deleted.add(version);
-            expectDeleted(version);
-          },
-          // Compaction may remove the proof of a deletion before its broker reads that.
-          refusal -> {});
-    });
+    anyOf(kept)
+        .ifPresent(
+            version -> {
+              kept.remove(version);
+              call(
+                  registry ->
+                      registry
+                          .deleteSubject(version.subject(), false)
+                          .compose(soft -> registry.deleteSubject(version.subject(), true)),
+                  versions -> {
+                    deleted.add(version);
+                    expectDeleted(version);
+                  },
+                  // Compaction may remove the proof of a deletion before its broker reads that.
+                  refusal -> {});
+            });
   }
 
   // ---- what must hold
@@ -175,7 +197,8 @@ final class SchemaWorkload extends ReplicationWorkload {
     numChecks++;
     String first = meanings.computeIfAbsent(id, any -> schema.text());
     if (!first.equals(schema.text())) {
-      throw new Violation("an id never means two schemas", id + " is " + first + " and " + schema.text());
+      throw new Violation(
+          "an id never means two schemas", id + " is " + first + " and " + schema.text());
     }
   }
 
@@ -183,18 +206,26 @@ final class SchemaWorkload extends ReplicationWorkload {
     Consumer<RegistryException> missing =
         refusal -> {
           if (kept.contains(version)) {
-            throw new Violation("every broker has an acknowledged version", version + ": " + refusal);
+            throw new Violation(
+                "every broker has an acknowledged version", version + ": " + refusal);
           }
         };
-    call(registry -> registry.version(version.subject(), version.version(), false), found -> expectMeaning(version.id(), found.schema()), missing);
-    call(registry -> registry.schema(version.id()), found -> expectMeaning(version.id(), found), missing);
+    call(
+        registry -> registry.version(version.subject(), version.version(), false),
+        found -> expectMeaning(version.id(), found.schema()),
+        missing);
+    call(
+        registry -> registry.schema(version.id()),
+        found -> expectMeaning(version.id(), found),
+        missing);
   }
 
   private void expectDeleted(Version version) {
     call(
         registry -> registry.versions(version.subject(), true),
         found -> {
-          throw new Violation("no broker has a version whose deletion is acknowledged", version.toString());
+          throw new Violation(
+              "no broker has a version whose deletion is acknowledged", version.toString());
         },
         refusal -> numChecks++);
   }
@@ -210,7 +241,10 @@ final class SchemaWorkload extends ReplicationWorkload {
   }
 
   /** Asks any broker that is up. A temporary failure says nothing. */
-  private <T> void call(Function<Registry, Future<T>> call, Consumer<T> answered, Consumer<RegistryException> refused) {
+  private <T> void call(
+      Function<Registry, Future<T>> call,
+      Consumer<T> answered,
+      Consumer<RegistryException> refused) {
     anyOf(brokers())
         .filter(broker -> replicas(broker).isPresent())
         .ifPresent(
@@ -222,7 +256,8 @@ final class SchemaWorkload extends ReplicationWorkload {
   }
 
   private void onFailure(Throwable cause, Consumer<RegistryException> refused) {
-    if (!(cause instanceof RegistryException refusal) || refusal.code() == RegistryException.STORE_FAILED) {
+    if (!(cause instanceof RegistryException refusal)
+        || refusal.code() == RegistryException.STORE_FAILED) {
       unexpected(cause);
     } else if (!refusal.isTemporary()) {
       refused.accept(refusal);
@@ -230,7 +265,9 @@ final class SchemaWorkload extends ReplicationWorkload {
   }
 
   private <T> Optional<T> anyOf(List<T> all) {
-    return all.isEmpty() ? Optional.empty() : Optional.of(all.get((int) world.between(0, all.size() - 1)));
+    return all.isEmpty()
+        ? Optional.empty()
+        : Optional.of(all.get((int) world.between(0, all.size() - 1)));
   }
 
   @Override

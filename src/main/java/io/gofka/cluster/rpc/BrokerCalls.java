@@ -26,9 +26,7 @@ final class BrokerCalls {
           "the broker runs a release that can't be asked about orphaned transactions");
 
   private static final Since SCHEMAS =
-      new Since(
-          Limits.SCHEMAS_VERSION,
-          "its leader runs a release without a schema registry, and must be upgraded");
+      new Since(Limits.SCHEMAS_VERSION, SchemaAddresses.OLD_RELEASE);
 
   static final List<BrokerCall<?, ?, ?, ?>> ALL =
       List.of(

@@ -179,8 +179,7 @@ final class Registrations {
         subjects
             .schema(id)
             .filter(held -> isSame(id))
-            .orElse(
-                normalize || wasCanonical ? canonical : given);
+            .orElse(normalize || wasCanonical ? canonical : given);
     if (meaning.isPresent() && meaning.getAsLong() != KnownIds.fingerprint(schema)) {
       throw refusal(
           NOT_PERMITTED,
@@ -289,7 +288,8 @@ final class Registrations {
     }
     String wanted = text(parsed());
     return stored.text().equals(wanted)
-        || (subjects.textHashes(id).computeIfAbsent(normalize, first -> text(stored).hashCode()) == wanted.hashCode()
+        || (subjects.textHashes(id).computeIfAbsent(normalize, first -> text(stored).hashCode())
+                == wanted.hashCode()
             && text(stored).equals(wanted));
   }
 

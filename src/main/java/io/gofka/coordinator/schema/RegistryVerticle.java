@@ -176,6 +176,12 @@ public final class RegistryVerticle extends VerticleBase {
   private void onFailure(Call<?> call, Throwable cause) {
     if (cause instanceof RegistryException) {
       call.answer.tryFail(cause);
+    } else if (SchemaAddresses.OLD_RELEASE.equals(cause.getMessage())) {
+      call.answer.tryFail(
+          Queries.refusal(
+              RegistryException.UNREACHABLE,
+              "The topic _schemas is not available: %s. Upgrade that broker.",
+              cause.getMessage()));
     } else if (cause instanceof ApiException refused) {
       trouble = Optional.of(refused.getMessage());
       if (refused.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE) {

@@ -46,7 +46,11 @@ final class Subjects {
   private long heapBytes;
 
   /** A schema that at least one version has. */
-  private record Held(Schema schema, long fingerprint, Set<SubjectVersion> uses, Map<Boolean, Integer> textHashes) {}
+  private record Held(
+      Schema schema,
+      long fingerprint,
+      Set<SubjectVersion> uses,
+      Map<Boolean, Integer> textHashes) {}
 
   Subjects(KnownIds known) {
     this.known = known;

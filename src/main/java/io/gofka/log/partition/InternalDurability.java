@@ -10,8 +10,8 @@ import java.util.Map;
 
 /**
  * Syncs the internal topics while any other topic is synced. They say whether its records are
- * committed, and who has consumed them; any transaction or group may use that topic. The same holds
- * for {@code _schemas}, without which its records may be unreadable.
+ * committed, and who has consumed them; any transaction or group may use that topic. {@code
+ * _schemas} is always synced: it is rarely written, and an id that is lost would be given again.
  *
  * <p>The rule is not stored, so it holds for internal topics of any age, and ends with the last
  * topic that needs it. A broker's default needs no rule: internal topics inherit it.
@@ -24,8 +24,8 @@ public final class InternalDurability {
   /** The settings that a topic's logs follow instead of the broker's defaults. */
   public static Map<String, String> overrides(ClusterImage image, String topic) {
     Map<String, String> own = image.overrides(ConfigResource.topic(topic));
-    boolean follows = TopicImage.isInternal(topic) || topic.equals(TopicImage.SCHEMAS);
-    if (!follows || !hasSyncedTopic(image)) {
+    if (!topic.equals(TopicImage.SCHEMAS)
+        && !(TopicImage.isInternal(topic) && hasSyncedTopic(image))) {
       return own;
     }
     Map<String, String> synced = new HashMap<>(own);

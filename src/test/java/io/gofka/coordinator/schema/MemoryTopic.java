@@ -8,13 +8,13 @@ import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
-import io.gofka.schema.Version;
-import io.gofka.schema.Reference;
-import io.gofka.schema.Mode;
-import io.gofka.schema.RegistryException;
-import io.gofka.schema.Config;
 import io.gofka.schema.Compatibility;
+import io.gofka.schema.Config;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Reference;
+import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
+import io.gofka.schema.Version;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -63,7 +63,8 @@ final class MemoryTopic {
             (offset, entry) -> {
               ByteBuf batch =
                   new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT)
-                      .add(0, Optional.of(bytes(entry.key())), entry.value().map(MemoryTopic::bytes))
+                      .add(
+                          0, Optional.of(bytes(entry.key())), entry.value().map(MemoryTopic::bytes))
                       .build();
               new RecordBatch(batch, batch.readerIndex()).assign(offset, 0);
               batches.writeBytes(batch);
@@ -80,7 +81,9 @@ final class MemoryTopic {
   void append(String key, String value) {
     log.put(
         endOffset++,
-        new Entry(key.replace('\'', '"'), Optional.ofNullable(value).map(json -> json.replace('\'', '"'))));
+        new Entry(
+            key.replace('\'', '"'),
+            Optional.ofNullable(value).map(json -> json.replace('\'', '"'))));
   }
 
   <T> T commit(Decision<T> decision) {
@@ -112,7 +115,9 @@ final class MemoryTopic {
   }
 
   Version imported(String subject, String text, int id, int version) {
-    return commit(about(subject, Words.schema(text), false).register(OptionalInt.of(id), OptionalInt.of(version)));
+    return commit(
+        about(subject, Words.schema(text), false)
+            .register(OptionalInt.of(id), OptionalInt.of(version)));
   }
 
   void purge(String subject) {
@@ -125,7 +130,10 @@ final class MemoryTopic {
   }
 
   void setLevel(Optional<String> subject, Compatibility level) {
-    commit(changes().setConfig(subject, new Config(Optional.of(level), Optional.empty(), Optional.empty())));
+    commit(
+        changes()
+            .setConfig(
+                subject, new Config(Optional.of(level), Optional.empty(), Optional.empty())));
   }
 
   static String refused(int code, Executable call) {

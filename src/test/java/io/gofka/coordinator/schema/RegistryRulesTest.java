@@ -2,31 +2,31 @@ package io.gofka.coordinator.schema;
 
 import static io.gofka.coordinator.schema.MemoryTopic.refused;
 import static io.gofka.schema.RegistryException.INCOMPATIBLE;
-import static io.gofka.schema.RegistryException.SUBJECT_NOT_FOUND;
-import static io.gofka.schema.RegistryException.VERSION_NOT_FOUND;
-import static io.gofka.schema.RegistryException.SCHEMA_NOT_FOUND;
-import static io.gofka.schema.RegistryException.SUBJECT_SOFT_DELETED;
-import static io.gofka.schema.RegistryException.SUBJECT_NOT_SOFT_DELETED;
-import static io.gofka.schema.RegistryException.VERSION_SOFT_DELETED;
-import static io.gofka.schema.RegistryException.VERSION_NOT_SOFT_DELETED;
-import static io.gofka.schema.RegistryException.NO_CONFIG_OF_SUBJECT;
-import static io.gofka.schema.RegistryException.NO_MODE_OF_SUBJECT;
 import static io.gofka.schema.RegistryException.INVALID_SCHEMA;
+import static io.gofka.schema.RegistryException.INVALID_SUBJECT;
 import static io.gofka.schema.RegistryException.INVALID_VERSION;
 import static io.gofka.schema.RegistryException.NOT_PERMITTED;
+import static io.gofka.schema.RegistryException.NO_CONFIG_OF_SUBJECT;
+import static io.gofka.schema.RegistryException.NO_MODE_OF_SUBJECT;
 import static io.gofka.schema.RegistryException.REFERENCED;
-import static io.gofka.schema.RegistryException.INVALID_SUBJECT;
+import static io.gofka.schema.RegistryException.SCHEMA_NOT_FOUND;
+import static io.gofka.schema.RegistryException.SUBJECT_NOT_FOUND;
+import static io.gofka.schema.RegistryException.SUBJECT_NOT_SOFT_DELETED;
+import static io.gofka.schema.RegistryException.SUBJECT_SOFT_DELETED;
+import static io.gofka.schema.RegistryException.VERSION_NOT_FOUND;
+import static io.gofka.schema.RegistryException.VERSION_NOT_SOFT_DELETED;
+import static io.gofka.schema.RegistryException.VERSION_SOFT_DELETED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.schema.Version;
-import io.gofka.schema.SchemaType;
-import io.gofka.schema.Reference;
-import io.gofka.schema.Mode;
-import io.gofka.schema.SubjectVersion;
-import io.gofka.schema.Config;
 import io.gofka.schema.Compatibility;
+import io.gofka.schema.Config;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Reference;
 import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Version;
 import io.gofka.schema.language.SchemaLimits;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +49,11 @@ class RegistryRulesTest {
     assertEquals(first, topic.register("a", " x y"));
     assertEquals(1, topic.register("b", "x y").id());
     assertEquals(2, topic.register("a", "y x").id());
-    assertEquals(List.of(new SubjectVersion("a", 1), new SubjectVersion("b", 1)), topic.queries().usesOf(1, false));
-    assertEquals(List.of(2, 1), topic.queries().all("", false, true).stream().map(Version::id).toList());
+    assertEquals(
+        List.of(new SubjectVersion("a", 1), new SubjectVersion("b", 1)),
+        topic.queries().usesOf(1, false));
+    assertEquals(
+        List.of(2, 1), topic.queries().all("", false, true).stream().map(Version::id).toList());
     assertEquals(List.of("b"), topic.queries().subjects("b", false));
   }
 
@@ -60,7 +63,10 @@ class RegistryRulesTest {
 
     assertEquals(stored, topic.about("a", Words.schema("x y"), true).lookup(false));
     refused(SCHEMA_NOT_FOUND, () -> topic.about("a", Words.schema("x y"), false).lookup(false));
-    topic.commit(topic.changes().setConfig(ALL, new Config(Optional.empty(), Optional.of(true), Optional.empty())));
+    topic.commit(
+        topic
+            .changes()
+            .setConfig(ALL, new Config(Optional.empty(), Optional.of(true), Optional.empty())));
     assertEquals(stored, topic.register("a", "x y"));
     assertEquals("p q", topic.register("b", "q p").schema().text());
   }
@@ -89,10 +95,17 @@ class RegistryRulesTest {
 
     for (Compatibility level : Compatibility.values()) {
       topic.setLevel(A, level);
-      accepted.add(level + " " +
-          List.of("y z", "y z?", "z?", "x y").stream()
-              .filter(text -> topic.about("a", Words.schema(text), false).incompatibilities(OptionalInt.empty()).isEmpty())
-              .toList());
+      accepted.add(
+          level
+              + " "
+              + List.of("y z", "y z?", "z?", "x y").stream()
+                  .filter(
+                      text ->
+                          topic
+                              .about("a", Words.schema(text), false)
+                              .incompatibilities(OptionalInt.empty())
+                              .isEmpty())
+                  .toList());
     }
 
     assertEquals(
@@ -176,7 +189,9 @@ class RegistryRulesTest {
     var deepest = new Reference("last", "s" + SchemaLimits.MAX_REFERENCES, 1);
 
     assertTrue(refused(INVALID_SCHEMA, () -> topic.register("a", "x", deepest)).contains("200"));
-    assertTrue(refused(INVALID_SCHEMA, () -> topic.register("a", "é".repeat(450_001))).contains("900,002"));
+    assertTrue(
+        refused(INVALID_SCHEMA, () -> topic.register("a", "é".repeat(450_001)))
+            .contains("900,002"));
     refused(INVALID_SCHEMA, () -> topic.register("a", String.valueOf((char) 0xD800)));
   }
 
@@ -228,8 +243,15 @@ class RegistryRulesTest {
     Optional<String> reordered = Optional.of("{\"properties\": {\"b\":\"2\", \"a\":\"1\"}}");
     topic.register("a", "x");
 
-    Version tagged = topic.register("a", new Schema(SchemaType.AVRO, "x", List.of(), reordered, Optional.empty()));
-    topic.commit(topic.changes().setConfig(A, new Config(Optional.empty(), Optional.empty(), Optional.of("{\"alias\":\"b\"}"))));
+    Version tagged =
+        topic.register(
+            "a", new Schema(SchemaType.AVRO, "x", List.of(), reordered, Optional.empty()));
+    topic.commit(
+        topic
+            .changes()
+            .setConfig(
+                A,
+                new Config(Optional.empty(), Optional.empty(), Optional.of("{\"alias\":\"b\"}"))));
     topic.setLevel(A, Compatibility.NONE);
     topic.restart();
 

@@ -1,11 +1,11 @@
 package io.gofka.coordinator.schema;
 
-import io.gofka.schema.SchemaType;
 import io.gofka.schema.Reference;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
-import io.gofka.schema.language.SchemaSource;
+import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.SchemaSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandResult;
+import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
@@ -15,6 +16,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicGrowth.Move;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.vertx.core.Deployable;
 import io.vertx.core.Future;
@@ -123,6 +125,34 @@ class InternalTopicGrowthTest {
     partitions.clear();
     partition(1, 2);
     assertEquals(List.of(move(0, 1, 2, 3)), growth.onImage(image()));
+  }
+
+  @Test
+  void schemasTopicGrowsOnlyIfGofkaHasCreatedIt() {
+    brokers(1, 2);
+    partition(1);
+    Map<String, String> own = new TreeMap<>();
+    InternalTopics.schemasTopic(BrokerConfig.DEFAULTS, image())
+        .configs()
+        .forEach(each -> own.put(each.name(), each.value()));
+    var schemas = new InternalTopicGrowth(1, Map.of(TopicImage.SCHEMAS, 3));
+
+    assertEquals(List.of(), schemas.onImage(withSchemas(Map.of("cleanup.policy", "compact"))));
+    assertEquals(List.of(1, 2), schemas.onImage(withSchemas(own)).get(0).replicas());
+  }
+
+  private ClusterImage withSchemas(Map<String, String> settings) {
+    TopicImage topic = new TopicImage(ID, TopicImage.SCHEMAS, partitions);
+    return new ClusterImage(
+        "cluster",
+        1,
+        1,
+        TreePMap.from(brokers),
+        ClusterImage.EMPTY.topicsByName().plus(topic.name(), topic),
+        ClusterImage.EMPTY.topicsById().plus(ID, topic),
+        ClusterImage.EMPTY
+            .configs()
+            .plus(ConfigResource.topic(topic.name()), TreePMap.from(settings)));
   }
 
   @Test

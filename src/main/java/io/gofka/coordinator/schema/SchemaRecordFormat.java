@@ -1,6 +1,7 @@
 package io.gofka.coordinator.schema;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -64,15 +65,21 @@ final class SchemaRecordFormat {
   }
 
   private static String key(String subject, int version) {
-    return about(Optional.of(subject), "SCHEMA").put("version", version).put("magic", 1).toString();
+    return keyStart("SCHEMA", Optional.of(subject)) + ",\"version\":" + version + ",\"magic\":1}";
   }
 
   private static String key(String type, Optional<String> subject) {
-    return about(subject, type).put("magic", 0).toString();
+    return keyStart(type, subject) + ",\"magic\":0}";
   }
 
-  private static ObjectNode about(Optional<String> subject, String type) {
-    return JSON.createObjectNode().put("keytype", type).put("subject", subject.orElse(null));
+  /** Without a mapper, since each record that is loaded needs its key. */
+  private static String keyStart(String type, Optional<String> subject) {
+    String name =
+        subject
+            .map(
+                text -> '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"')
+            .orElse("null");
+    return "{\"keytype\":\"" + type + "\",\"subject\":" + name;
   }
 
   private static Optional<JsonNode> value(SchemaRecord record) {

@@ -308,8 +308,16 @@ class ArchitectureTest {
           .resideOutsideOfPackage("io.gofka.cluster.rpc..")
           .should()
           .dependOnClassesThat()
-          .resideInAnyPackage(
-              "io.gofka.cluster.rpc.proto..", "io.vertx.grpc..", "com.google.protobuf..");
+          .resideInAnyPackage("io.gofka.cluster.rpc.proto..", "io.vertx.grpc..");
+
+  @ArchTest
+  static final ArchRule ONLY_RPC_AND_ITS_LANGUAGE_KNOW_PROTOBUF =
+      noClasses()
+          .that()
+          .resideOutsideOfPackages("io.gofka.cluster.rpc..", "io.gofka.schema.protobuf..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("com.google.protobuf..", "com.squareup..", "kotlin..");
 
   /** Who depends on the client gets these libraries; all others are optional in the POM. */
   private static final DescribedPredicate<JavaClass> OPTIONAL_LIBRARY =

@@ -2,6 +2,7 @@ package io.gofka.schema.language;
 
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.avro.AvroSchema;
+import io.gofka.schema.protobuf.ProtobufSchema;
 
 /** The one place where the text of a schema is parsed. */
 public final class Languages {
@@ -35,7 +36,9 @@ public final class Languages {
         return new AvroSchema(source);
       }
 
-      case PROTOBUF -> throw unsupported(source);
+      case PROTOBUF -> {
+        return new ProtobufSchema(source);
+      }
 
       case JSON -> throw unsupported(source);
     }

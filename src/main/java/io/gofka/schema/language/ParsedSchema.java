@@ -17,6 +17,11 @@ public interface ParsedSchema {
   /** Also the same where only an order or a spelling differs that has no meaning. */
   String normalized();
 
+  /** For format=serialized: Protobuf's descriptor in base64. Other languages have only a text. */
+  default String serialized() {
+    return canonical();
+  }
+
   /** The full name of its record or first message, or its title. */
   Optional<String> name();
 

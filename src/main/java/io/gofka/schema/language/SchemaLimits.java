@@ -36,7 +36,10 @@ public final class SchemaLimits {
     }
   }
 
-  private static int check(String name, String text) {
+  /**
+   * @return the bytes of one text
+   */
+  public static int check(String name, String text) {
     int bytes = text.getBytes(UTF_8).length;
     atMost(bytes, MAX_BYTES, name, "bytes");
     atMost(depth(text), MAX_DEPTH, name, "levels of nesting");

@@ -1,0 +1,171 @@
+package io.gofka.schema.protobuf;
+
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
+import com.google.protobuf.Descriptors.OneofDescriptor;
+import io.gofka.schema.language.SchemaLimits;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** The rules of compatibility, as docs/schemas.md lists them. Used once. */
+final class Evolution {
+  private record Pair(Descriptor reader, Descriptor writer) {}
+
+  private final Symbols ofReader;
+  private final Symbols ofWriter;
+  private final List<String> reasons = new ArrayList<>();
+  private final Set<Pair> seen = new HashSet<>();
+  private final Deque<Pair> pending = new ArrayDeque<>();
+
+  Evolution(Symbols ofReader, Symbols ofWriter) {
+    this.ofReader = ofReader;
+    this.ofWriter = ofWriter;
+  }
+
+  List<String> reasons(FileDescriptor reader, FileDescriptor writer) {
+    if (!reader.getPackage().equals(writer.getPackage())) {
+      return List.of(
+          "The package is \"%s\" in the reader's schema, and \"%s\" in the writer's schema."
+              .formatted(reader.getPackage(), writer.getPackage()));
+    }
+    for (Descriptor written : Symbols.messages(writer)) {
+      if (Symbols.isDeclared(written)) {
+        ofReader
+            .find(written.getFullName(), Descriptor.class)
+            .ifPresentOrElse(
+                read -> compareLater(read, written),
+                () ->
+                    add(
+                        written,
+                        "the writer's schema has this message, and the reader's schema doesn't"));
+      }
+    }
+    while (!pending.isEmpty()) {
+      Pair next = pending.remove();
+      compare(next.reader(), next.writer());
+    }
+    return List.copyOf(reasons);
+  }
+
+  private void compareLater(Descriptor reader, Descriptor writer) {
+    Pair pair = new Pair(reader, writer);
+    if (!reader.equals(writer) && seen.add(pair)) {
+      pending.add(pair);
+    }
+  }
+
+  private void compare(Descriptor reader, Descriptor writer) {
+    Map<Integer, FieldDescriptor> read = fields(reader, ofReader);
+    Map<Integer, FieldDescriptor> written = fields(writer, ofWriter);
+    for (FieldDescriptor field : read.values()) {
+      FieldDescriptor other = written.get(field.getNumber());
+      if (field.isRequired() && (other == null || !other.isRequired())) {
+        add(field, "the reader's schema requires it, and the writer's schema doesn't");
+      }
+      if (other != null) {
+        compare(field, other);
+      }
+    }
+    Set<String> oneofs = new HashSet<>();
+    for (OneofDescriptor oneof : reader.getRealOneofs()) {
+      oneofs.add(oneof.getName());
+      List<FieldDescriptor> members =
+          oneof.getFields().stream()
+              .map(field -> written.get(field.getNumber()))
+              .filter(field -> field != null)
+              .toList();
+      if (members.stream()
+              .map(field -> field.getContainingOneof() == null ? field : field.getContainingOneof())
+              .distinct()
+              .count()
+          > 1) {
+        add(
+            oneof,
+            "the reader's schema keeps only one of "
+                + Symbols.some(members, FieldDescriptor::getName)
+                + ", and the writer's schema allows several at once");
+      }
+    }
+    for (FieldDescriptor field : writer.getFields()) {
+      OneofDescriptor oneof = field.getRealContainingOneof();
+      if (oneof != null
+          && oneofs.contains(oneof.getName())
+          && !read.containsKey(field.getNumber())) {
+        add(
+            field,
+            "the writer's schema has it in the oneof "
+                + oneof.getName()
+                + ", and the reader's schema doesn't, so the oneof would seem not to be set");
+      }
+    }
+  }
+
+  private static Map<Integer, FieldDescriptor> fields(Descriptor type, Symbols symbols) {
+    Map<Integer, FieldDescriptor> fields = new TreeMap<>(symbols.extensionsOf(type));
+    type.getFields().forEach(field -> fields.put(field.getNumber(), field));
+    return fields;
+  }
+
+  private void compare(FieldDescriptor reader, FieldDescriptor writer) {
+    boolean sameEncoding = encoding(reader) == encoding(writer);
+    if (sameEncoding && reader.getJavaType() == JavaType.MESSAGE) {
+      // The name of a map's entries follows that of its field, which may change.
+      if (reader.isMapField() || writer.isMapField() || type(reader).equals(type(writer))) {
+        compareLater(reader.getMessageType(), writer.getMessageType());
+        return;
+      }
+    } else if (sameEncoding) {
+      if (writer.isPackable() && !reader.isRepeated()) {
+        add(
+            reader,
+            "it is repeated in the writer's schema, and a single value in the reader's schema");
+      }
+      return;
+    }
+    add(
+        reader,
+        "its type is "
+            + type(reader)
+            + " in the reader's schema, and "
+            + type(writer)
+            + " in the writer's schema");
+  }
+
+  /** One type for all that can be read as each other. */
+  private static FieldDescriptor.Type encoding(FieldDescriptor field) {
+    return switch (field.getType()) {
+      case INT32, UINT32, UINT64, BOOL, ENUM -> FieldDescriptor.Type.INT64;
+      case SINT32 -> FieldDescriptor.Type.SINT64;
+      case SFIXED32 -> FieldDescriptor.Type.FIXED32;
+      case SFIXED64 -> FieldDescriptor.Type.FIXED64;
+      case STRING -> FieldDescriptor.Type.BYTES;
+      default -> field.getType();
+    };
+  }
+
+  private static String type(FieldDescriptor field) {
+    return switch (field.getType()) {
+      case MESSAGE, ENUM -> field.isMapField() ? "a map" : ProtoPrinter.typeOf(field).getFullName();
+      case GROUP -> "the group " + field.getMessageType().getFullName();
+      default -> field.getType().name().toLowerCase(Locale.ROOT);
+    };
+  }
+
+  private void add(GenericDescriptor place, String reason) {
+    if (reasons.size() < SchemaLimits.MAX_REASONS) {
+      String number =
+          place instanceof FieldDescriptor field ? " (field " + field.getNumber() + ")" : "";
+      reasons.add(place.getFullName() + number + ": " + reason + ".");
+    }
+  }
+}

@@ -1,0 +1,297 @@
+package io.gofka.schema.protobuf;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.Message;
+import com.google.protobuf.WireFormat;
+import io.gofka.schema.language.SchemaLimits;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/** One message as JSON, by Protobuf's mapping, with the schema's field names and with defaults. */
+final class MessageToJson {
+  static final JsonFactory JSON =
+      JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
+
+  /** Two bytes of a payload can be a message, which takes a hundred times as much in memory. */
+  private static final long MAX_MEMORY_BYTES = 64 << 20;
+
+  private static final int BYTES_PER_MESSAGE = 200;
+  private static final int BYTES_PER_VALUE = 24;
+
+  private final Symbols symbols;
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private final JsonGenerator out = JSON.createGenerator(bytes);
+  private long memoryBytes;
+
+  private MessageToJson(Symbols symbols) throws IOException {
+    this.symbols = symbols;
+  }
+
+  static byte[] convert(Symbols symbols, Descriptor type, ByteString payload) {
+    try {
+      MessageToJson converter = new MessageToJson(symbols);
+      converter.message(converter.parse(type, payload, 0), 0);
+      converter.checkSize();
+      converter.out.close();
+      return converter.bytes.toByteArray();
+    } catch (IOException invalid) {
+      throw new IllegalArgumentException(
+          "The bytes can't be shown as " + type.getFullName() + ": " + invalid.getMessage(),
+          invalid);
+    }
+  }
+
+  private Message parse(Descriptor type, ByteString payload, int depth) throws IOException {
+    memoryBytes += payload.size();
+    measure(type, payload.newCodedInput(), depth);
+    return DynamicMessage.parseFrom(type, payload, symbols.extensions);
+  }
+
+  /**
+   * Estimates the memory for a message before it is taken.
+   *
+   * @param type null for a group that the schema doesn't know
+   */
+  private void measure(Descriptor type, CodedInputStream in, int depth) throws IOException {
+    checkDepth(depth);
+    take(BYTES_PER_MESSAGE + (type == null ? 0 : 4L * type.toProto().getOneofDeclCount()));
+    for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+      int wireType = WireFormat.getTagWireType(tag);
+      FieldDescriptor field =
+          type == null ? null : fieldOf(type, WireFormat.getTagFieldNumber(tag));
+      Descriptor inner =
+          field != null && field.getJavaType() == JavaType.MESSAGE ? field.getMessageType() : null;
+      take(field == null ? BYTES_PER_MESSAGE : BYTES_PER_VALUE);
+      if (wireType == WireFormat.WIRETYPE_END_GROUP) {
+        return;
+      } else if (wireType == WireFormat.WIRETYPE_START_GROUP) {
+        measure(
+            field != null && field.getType() == FieldDescriptor.Type.GROUP ? inner : null,
+            in,
+            depth + 1);
+      } else if (wireType != WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+        in.skipField(tag);
+      } else if (field != null && field.getType() == FieldDescriptor.Type.MESSAGE) {
+        int outerLimit = in.pushLimit(in.readRawVarint32());
+        measure(inner, in, depth + 1);
+        in.popLimit(outerLimit);
+      } else {
+        int length = in.readRawVarint32();
+        in.skipRawBytes(length);
+        if (field != null && field.isPackable()) {
+          take((long) BYTES_PER_VALUE * length / smallestSize(field));
+        }
+      }
+    }
+  }
+
+  private FieldDescriptor fieldOf(Descriptor type, int number) {
+    FieldDescriptor field = type.findFieldByNumber(number);
+    return field == null ? symbols.extensionsOf(type).get(number) : field;
+  }
+
+  private static int smallestSize(FieldDescriptor field) {
+    return switch (field.getLiteType().getWireType()) {
+      case WireFormat.WIRETYPE_FIXED64 -> 8;
+      case WireFormat.WIRETYPE_FIXED32 -> 4;
+      default -> 1;
+    };
+  }
+
+  private void take(long moreBytes) throws IOException {
+    memoryBytes += moreBytes;
+    if (memoryBytes > MAX_MEMORY_BYTES) {
+      throw new IOException(
+          "it has too many values for " + (MAX_MEMORY_BYTES >> 20) + " MiB of memory");
+    }
+  }
+
+  private static void checkDepth(int depth) throws IOException {
+    if (depth > SchemaLimits.MAX_DEPTH) {
+      throw new IOException("it is nested deeper than " + SchemaLimits.MAX_DEPTH);
+    }
+  }
+
+  private void checkSize() throws IOException {
+    if (bytes.size() + out.getOutputBuffered() > SchemaLimits.MAX_JSON_BYTES) {
+      throw new IOException("its JSON has more than " + SchemaLimits.MAX_JSON_BYTES + " bytes");
+    }
+  }
+
+  private void message(Message message, int depth) throws IOException {
+    checkDepth(depth);
+    Descriptor type = message.getDescriptorForType();
+    WellKnown form = WellKnown.of(type);
+    if (form != WellKnown.NONE) {
+      checkAllKnown(message);
+    }
+    switch (form) {
+      case ANY -> any((String) get(message, 1), (ByteString) get(message, 2), depth);
+      case TIMESTAMP ->
+          out.writeString(timestamp((Long) get(message, 1), (Integer) get(message, 2)));
+      case DURATION -> out.writeString(duration((Long) get(message, 1), (Integer) get(message, 2)));
+      case FIELD_MASK ->
+          out.writeString(
+              ((List<?>) get(message, 1))
+                  .stream()
+                      .map(path -> Symbols.camelCase((String) path))
+                      .collect(Collectors.joining(",")));
+      case WRAPPER -> field(type.findFieldByNumber(1), get(message, 1), depth);
+      case VALUE -> {
+        FieldDescriptor kind = message.getOneofFieldDescriptor(type.getOneofs().get(0));
+        if (kind == null) {
+          out.writeNull();
+        } else {
+          value(kind, message.getField(kind), depth);
+        }
+      }
+      case NONE -> {
+        out.writeStartObject();
+        fields(message, depth);
+        out.writeEndObject();
+      }
+    }
+  }
+
+  /** For a message whose JSON has no place for other fields. */
+  private static void checkAllKnown(Message message) throws IOException {
+    if (message.getUnknownFields().getSerializedSize() > 0) {
+      throw new IOException(
+          message.getDescriptorForType().getFullName()
+              + " has the unknown fields "
+              + message.getUnknownFields().asMap().keySet());
+    }
+  }
+
+  private static Object get(Message message, int number) {
+    return message.getField(message.getDescriptorForType().findFieldByNumber(number));
+  }
+
+  private void fields(Message message, int depth) throws IOException {
+    Descriptor type = message.getDescriptorForType();
+    for (FieldDescriptor field : type.getFields()) {
+      if (!field.hasPresence() || message.hasField(field)) {
+        out.writeFieldName(field.getName());
+        field(field, message.getField(field), depth);
+      }
+    }
+    if (type.isExtendable()) {
+      for (Map.Entry<FieldDescriptor, Object> set : message.getAllFields().entrySet()) {
+        if (set.getKey().isExtension()) {
+          out.writeFieldName("[" + set.getKey().getFullName() + "]");
+          field(set.getKey(), set.getValue(), depth);
+        }
+      }
+    }
+    unknown(message.getUnknownFields().toByteString());
+  }
+
+  private void unknown(ByteString unknown) throws IOException {
+    if (!unknown.isEmpty()) {
+      out.writeBinaryField(WellKnown.UNKNOWN, unknown.toByteArray());
+    }
+  }
+
+  private void field(FieldDescriptor field, Object value, int depth) throws IOException {
+    checkSize();
+    if (field.isMapField()) {
+      Descriptor type = field.getMessageType();
+      Map<String, Object> entries = new LinkedHashMap<>(); // The last one of a key counts.
+      for (Object entry : (List<?>) value) {
+        checkAllKnown((Message) entry);
+        Object key = get((Message) entry, 1);
+        entries.put(
+            key instanceof String text ? text : Options.value(type.findFieldByNumber(1), key),
+            get((Message) entry, 2));
+      }
+      out.writeStartObject();
+      for (Map.Entry<String, Object> entry : entries.entrySet()) {
+        out.writeFieldName(entry.getKey());
+        value(type.findFieldByNumber(2), entry.getValue(), depth);
+      }
+      out.writeEndObject();
+    } else if (field.isRepeated()) {
+      out.writeStartArray();
+      for (Object item : (List<?>) value) {
+        value(field, item, depth);
+      }
+      out.writeEndArray();
+    } else {
+      value(field, value, depth);
+    }
+  }
+
+  private void value(FieldDescriptor field, Object value, int depth) throws IOException {
+    checkSize();
+    switch (field.getJavaType()) {
+      case INT -> out.writeNumber(Options.value(field, value));
+      case LONG -> out.writeString(Options.value(field, value));
+      case FLOAT -> out.writeNumber((float) value);
+      case DOUBLE -> out.writeNumber((double) value);
+      case BOOLEAN -> out.writeBoolean((boolean) value);
+      case STRING -> out.writeString((String) value);
+      case BYTE_STRING -> out.writeBinary(((ByteString) value).toByteArray());
+      case MESSAGE -> message((Message) value, depth + 1);
+      case ENUM -> {
+        int number = ((EnumValueDescriptor) value).getNumber();
+        EnumValueDescriptor known = field.getEnumType().findValueByNumber(number);
+        if (WellKnown.isNull(field)) {
+          out.writeNull();
+        } else if (known == null) {
+          out.writeNumber(number);
+        } else {
+          out.writeString(known.getName());
+        }
+      }
+    }
+  }
+
+  private void any(String typeUrl, ByteString content, int depth) throws IOException {
+    out.writeStartObject();
+    if (!typeUrl.isEmpty()) {
+      out.writeStringField(WellKnown.TYPE, typeUrl);
+    }
+    Optional<Descriptor> type = WellKnown.content(typeUrl, symbols);
+    if (type.isEmpty()) {
+      unknown(content);
+    } else if (WellKnown.of(type.get()) == WellKnown.NONE) {
+      fields(parse(type.get(), content, depth + 1), depth + 1);
+    } else {
+      out.writeFieldName("value");
+      message(parse(type.get(), content, depth + 1), depth + 1);
+    }
+    out.writeEndObject();
+  }
+
+  private static String timestamp(long seconds, int nanos) throws IOException {
+    if (!WellKnown.isTimestamp(seconds, nanos)) {
+      throw new IOException(
+          "a Timestamp of " + seconds + " s and " + nanos + " ns is out of range");
+    }
+    return Instant.ofEpochSecond(seconds, nanos).toString();
+  }
+
+  private static String duration(long seconds, int nanos) {
+    int digits = nanos == 0 ? 0 : nanos % 1_000_000 == 0 ? 3 : nanos % 1_000 == 0 ? 6 : 9;
+    return BigDecimal.valueOf(seconds)
+            .add(BigDecimal.valueOf(nanos, 9))
+            .setScale(digits)
+            .toPlainString()
+        + "s";
+  }
+}

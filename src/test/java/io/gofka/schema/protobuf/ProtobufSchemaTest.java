@@ -1,0 +1,207 @@
+package io.gofka.schema.protobuf;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.protobuf.DescriptorProtos;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.FileDescriptor;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.language.Languages;
+import io.gofka.schema.language.SchemaSource;
+import java.util.Base64;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ProtobufSchemaTest {
+  private static final String PROTO3 = "syntax = \"proto3\";\n";
+
+  private static final String ORDER =
+      """
+      syntax = "proto3";
+      package shop;
+
+      import "google/protobuf/timestamp.proto";
+      import "confluent/meta.proto";
+
+      option java_package = "größe";
+
+      message Order {
+        reserved 9, 20 to max;
+        reserved "old";
+        int64 order_id = 1 [(confluent.field_meta) = { doc: "é \\"x\\"" tags: "a" tags: "b" }];
+        message Line {
+          uint32 count = 1 [json_name = "n", deprecated = true];
+        }
+        map<string, Line> lines = 2;
+        oneof payment {
+          string card = 4;
+          bytes token = 3;
+        }
+        optional State state = 5;
+        repeated google.protobuf.Timestamp times = 6;
+        message Note {
+        }
+      }
+
+      enum State {
+        option allow_alias = true;
+        NEW = 0;
+        OPEN = 0;
+        LOST = -1;
+      }
+
+      service Shop {
+        rpc Watch(.shop.Order) returns (stream .shop.Order);
+      }
+      """;
+
+  static ProtobufSchema parse(String text, SchemaSource.Named... referenced) {
+    return (ProtobufSchema)
+        Languages.parse(new SchemaSource(SchemaType.PROTOBUF, text, List.of(referenced)));
+  }
+
+  static ProtobufSchema proto3(String text) {
+    return parse(PROTO3 + text);
+  }
+
+  static void assertContains(String expected, String actual) {
+    assertTrue(actual.contains(expected), actual);
+  }
+
+  private static void assertInvalid(String expected, String text) {
+    RegistryException refusal = assertThrows(RegistryException.class, () -> parse(text));
+    assertEquals(RegistryException.INVALID_SCHEMA, refusal.code());
+    assertContains(expected, refusal.getMessage());
+  }
+
+  private static String base64(FileDescriptorProto file) {
+    return Base64.getEncoder().encodeToString(file.toByteArray());
+  }
+
+  @Test
+  void textInAnyLayoutAndItsDescriptorHaveOneCanonicalText() {
+    ProtobufSchema schema = parse("\uFEFF" + ORDER.replace("\n", " /* { */\t") + "// }");
+    assertEquals(ORDER, schema.canonical());
+    assertEquals(ORDER, parse(schema.serialized()).canonical());
+    assertEquals(ORDER, ProtobufSchema.textOf(schema.file()));
+    assertEquals(Optional.of("shop.Order"), schema.name());
+  }
+
+  @Test
+  void serializedFormHasTheFullNamesAndKindsThatClientsNeed() {
+    FieldDescriptorProto state = parse(ORDER).file().toProto().getMessageType(0).getField(4);
+    assertEquals(".shop.State", state.getTypeName());
+    assertEquals(FieldDescriptorProto.Type.TYPE_ENUM, state.getType());
+    assertEquals("state", state.getJsonName());
+  }
+
+  @Test
+  void googlesOwnFilesCanBeRegisteredAsClientsSendThem() {
+    FileDescriptor descriptors = DescriptorProtos.getDescriptor();
+    assertEquals(
+        ProtobufSchema.textOf(descriptors), parse(base64(descriptors.toProto())).canonical());
+  }
+
+  @Test
+  void proto2KeepsGroupsDefaultsExtensionsAndOwnOptions() {
+    String text =
+        """
+        syntax = "proto2";
+
+        import "google/protobuf/descriptor.proto";
+
+        message A {
+          option (rule) = { a: 8 Item { b: "\\377é" } };
+          required int32 a = 1 [default = 16];
+          repeated group Item = 2 {
+            optional bytes b = 1 [default = "\\377"];
+          }
+          optional double d = 3 [default = 1.0E10];
+          optional string s = 4 [default = "éé"];
+          extensions 100 to max;
+        }
+
+        extend google.protobuf.MessageOptions {
+          optional A rule = 5000;
+        }
+        """
+            .replace("\\377é", "\\377");
+    String respelled =
+        text.replace("= 16", "= 0x10")
+            .replace("1.0E10", "1e+10")
+            .replace("éé", "\\303\\251\\u00e9")
+            .replace("(rule) = { a: 8 Item", "(rule).a = 010; option (rule) = { Item");
+    assertEquals(text, parse(respelled).canonical());
+  }
+
+  @Test
+  void normalizedTextIgnoresTheOrderOfFieldsButNotOfMessages() {
+    String normalized = proto3("message A { int32 a = 1; B b = 2; } message B {}").normalized();
+    assertEquals(
+        normalized, proto3("message A { .B b = 2; int32 a = 1; } message B {}").normalized());
+    assertNotEquals(
+        normalized, proto3("message B {} message A { int32 a = 1; B b = 2; }").normalized());
+  }
+
+  @Test
+  void mapThatIsSpelledAsItsEntriesIsAMap() {
+    assertEquals(
+        proto3("message A { map<string, int32> m = 1; }").canonical(),
+        proto3(
+                "message A { repeated MEntry m = 1; message MEntry { option map_entry = true; string key = 1; int32 value = 2; } }")
+            .canonical());
+  }
+
+  @Test
+  void typeThatAnotherOneHidesKeepsItsMeaning() {
+    assertContains(
+        ".B b = 1", proto3("message B {} message A { message B {} .B b = 1; }").canonical());
+  }
+
+  @Test
+  void importIsAReferenceOrBuiltIn() {
+    String text =
+        PROTO3
+            + "import 'a/b.proto'; import 'google/type/money.proto'; message A { b.B b = 1; google.type.Money m = 2; }";
+    var reference =
+        new SchemaSource.Named("a/b.proto", proto3("package b; message B {}").serialized());
+    assertContains("b.B b = 1", parse(text, reference).canonical());
+    assertInvalid("imports \"a/b.proto\", but has no reference", text);
+    assertTrue(ProtobufSchema.isBuiltIn("confluent/type/decimal.proto"));
+    assertFalse(ProtobufSchema.isBuiltIn("google/api/http.proto"));
+  }
+
+  @Test
+  void invalidSchemaIsRefusedWithPlaceAndCause() {
+    assertInvalid("line 2, column", PROTO3 + "message A { int32 a = ; }");
+    assertInvalid("neither .proto text nor", "hello");
+    assertInvalid("editions are not supported", "edition = \"2023\"; message A {}");
+    assertInvalid(
+        "editions are not supported",
+        base64(FileDescriptorProto.newBuilder().setSyntax("editions").build()));
+    assertInvalid("\"B\" is not defined", PROTO3 + "message A { B b = 1; }");
+    assertInvalid("A.a has a reserved number", PROTO3 + "message A { reserved 1; int32 a = 1; }");
+    assertInvalid("E must begin with the value 0", PROTO3 + "enum E { A = 1; }");
+    assertInvalid("allow_alias", PROTO3 + "enum E { A = 0; B = 0; }");
+    assertInvalid("key must be an integer", PROTO3 + "message A { map<float, int32> m = 1; }");
+    assertInvalid("the option (x) of A is unknown", PROTO3 + "message A { option (x) = 1; }");
+    assertInvalid(
+        "a group as an extension",
+        "message A { extensions 1; } extend A { optional group G = 1 {} }");
+  }
+
+  @Test
+  void schemaThatWouldTakeMuchTimeOrMemoryIsRefused() {
+    assertInvalid("nesting", "message A {".repeat(50_000));
+    assertInvalid("longer than 512", "package " + "a".repeat(513) + ";");
+    assertInvalid("longer than 512", ("message " + "A".repeat(200) + " {").repeat(3) + "}}}");
+    assertInvalid("5000 declarations", "message A {}".repeat(5_001));
+  }
+}

@@ -21,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
 import java.util.function.Supplier;
@@ -128,21 +129,13 @@ public final class Dashboard implements Handler<HttpServerRequest> {
 
   /** The first request loads the routes of the schema registry, but not the dashboard. */
   public void handleForRegistry(HttpServerRequest request, String root) {
-    if (registryRoutes == null) {
-      registryRoutes =
-          classes(JSON_CLASS)
-              .compose(done -> classes("io.gofka.schema.rest.RestApi"))
-              .map(
-                  done ->
-                      new RegistryRoutes(
-                          vertx, settings.hosts(), logins(), registries()::forRestApi));
-    }
     String query = request.query() == null ? "" : "?" + request.query();
     request.pause();
-    registryRoutes.onComplete(
-        routes -> routes.answer(request, request.path().substring(root.length()) + query),
-        cause ->
-            request.resume().response().setStatusCode(503).end("the registry did not start\n"));
+    registryRoutes()
+        .onComplete(
+            routes -> routes.answer(request, request.path().substring(root.length()) + query),
+            cause ->
+                request.resume().response().setStatusCode(503).end("the registry did not start\n"));
   }
 
   /**
@@ -184,9 +177,33 @@ public final class Dashboard implements Handler<HttpServerRequest> {
     return logins;
   }
 
+  /** Answers a request to the schema registry that another node passes on. */
+  Future<Buffer> answerForRegistry(Buffer passed) {
+    return registryRoutes().compose(loaded -> registries().answer(passed));
+  }
+
+  private Future<RegistryRoutes> registryRoutes() {
+    if (registryRoutes == null) {
+      registryRoutes =
+          classes(JSON_CLASS)
+              .compose(done -> classes("io.gofka.schema.rest.RestApi"))
+              .map(
+                  done ->
+                      new RegistryRoutes(
+                          vertx, settings.hosts(), logins(), registries()::forRestApi));
+    }
+    return registryRoutes;
+  }
+
   private Registries registries() {
     if (registries == null) {
-      registries = new Registries(vertx, registrySettings, settings.commands(), security.audit());
+      registries =
+          new Registries(
+              vertx,
+              registrySettings,
+              settings.commands(),
+              security.audit(),
+              () -> load().map(DashboardShell::cluster));
     }
     return registries;
   }

@@ -2,16 +2,19 @@ package io.gofka.dashboard;
 
 import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ClusterMemory;
 import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.dashboard.cluster.NodeLinks;
+import io.gofka.dashboard.registry.Registries;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.buffer.Buffer;
 import java.util.Optional;
 
 /**
@@ -58,13 +61,17 @@ public final class DashboardVerticle extends VerticleBase {
             handlers.serve(
                 ReportAddresses.DASHBOARD_REPORT,
                 asked -> dashboard.load().compose(loaded -> loaded.cluster().report(asked))),
-            handlers.serve(
-                ReportAddresses.DASHBOARD_CALL,
-                call ->
-                    call.name().equals(ClusterShell.KAFKA_REQUEST)
-                        ? bus.request(NetworkAddresses.RELAYED_REQUEST, call.request())
-                        : dashboard.load().compose(loaded -> loaded.cluster().answer(call))))
+            handlers.serve(ReportAddresses.DASHBOARD_CALL, this::answer))
         .mapEmpty();
+  }
+
+  private Future<Buffer> answer(PassedCall call) {
+    return switch (call.name()) {
+      case ClusterShell.KAFKA_REQUEST ->
+          bus.request(NetworkAddresses.RELAYED_REQUEST, call.request());
+      case Registries.PASSED_CALL -> dashboard.answerForRegistry(call.request());
+      default -> dashboard.load().compose(loaded -> loaded.cluster().answer(call));
+    };
   }
 
   @Override

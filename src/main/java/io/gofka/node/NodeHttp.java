@@ -32,7 +32,6 @@ import io.gofka.platform.security.tls.FileTls;
 import io.gofka.platform.security.tls.TlsException;
 import io.gofka.platform.security.tls.TlsSettings;
 import io.gofka.schema.Registry;
-import io.gofka.schema.RegistryException;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerOptions;
@@ -196,7 +195,7 @@ final class NodeHttp {
             shards,
             settings(),
             security(),
-            new RegistrySettings(() -> ownRegistry(registry), RegistryKeys.other(config)),
+            new RegistrySettings(registry, RegistryKeys.other(config)),
             () -> new ChaosExtension(config.get(NodeKeys.CHAOS_ENABLED), processes));
     return stages
         .page(new DashboardVerticle(bus, dashboard, otherNodes))
@@ -204,7 +203,6 @@ final class NodeHttp {
             started ->
                 config
                     .find(RegistryKeys.PORT)
-                    .filter(port -> registry.isPresent())
                     .map(this::openRegistryPort)
                     .orElseGet(Future::succeededFuture))
         .compose(
@@ -241,14 +239,6 @@ final class NodeHttp {
     return config.server().isBroker()
         ? stages.loops().callOnControlLoop(() -> bus.serve(NetworkAddresses.REGISTRY, url))
         : Future.succeededFuture();
-  }
-
-  private static Registry ownRegistry(Optional<Registry> registry) {
-    return registry.orElseThrow(
-        () ->
-            new RegistryException(
-                RegistryException.UNREACHABLE,
-                "This node has no schema registry. Use the page of a broker, or name the registries of brokers in visualizer.registry.url."));
   }
 
   private Optional<Boolean> loginSetting() {

@@ -24,7 +24,6 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * A registry as one caller may use it, with changes and denials in the audit log. Lists have only
@@ -38,12 +37,11 @@ final class PermittedRegistry implements Registry {
   private static final int MAX_REFERRERS = 1_000;
 
   private final ContextInternal loop;
-  private final Supplier<Registry> registry;
+  private final Registry registry;
   private final SubjectRights rights;
   private final AuditLog audit;
 
-  PermittedRegistry(
-      ContextInternal loop, Supplier<Registry> registry, SubjectRights rights, AuditLog audit) {
+  PermittedRegistry(ContextInternal loop, Registry registry, SubjectRights rights, AuditLog audit) {
     this.loop = loop;
     this.registry = registry;
     this.rights = rights;
@@ -287,7 +285,7 @@ final class PermittedRegistry implements Registry {
   private <T> Future<T> ask(Function<Registry, Future<T>> call) {
     Promise<Void> turn = loop.promise();
     loop.runOnContext(turn::complete);
-    return turn.future().compose(now -> call.apply(registry.get()));
+    return turn.future().compose(now -> call.apply(registry));
   }
 
   /** Other messages than a denial can quote a schema. */

@@ -1,18 +1,24 @@
 package io.gofka.dashboard.registry;
 
 import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Registry;
 import io.gofka.schema.rest.RemoteRegistry;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.ContextInternal;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Gives each caller the registry as it may use it. Created on the loop of the HTTP server. */
 public final class Registries {
+  /** Name of the call between nodes that {@link #answer} takes. */
+  public static final String PASSED_CALL = "registry.request";
+
   private final ContextInternal loop;
-  private final Supplier<Registry> own;
+  private final Registry own;
   private final Optional<RemoteRegistry> other;
   private final boolean commands;
   private final AuditLog audit;
@@ -20,9 +26,14 @@ public final class Registries {
   /**
    * @param commands whether this node carries out commands that come over HTTP
    */
-  public Registries(Vertx vertx, RegistrySettings settings, boolean commands, AuditLog audit) {
+  public Registries(
+      Vertx vertx,
+      RegistrySettings settings,
+      boolean commands,
+      AuditLog audit,
+      Supplier<Future<? extends Cluster>> cluster) {
     this.loop = (ContextInternal) vertx.getOrCreateContext();
-    this.own = settings.own();
+    this.own = settings.own().orElseGet(() -> new RemoteRegistry(new BrokerTransport(cluster)));
     this.other = settings.other().map(address -> new RemoteRegistry(vertx, address));
     this.commands = commands;
     this.audit = audit;
@@ -35,8 +46,13 @@ public final class Registries {
 
   /** The one that a setting names, or else the cluster's own. */
   public Registry forPage(Caller caller) {
-    Supplier<Registry> used = () -> other.isPresent() ? other.get() : own.get();
+    Registry used = other.isPresent() ? other.get() : own;
     return new PermittedRegistry(loop, used, new SubjectRights(caller, commands), audit);
+  }
+
+  /** Answers a node that is no broker. */
+  public Future<Buffer> answer(Buffer passed) {
+    return BrokerTransport.answer(own, passed);
   }
 
   public void close() {

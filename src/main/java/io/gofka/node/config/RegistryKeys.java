@@ -19,7 +19,7 @@ public final class RegistryKeys {
   public static final ConfigKey<Integer> PORT =
       KEYS.add(
           ofPort("http.registry_port", null, 0),
-          "A port at whose root a broker serves the schema registry, 8081 by custom; 0 takes any free"
+          "A port at whose root the node serves the schema registry, 8081 by custom; 0 takes any free"
               + " port. Address, TLS and login are those of http.port. Default: the registry is only"
               + " at /registry of http.port.");
 

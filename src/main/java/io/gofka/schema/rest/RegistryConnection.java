@@ -27,7 +27,7 @@ import java.util.concurrent.TimeUnit;
  * Sends a request to the server that answered last, and to each other one while they fail
  * temporarily. Redirects are not followed, so a login goes to no other address.
  */
-final class RegistryConnection {
+final class RegistryConnection implements Transport {
   static final int MAX_ANSWER_BYTES = 64 << 20;
 
   private static final int CONNECT_TIMEOUT_MS = 5_000;
@@ -59,8 +59,9 @@ final class RegistryConnection {
     this.loop = this.vertx.createEventLoopContext();
   }
 
-  /** Completes with the JSON of the answer, on the caller's context if it has one. */
-  Future<Object> send(HttpMethod method, String path, Optional<JsonObject> body) {
+  /** Completes on the caller's context, if it has one. */
+  @Override
+  public Future<Object> send(HttpMethod method, String path, Optional<JsonObject> body) {
     Promise<Object> answer = vertx.getContext() == null ? Promise.promise() : vertx.promise();
     Request request = new Request(method, path, body);
     loop.runOnContext(now -> send(request, preferred, address.servers().size()).onComplete(answer));
@@ -192,7 +193,13 @@ final class RegistryConnection {
             + ".");
   }
 
-  Future<Void> close() {
+  @Override
+  public String toString() {
+    return address.toString();
+  }
+
+  @Override
+  public Future<Void> close() {
     Promise<Void> done = Promise.promise();
     loop.runOnContext(
         now -> {

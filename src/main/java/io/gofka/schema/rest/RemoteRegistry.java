@@ -41,12 +41,14 @@ public final class RemoteRegistry implements Registry {
   /** For an answer that is JSON, but not what the API describes. */
   private static final int NOT_UNDERSTOOD = 400;
 
-  private final RegistryAddress address;
-  private final RegistryConnection connection;
+  private final Transport connection;
 
   public RemoteRegistry(Vertx vertx, RegistryAddress address) {
-    this.address = address;
-    this.connection = new RegistryConnection(vertx, address);
+    this(new RegistryConnection(vertx, address));
+  }
+
+  public RemoteRegistry(Transport connection) {
+    this.connection = connection;
   }
 
   /** Closing its Vert.x does the same. */
@@ -253,7 +255,7 @@ public final class RemoteRegistry implements Registry {
             page -> {
               if (found.size() >= MAX_LISTED) {
                 throw new RegistryException(
-                    NOT_UNDERSTOOD, address + " lists more than " + MAX_LISTED + " items.");
+                    NOT_UNDERSTOOD, connection + " lists more than " + MAX_LISTED + " items.");
               }
               return found.addAll(page) && page.size() == PAGE
                   ? pages(path, form, found)
@@ -283,7 +285,7 @@ public final class RemoteRegistry implements Registry {
     } catch (RegistryException unreadable) {
       throw new RegistryException(
           NOT_UNDERSTOOD,
-          address + " does not answer as a schema registry does: " + unreadable.getMessage());
+          connection + " does not answer as a schema registry does: " + unreadable.getMessage());
     }
   }
 
@@ -318,6 +320,6 @@ public final class RemoteRegistry implements Registry {
   /** Its URLs, without logins. */
   @Override
   public String toString() {
-    return address.toString();
+    return connection.toString();
   }
 }

@@ -66,6 +66,18 @@ class PageProtectionTest {
   }
 
   @Test
+  void withoutCommandsSchemasAreOnlyReadAndTheRefusalSaysWhatToDo() {
+    try (SecuredNode node = new SecuredNode(folder, OPEN + "http.commands: false\n")) {
+      HttpResponse<String> refused =
+          node.send("POST", "/registry/subjects/s/versions", "{'schema':'[]'}");
+
+      assertEquals(403, refused.statusCode());
+      assertTrue(refused.body().contains("set http.commands: true"), refused.body());
+      assertEquals("[]", node.send("GET", "/registry/subjects", "").body());
+    }
+  }
+
+  @Test
   void tlsWithoutAKeyStopsTheStart() {
     CompletionException stopped =
         assertThrows(
@@ -163,6 +175,13 @@ class PageProtectionTest {
       eventually(404, () -> other.as("ann", "GET", record, "").statusCode());
       page.done("ann", "POST", "/topics/orders/records", "{'value':'passed on'}");
       assertTrue(page.done("ann", "GET", record, "").encode().contains("passed on"));
+
+      String ann = basic("ann", "annann");
+      String versions = "/registry/subjects/orders-value/versions";
+      page.send("POST", versions, "{'schema':'[]'}", "Authorization", ann);
+      assertEquals("[1]", page.send("GET", versions, "", "Authorization", ann).body());
+      assertTrue(
+          page.send("GET", versions + "/2", "", "Authorization", ann).body().contains("40402"));
 
       page.done("admin", "POST", "/traffic/producers", "{'id':'p','topic':'orders','node':'b'}");
       eventually(200, () -> page.as("ann", "GET", record.replaceAll("0$", "1"), "").statusCode());

@@ -289,6 +289,11 @@ public final class GofkaNode implements RunningNode {
     return page;
   }
 
+  /** As {@code http.registry_port} does, but on a broker that has started. */
+  public Future<Void> openRegistryPort(int port) {
+    return http.openRegistryPort(port);
+  }
+
   /** The schema registry; empty on a node that is no broker. */
   public Optional<Registry> registry() {
     return broker.registry();

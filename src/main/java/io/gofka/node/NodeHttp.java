@@ -170,7 +170,7 @@ final class NodeHttp {
     return options;
   }
 
-  private Future<Void> openRegistryPort(int port) {
+  Future<Void> openRegistryPort(int port) {
     HttpServerOptions options = MetricsVerticle.options(new HttpSettings(http.address(), port));
     return stages
         .page(

@@ -4,6 +4,7 @@ import io.gofka.node.GofkaNode;
 import io.gofka.node.Machine;
 import io.gofka.node.config.NodeConfig;
 import io.vertx.core.Future;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -20,6 +21,7 @@ final class ClusterNode {
       CompletableFuture.completedFuture(Future.failedFuture("not started yet"));
 
   private boolean running;
+  private Optional<Integer> registryPort = Optional.empty();
 
   ClusterNode(NodeConfig config, Machine machine) {
     this.config = config;
@@ -46,7 +48,25 @@ final class ClusterNode {
     starter.setDaemon(true);
     starter.start();
     begun = starting;
-    return starting.thenCompose(Future::toCompletionStage);
+    return started();
+  }
+
+  /** Serves the schema registry at this port whenever it runs. */
+  CompletableFuture<?> openRegistry(int port) {
+    registryPort = Optional.of(port);
+    return running ? started() : CompletableFuture.completedFuture(null);
+  }
+
+  private CompletableFuture<GofkaNode> started() {
+    Optional<Integer> port = registryPort;
+    return begun
+        .thenCompose(Future::toCompletionStage)
+        .thenCompose(
+            node ->
+                port.map(node::openRegistryPort)
+                    .orElseGet(Future::succeededFuture)
+                    .map(node)
+                    .toCompletionStage());
   }
 
   boolean isRunning() {

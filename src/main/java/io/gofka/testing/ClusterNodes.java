@@ -33,6 +33,7 @@ final class ClusterNodes {
   private final MovableClock clock = new MovableClock();
   private final List<HeldPort> ports = new ArrayList<>();
   private final List<String> addresses = new ArrayList<>();
+  private final SortedMap<Integer, String> registries = new TreeMap<>();
   private Optional<ClusterNode> controller = Optional.empty();
   private final SortedMap<Integer, ClusterNode> brokers = new TreeMap<>();
 
@@ -113,6 +114,21 @@ final class ClusterNodes {
 
   String bootstrap() {
     return String.join(",", addresses);
+  }
+
+  /** Returns their URLs. Not part of the start, which an HTTP server would make slower. */
+  String openRegistries() throws IOException {
+    for (int id : brokers.keySet()) {
+      if (!registries.containsKey(id)) {
+        int port = port();
+        Waiting.await(
+            brokers.get(id).openRegistry(port),
+            Waiting.LIMIT,
+            () -> "The schema registry of node " + id + " doesn't start");
+        registries.put(id, "http://127.0.0.1:" + port);
+      }
+    }
+    return String.join(",", registries.values());
   }
 
   /**

@@ -69,6 +69,14 @@ public interface GofkaCluster extends AutoCloseable {
   /** What Kafka clients need for {@code bootstrap.servers}: {@code host:port} of each node. */
   String bootstrap();
 
+  /**
+   * What serializers need for {@code schema.registry.url}: the URL of each node's schema registry,
+   * with commas between them. The first call opens their ports.
+   */
+  default String registryUrl() {
+    throw new UnsupportedOperationException("this cluster has no schema registry");
+  }
+
   /** Creates a topic with a name that no other has, and returns the name. */
   String createTopic(int partitions);
 

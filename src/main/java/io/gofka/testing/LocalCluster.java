@@ -80,6 +80,15 @@ final class LocalCluster implements GofkaCluster {
   }
 
   @Override
+  public synchronized String registryUrl() {
+    try {
+      return nodes().openRegistries();
+    } catch (IOException failure) {
+      throw new UncheckedIOException("There is no free port for the schema registry", failure);
+    }
+  }
+
+  @Override
   public String createTopic(int partitions) {
     Set<String> taken = client().topics(); // Of an earlier run, if the folder is kept.
     String name;

@@ -1,11 +1,15 @@
 package io.gofka.testing;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.system.process.Await;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,6 +60,31 @@ class ClusterFaultsTest {
       cluster.awaitReplicated();
       Await.until(
           "it leads again", Duration.ofSeconds(90), () -> cluster.leader(orders, 0) == killed);
+    }
+  }
+
+  @Test
+  void registryEndsWithItsNodeAndReturnsAtTheSameUrl(GofkaCluster cluster) throws Exception {
+    cluster.kill(3);
+    List<String> urls = List.of(cluster.registryUrl().split(","));
+    assertEquals("[]", subjects(urls.get(1)));
+    assertThrows(ConnectException.class, () -> subjects(urls.get(2)));
+
+    cluster.restart(3);
+    cluster.kill(2);
+    assertThrows(ConnectException.class, () -> subjects(urls.get(1)));
+
+    cluster.restart(2);
+    cluster.awaitReplicated();
+    for (String url : urls) {
+      assertEquals("[]", subjects(url));
+    }
+    assertEquals(String.join(",", urls), cluster.registryUrl());
+  }
+
+  private static String subjects(String registry) throws IOException {
+    try (var answer = URI.create(registry + "/subjects").toURL().openStream()) {
+      return new String(answer.readAllBytes(), UTF_8);
     }
   }
 

@@ -793,6 +793,13 @@
                     <exclude>META-INF/vertx/web/**</exclude>
                   </excludes>
                 </filter>
+                <!-- Messages are in English. -->
+                <filter>
+                  <artifact>com.networknt:json-schema-validator</artifact>
+                  <excludes>
+                    <exclude>jsv-messages_*</exclude>
+                  </excludes>
+                </filter>
                 <!-- What finding other nodes needs; not SQL, streams, clients, plug-ins for clouds, and its own libraries. -->
                 <filter>
                   <artifact>com.hazelcast:hazelcast</artifact>
@@ -919,11 +926,11 @@
                   <exclude>com.google.j2objc:j2objc-annotations</exclude>
                   <exclude>com.google.protobuf:protobuf-java-util</exclude>
                   <!-- For files with settings, and the client's records in JSON. -->
-                  <exclude>com.fasterxml.jackson.core:jackson-annotations</exclude>
-                  <exclude>com.fasterxml.jackson.core:jackson-databind</exclude>
                   <exclude>com.fasterxml.jackson.dataformat:*</exclude>
                   <exclude>com.fasterxml.jackson.datatype:*</exclude>
                   <exclude>org.yaml:snakeyaml</exclude>
+                  <!-- For compilers. -->
+                  <exclude>org.jetbrains:annotations</exclude>
                 </excludes>
               </artifactSet>
               <filters>
@@ -947,6 +954,8 @@
                     <exclude>META-INF/*.DSA</exclude>
                     <exclude>META-INF/*.RSA</exclude>
                     <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/*.kotlin_module</exclude>
+                    <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>META-INF/io.netty.versions.properties</exclude>
                     <exclude>META-INF/jandex.idx</exclude>
                     <exclude>META-INF/maven/**</exclude>
@@ -955,8 +964,12 @@
                     <exclude>META-INF/services/reactor.*</exclude>
                     <exclude>META-INF/vertx/web/**</exclude>
                     <exclude>META-INF/versions/**</exclude>
+                    <exclude>THIRD-PARTY.txt</exclude>
                     <exclude>google/protobuf/**</exclude>
+                    <exclude>jsv-messages_*</exclude>
+                    <exclude>kotlin/**/*.kotlin_builtins</exclude>
                     <exclude>module-info.class</exclude>
+                    <exclude>wire/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -975,8 +988,20 @@
                   <shadedPattern>io.gofka.testing.shaded.com.fasterxml.jackson.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>com.ethlo.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.com.ethlo.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>com.google.</pattern>
                   <shadedPattern>io.gofka.testing.shaded.com.google.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.networknt.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.com.networknt.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.squareup.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.com.squareup.</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>io.netty.</pattern>
@@ -991,8 +1016,20 @@
                   <shadedPattern>io.gofka.testing.shaded.io.vertx.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>kotlin.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.kotlin.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>okio.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.okio.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>org.HdrHistogram.</pattern>
                   <shadedPattern>io.gofka.testing.shaded.org.HdrHistogram.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.avro.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.org.apache.avro.</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>org.jctools.</pattern>
@@ -1019,6 +1056,12 @@
                 <relocation>
                   <pattern>vertx.</pattern>
                   <shadedPattern>gofka.testing.vertx.</shadedPattern>
+                </relocation>
+                <!-- The JSON Schema validator has files at the root of its jar, and finds some by "classpath:". -->
+                <relocation>
+                  <rawString>true</rawString>
+                  <pattern>^(classpath:|/(?=ucd/)|(?=draft.*/(schema$|meta/)|ucd/|jsv-messages|leap_second))</pattern>
+                  <shadedPattern>$1io/gofka/testing/shaded/</shadedPattern>
                 </relocation>
               </relocations>
               <transformers>

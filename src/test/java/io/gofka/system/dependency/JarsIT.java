@@ -31,6 +31,9 @@ class JarsIT {
               + "|mutiny|smallrye-common-annotation|jctools-core|slf4j-api|lz4-java|snappy-java"
               + "|zstd-jni)-[0-9].*\\.jar");
 
+  private static final Pattern BROUGHT_BY_USERS =
+      Pattern.compile("org/rocksdb/|librocksdbjni|tools/jackson/|org/apache/kafka/");
+
   private static final String PUBLIC = "io/gofka/testing/";
   private static final String MOVED = PUBLIC + "shaded/";
 
@@ -48,6 +51,21 @@ class JarsIT {
             "zstd");
     assertEquals(
         "none is there\ngzip is there\nsnappy is there\nlz4 is there\nzstd is there\n",
+        result.out(),
+        result::all);
+    assertEquals("", result.err());
+  }
+
+  @Test
+  void jarForTestsAloneHasARegistryForAllLanguages() {
+    var result = run("SchemaProject.java", Stream.of(BuiltJars.testing().toString()));
+    assertEquals(
+        """
+        AVRO: first 200, compatible 200, incompatible 409, invalid 422
+        PROTOBUF: first 200, compatible 200, incompatible 409, invalid 422
+        JSON: first 200, compatible 200, incompatible 409, invalid 422
+        drafts of JSON Schema: [200, 200, 200, 200, 200]
+        """,
         result.out(),
         result::all);
     assertEquals("", result.err());
@@ -74,6 +92,8 @@ class JarsIT {
     try (JarFile jar = new JarFile(BuiltJars.testing().toFile())) {
       for (String name : names(jar)) {
         assertTrue(name.startsWith(PUBLIC) || name.startsWith("META-INF/"), name);
+        assertFalse(
+            name.startsWith("META-INF/services/") && !name.contains("/io.gofka.testing."), name);
         assertFalse(name.contains("/netty/channel/epoll/"), "JDK 25 warns of native code: " + name);
         if (name.startsWith(PUBLIC) && !name.startsWith(MOVED)) {
           ours.add(name.substring(PUBLIC.length()));
@@ -92,15 +112,13 @@ class JarsIT {
   }
 
   @Test
-  void noJarHasRocksDbAndTheOneForTestsHasNoStreams() throws IOException {
+  void noJarHasWhatUsersBringAndTheOneForTestsHasNoStreams() throws IOException {
     for (Path path : List.of(GofkaProcess.jar(), BuiltJars.plain(), BuiltJars.testing())) {
       try (JarFile jar = new JarFile(path.toFile())) {
         List<String> names = names(jar);
         assertEquals(
             List.of(),
-            names.stream()
-                .filter(name -> name.matches(".*(org/rocksdb/|librocksdbjni).*"))
-                .toList());
+            names.stream().filter(name -> BROUGHT_BY_USERS.matcher(name).find()).toList());
         assertEquals(
             !path.equals(BuiltJars.testing()),
             names.stream().anyMatch(name -> name.contains("io/gofka/streams/")),

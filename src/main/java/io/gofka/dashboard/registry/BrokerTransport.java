@@ -8,6 +8,7 @@ import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RestApi;
 import io.gofka.schema.rest.Transport;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonArray;
@@ -68,10 +69,11 @@ final class BrokerTransport implements Transport {
   }
 
   /** The broker's side. */
-  static Future<Buffer> answer(Registry registry, Buffer passed) {
+  static Future<Buffer> answer(Vertx vertx, Registry registry, Buffer passed) {
     JsonObject request = new JsonObject(passed);
     Buffer body = request.getJsonObject("body").toBuffer();
-    return RestApi.answer(registry, request.getString("method"), request.getString("uri"), body)
+    return RestApi.answer(
+            vertx, registry, request.getString("method"), request.getString("uri"), body)
         .map(answer -> answer instanceof Stream<?> items ? new JsonArray(items.toList()) : answer)
         .map(answer -> fitting(JsonObject.of("answer", answer).toBuffer()))
         .recover(

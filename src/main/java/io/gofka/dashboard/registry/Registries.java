@@ -52,7 +52,7 @@ public final class Registries {
 
   /** Answers a node that is no broker. */
   public Future<Buffer> answer(Buffer passed) {
-    return BrokerTransport.answer(own, passed);
+    return BrokerTransport.answer(loop.owner(), own, passed);
   }
 
   public void close() {

@@ -89,6 +89,7 @@ public final class RegistryRoutes {
         .compose(
             caller ->
                 RestApi.answer(
+                    vertx,
                     registries.apply(caller),
                     method,
                     OF_CLUSTER.matcher(uri).replaceFirst(""),

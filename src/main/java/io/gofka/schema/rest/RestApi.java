@@ -1,14 +1,17 @@
 package io.gofka.schema.rest;
 
+import io.gofka.common.Clock;
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -81,10 +84,12 @@ public final class RestApi {
   private static final List<String> LEFT_OUT =
       List.of("exporters", "contexts", "dek-registry", "associations", "guids", "tags");
 
+  private final Vertx vertx;
   private final Registry registry;
   private final RestRequest asked;
 
-  private RestApi(Registry registry, RestRequest asked) {
+  private RestApi(Vertx vertx, Registry registry, RestRequest asked) {
+    this.vertx = vertx;
     this.registry = registry;
     this.asked = asked;
   }
@@ -100,9 +105,10 @@ public final class RestApi {
    *
    * @param uri path and query, still encoded
    */
-  public static Future<Object> answer(Registry registry, String method, String uri, Buffer body) {
+  public static Future<Object> answer(
+      Vertx vertx, Registry registry, String method, String uri, Buffer body) {
     return Future.succeededFuture()
-        .compose(start -> new RestApi(registry, new RestRequest(uri, body)).route(method));
+        .compose(start -> new RestApi(vertx, registry, new RestRequest(uri, body)).route(method));
   }
 
   public static JsonObject error(RegistryException refusal) {
@@ -307,7 +313,13 @@ public final class RestApi {
 
   private Future<JsonObject> formatted(Schema schema, JsonObject json) {
     requireFormat(schema);
-    return Future.succeededFuture(json);
+    if (schema.type() != SchemaType.PROTOBUF || !asked.texts("format").contains("serialized")) {
+      return Future.succeededFuture(json);
+    }
+    return new SchemaCache(vertx, registry, Clock.SYSTEM)
+        .parse(schema)
+        .compose(parsed -> vertx.executeBlocking(parsed::serialized, false))
+        .map(descriptor -> json.put("schema", descriptor));
   }
 
   /** Each format belongs to one language, and leaves the schemas of the others as they are. */

@@ -66,6 +66,7 @@ class PageProtectionTest {
   }
 
   @Test
+  @InLongRuns
   void withoutCommandsSchemasAreOnlyReadAndTheRefusalSaysWhatToDo() {
     try (SecuredNode node = new SecuredNode(folder, OPEN + "http.commands: false\n")) {
       HttpResponse<String> refused =

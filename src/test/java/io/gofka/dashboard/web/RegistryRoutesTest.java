@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import io.gofka.node.login.TestIssuer;
 import io.gofka.platform.security.audit.AuditLog;
 import io.gofka.schema.Compatibility;
@@ -27,8 +28,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,6 +173,17 @@ class RegistryRoutesTest {
     assertTrue(get("admin", "/subjects/list1/versions/-1/schema").startsWith("{'type':'record'"));
     assertEquals("['.']", get("admin", "/contexts"));
     assertEquals("['AVRO','PROTOBUF','JSON']", get("admin", "/schemas/types"));
+  }
+
+  @Test
+  void protobufIsGivenAsTextOrAsItsDescriptor() throws IOException {
+    String text = "syntax = \"proto3\"; message Point { int32 x = 1; }";
+    int id = register("admin", "Point", JsonObject.of("schemaType", "PROTOBUF", "schema", text));
+
+    String encoded = get("admin", "/schemas/ids/" + id + "/schema?format=serialized");
+    FileDescriptorProto file = FileDescriptorProto.parseFrom(Base64.getDecoder().decode(encoded));
+    assertEquals("Point", file.getMessageType(0).getName());
+    assertTrue(get("admin", "/schemas/ids/" + id + "/schema").contains("message Point"));
   }
 
   @Test

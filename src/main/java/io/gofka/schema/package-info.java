@@ -6,6 +6,7 @@
  * <ul>
  *   <li>{@code language}: what Avro, Protobuf and JSON Schema have in common.
  *   <li>{@code avro}: Avro.
+ *   <li>{@code json}: JSON Schema.
  *   <li>{@code protobuf}: Protobuf.
  *   <li>{@code rest}: client and server of the REST API.
  * </ul>

@@ -1,5 +1,6 @@
 package io.gofka.schema.avro;
 
+import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.SchemaLimits;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -186,6 +187,6 @@ final class AvroCompatibility {
   }
 
   private void add(String path, String reason) {
-    reasons.add(Misfit.place(path) + " " + reason + ".");
+    reasons.add(JsonText.place(path) + " " + reason + ".");
   }
 }

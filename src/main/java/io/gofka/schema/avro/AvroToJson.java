@@ -3,9 +3,7 @@ package io.gofka.schema.avro;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
-import com.fasterxml.jackson.core.json.JsonWriteFeature;
 import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.SchemaLimits;
 import java.io.ByteArrayOutputStream;
@@ -29,9 +27,6 @@ import org.apache.avro.io.DecoderFactory;
 
 /** Writes one record as JSON. Every value adds to the JSON, so its limit also bounds the time. */
 final class AvroToJson {
-  private static final JsonFactory JSON =
-      JsonFactory.builder().enable(JsonWriteFeature.COMBINE_UNICODE_SURROGATES_IN_UTF8).build();
-
   /** Items such as null take no bytes, so a few bytes can claim any number of them. */
   private static final int MAX_EMPTY_VALUES = 100_000;
 
@@ -45,7 +40,7 @@ final class AvroToJson {
 
   private AvroToJson(byte[] bytes, int offset) throws IOException {
     in = DecoderFactory.get().binaryDecoder(bytes, offset, bytes.length - offset, null);
-    out = JSON.createGenerator(json);
+    out = JsonText.generator(json);
     valuesLeft = MAX_EMPTY_VALUES + (long) MAX_VALUES_PER_BYTE * remaining();
   }
 

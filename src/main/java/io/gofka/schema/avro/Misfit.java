@@ -44,10 +44,6 @@ final class Misfit extends RuntimeException {
   }
 
   IllegalArgumentException refusal() {
-    return new IllegalArgumentException(place(path) + " " + getMessage() + ".");
-  }
-
-  static String place(String path) {
-    return path.isEmpty() ? "The value" : "The field " + path;
+    return new IllegalArgumentException(JsonText.place(path) + " " + getMessage() + ".");
   }
 }

@@ -2,6 +2,7 @@ package io.gofka.schema.language;
 
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.avro.AvroSchema;
+import io.gofka.schema.json.JsonSchema;
 import io.gofka.schema.protobuf.ProtobufSchema;
 
 /** The one place where the text of a schema is parsed. */
@@ -16,7 +17,11 @@ public final class Languages {
   public static ParsedSchema parse(SchemaSource source) {
     try {
       SchemaLimits.check(source);
-      return inItsLanguage(source);
+      return switch (source.type()) {
+        case AVRO -> new AvroSchema(source);
+        case PROTOBUF -> new ProtobufSchema(source);
+        case JSON -> new JsonSchema(source);
+      };
     } catch (IllegalArgumentException e) {
       throw invalid(source, e.getMessage());
     } catch (StackOverflowError e) {
@@ -28,25 +33,5 @@ public final class Languages {
   private static RegistryException invalid(SchemaSource source, String why) {
     return new RegistryException(
         RegistryException.INVALID_SCHEMA, "Invalid " + source.type() + " schema: " + why);
-  }
-
-  private static ParsedSchema inItsLanguage(SchemaSource source) {
-    switch (source.type()) {
-      case AVRO -> {
-        return new AvroSchema(source);
-      }
-
-      case PROTOBUF -> {
-        return new ProtobufSchema(source);
-      }
-
-      case JSON -> throw unsupported(source);
-    }
-    throw unsupported(source);
-  }
-
-  private static RegistryException unsupported(SchemaSource source) {
-    return new RegistryException(
-        RegistryException.INVALID_SCHEMA, source.type() + " is not supported");
   }
 }

@@ -183,7 +183,7 @@ class AvroSchemaTest {
       {'type':'int','logicalType':'date'} | {'a':'2025-02-30'} | lines[0].a must be a date
       {'type':'int','logicalType':'time-millis'} | {'a':'10:00:00.0001'} | exactly
       {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | {'a':0.001} | 2 behind it
-      {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | {'a':1e999999999} | 2 digits before
+      {'type':'bytes','logicalType':'decimal','precision':4,'scale':2} | {'a':100} | 2 digits before
       """)
   void refusalNamesTheField(String type, String line, String reason) {
     ParsedSchema order =

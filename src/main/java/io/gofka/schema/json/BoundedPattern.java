@@ -1,0 +1,109 @@
+package io.gofka.schema.json;
+
+import com.networknt.schema.regex.RegularExpression;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
+
+/**
+ * A pattern of ECMA 262 on Java's engine, which has the lookaheads that RE2 lacks. That engine
+ * backtracks, so each look at the text counts as {@link Effort}.
+ */
+final class BoundedPattern implements RegularExpression {
+  private static final int MAX_LENGTH = 10_000;
+
+  /** Asks the text for its length. Behind each choice, it counts the ways that read nothing. */
+  private static final String COUNTED = "(?=)";
+
+  private static final Pattern TOKEN =
+      Pattern.compile(
+          "(?s)(?<choice>\\||(?:[?*+]|\\{(?<min>\\d{1,9})(?:,\\d*)?})[?+]?)|\\(\\?[a-zA-Z-]*"
+              + "|(?<set>\\[(?:[^]\\\\]++|\\\\.)*+])|\\\\[pPxu]\\{[\\w=]+}|\\\\c?.|.");
+
+  private final Pattern pattern;
+
+  /** The most that the engine can do between two counts. */
+  private final long stepsPerChoice;
+
+  /**
+   * @throws PatternSyntaxException when it is not valid
+   */
+  BoundedPattern(String text) {
+    if (text.length() > MAX_LENGTH) {
+      throw new PatternSyntaxException("Longer than " + MAX_LENGTH + " characters", "", -1);
+    }
+    Effort.current().spend((long) text.length() * text.length() / 100);
+    StringBuilder java = new StringBuilder();
+    long repeats = 0;
+    for (Matcher token = TOKEN.matcher(text); token.find(); ) {
+      String part = token.group();
+      if (token.group("choice") != null) {
+        repeats =
+            Math.max(repeats, token.group("min") == null ? 0 : Long.parseLong(token.group("min")));
+        java.append(part).append(COUNTED);
+      } else if (part.equals("\\Q") || (part.startsWith("(?") && part.contains("x"))) {
+        throw new PatternSyntaxException(part + " is not part of ECMA 262", text, -1);
+      } else {
+        java.append(token.group("set") == null ? inJava(part) : setInJava(part));
+      }
+    }
+    pattern = Pattern.compile(java.toString());
+    stepsPerChoice = 1 + repeats + text.length() / 100;
+  }
+
+  private static String inJava(String part) {
+    return switch (part) {
+      case "$" -> "\\z";
+      case "{" -> "\\{";
+      default ->
+          part.replaceAll("^(\\\\[pP]\\{)([A-Z][a-z_]{2}\\w+})", "$1Is$2").replace("\\u{", "\\x{");
+    };
+  }
+
+  private static String setInJava(String set) {
+    return switch (set) {
+      case "[]" -> "[^\\s\\S]";
+      case "[^]" -> "[\\s\\S]";
+      default ->
+          "["
+              + set.substring(1)
+                  .replaceAll("(?s)\\\\([Qc\\[&])|(?=[\\[&])(.)|\\\\(.)", "\\\\$1$2$3")
+                  .replace("\\Q", "Q");
+    };
+  }
+
+  @Override
+  public boolean matches(String value) {
+    Effort effort = Effort.current();
+    effort.spend(value.length() * stepsPerChoice / 10);
+    return pattern
+        .matcher(new CountedText(value, effort, stepsPerChoice))
+        .useTransparentBounds(true)
+        .find();
+  }
+
+  private record CountedText(String text, Effort effort, long stepsPerChoice)
+      implements CharSequence {
+    @Override
+    public int length() {
+      effort.spend(stepsPerChoice);
+      return text.length();
+    }
+
+    @Override
+    public char charAt(int index) {
+      effort.spend(1);
+      return text.charAt(index);
+    }
+
+    @Override
+    public CharSequence subSequence(int start, int end) {
+      return text.subSequence(start, end);
+    }
+
+    @Override
+    public String toString() {
+      return text;
+    }
+  }
+}

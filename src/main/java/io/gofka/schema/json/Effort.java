@@ -1,0 +1,47 @@
+package io.gofka.schema.json;
+
+import java.util.function.Supplier;
+
+/**
+ * What is left of the work that one call may do, in steps of about one character read. It belongs
+ * to the thread, because the validator hands no context to patterns.
+ */
+final class Effort {
+  private static final long MAX_STEPS = 100_000_000;
+  private static final ThreadLocal<Effort> CURRENT = new ThreadLocal<>();
+
+  /** An error, so that the validator doesn't catch it. */
+  private static final class Exhausted extends Error {
+    private static final long serialVersionUID = 1;
+  }
+
+  private long left = MAX_STEPS;
+
+  private Effort() {}
+
+  static <T> T bounded(Supplier<T> work, Supplier<T> ifTooComplex) {
+    CURRENT.set(new Effort());
+    try {
+      return work.get();
+    } catch (Exhausted | StackOverflowError e) { // Patterns and cycles of $ref recurse.
+      return ifTooComplex.get();
+    } finally {
+      CURRENT.remove();
+    }
+  }
+
+  static Effort current() {
+    return CURRENT.get();
+  }
+
+  void spend(long steps) {
+    left -= steps;
+    if (left < 0) {
+      throw new Exhausted();
+    }
+  }
+
+  void giveUp() {
+    spend(MAX_STEPS + 1);
+  }
+}

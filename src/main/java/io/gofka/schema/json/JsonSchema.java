@@ -1,0 +1,133 @@
+package io.gofka.schema.json;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.Schema;
+import com.networknt.schema.SchemaException;
+import io.gofka.schema.language.JsonText;
+import io.gofka.schema.language.ParsedSchema;
+import io.gofka.schema.language.SchemaSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A JSON Schema of draft 4 to 2020-12. Records are validated when they are written, and not when
+ * they are shown: serializers don't validate by default, and such records must stay readable.
+ */
+public final class JsonSchema implements ParsedSchema {
+  private static final int STEPS_PER_KEYWORD = 20;
+  private static final int MAX_ERRORS = 20_000;
+  private static final int MAX_MESSAGE_LENGTH = 300;
+
+  private final JsonNode tree;
+  private final List<SchemaSource.Named> referenced;
+  private final Documents documents;
+
+  /**
+   * @throws IllegalArgumentException when it is not valid
+   */
+  public JsonSchema(SchemaSource source) {
+    tree = JsonText.schema(source.text().getBytes(UTF_8));
+    referenced = source.referenced();
+    documents =
+        Effort.bounded(
+            () -> new Documents(tree, referenced),
+            () -> {
+              throw new IllegalArgumentException("It is too complex with all that it refers to.");
+            });
+  }
+
+  @Override
+  public String canonical() {
+    return tree.toString();
+  }
+
+  @Override
+  public String normalized() {
+    return JsonText.sorted(tree);
+  }
+
+  @Override
+  public Optional<String> name() {
+    return Optional.ofNullable(tree.path("title").textValue());
+  }
+
+  @Override
+  public List<String> whyItCantRead(ParsedSchema writer) {
+    JsonSchema other = (JsonSchema) writer;
+    if (tree.equals(other.tree) && referenced.equals(other.referenced)) {
+      return List.of();
+    }
+    return Effort.bounded(
+        () -> JsonCompatibility.reasons(Rules.of(documents), Rules.of(other.documents)),
+        () ->
+            List.of(
+                "The reader's schema can't be compared with the writer's schema: they are too complex."));
+  }
+
+  @Override
+  public byte[] toJson(byte[] bytes, int payloadOffset) {
+    return JsonText.compact(bytes, payloadOffset);
+  }
+
+  @Override
+  public byte[] fromJson(byte[] json, Optional<String> message) {
+    if (message.isPresent()) {
+      throw new IllegalArgumentException(
+          "Only a Protobuf schema has messages to choose from, and this one is a JSON Schema.");
+    }
+    JsonNode value = JsonText.record(json);
+    Optional<String> misfit =
+        Effort.bounded(
+            () -> misfit(documents.root, value),
+            () ->
+                Optional.of(
+                    "Validating the record takes too long. Look for a pattern that backtracks, or a cycle of $ref, in its schema."));
+    if (misfit.isPresent()) {
+      throw new IllegalArgumentException(misfit.get());
+    }
+    return JsonText.compact(json, 0);
+  }
+
+  /**
+   * Of the errors of several alternatives, the deepest is most likely of the one that was meant.
+   */
+  static Optional<String> misfit(Schema schema, JsonNode value) {
+    Effort effort = Effort.current();
+    ExecutionContext context =
+        new ExecutionContext(schema.createExecutionContext().getExecutionConfig()) {
+          @Override
+          public void evaluationPathAddLast(String keyword) {
+            effort.spend(STEPS_PER_KEYWORD);
+            if (getErrors().size() > MAX_ERRORS) {
+              effort.giveUp();
+            }
+            super.evaluationPathAddLast(keyword);
+          }
+        };
+    try {
+      schema.validate(context, value);
+    } catch (SchemaException e) {
+      return Optional.of("The schema can't be applied: " + e.getMessage());
+    }
+    return context.getErrors().stream()
+        .max(
+            Comparator.comparingInt(
+                error ->
+                    2 * error.getInstanceLocation().getNameCount()
+                        + (List.of("type", "oneOf", "anyOf").contains(error.getKeyword()) ? 0 : 1)))
+        .map(
+            error -> {
+              String path = error.getInstanceLocation().toString().replaceFirst("^\\$\\.?", "");
+              String why = error.getMessage();
+              return JsonText.place(path)
+                  + " doesn't fit: "
+                  + (why.length() > MAX_MESSAGE_LENGTH
+                      ? why.substring(0, MAX_MESSAGE_LENGTH) + "…"
+                      : why + ".");
+            });
+  }
+}

@@ -17,11 +17,9 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.internal.ContextInternal;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -33,9 +31,6 @@ import java.util.function.Predicate;
  * <p>Rights are checked, and futures complete, on the loop of the HTTP server.
  */
 final class PermittedRegistry implements Registry {
-  /** Ids that one search for a readable schema that refers to a version looks at. */
-  private static final int MAX_REFERRERS = 1_000;
-
   private final ContextInternal loop;
   private final Registry registry;
   private final SubjectRights rights;
@@ -204,21 +199,21 @@ final class PermittedRegistry implements Registry {
               RegistryException.INVALID_SCHEMA,
               "A schema may have up to " + SchemaLimits.MAX_REFERENCES + " references."));
     }
-    List<Reference> all = schema.references();
-    return Future.all(all.stream().map(one -> readable(one.subject(), one.version())).toList())
-        .mapEmpty();
+    Future<Void> all = loop.succeededFuture();
+    for (Reference one : schema.references()) {
+      all = all.compose(before -> readable(one.subject(), one.version()));
+    }
+    return all;
   }
 
   private Future<Void> readable(String subject, int version) {
-    return loop.succeededFuture()
+    return ask(all ->
+            version == Version.LATEST
+                ? Future.succeededFuture(false)
+                : reaches(List.of(new SubjectVersion(subject, version))))
         .compose(
-            start ->
-                rights.sees(subject) || version == Version.LATEST
-                    ? Future.succeededFuture(false)
-                    : isReferredTo(new SubjectVersion(subject, version), new HashSet<>()))
-        .compose(
-            referredTo ->
-                referredTo
+            reached ->
+                reached
                     ? Future.succeededFuture()
                     : checked("read", subject, () -> rights.requireSight(subject)));
   }
@@ -227,41 +222,14 @@ final class PermittedRegistry implements Registry {
     return loop.succeededFuture()
         .compose(
             start ->
-                rights.seesAll() ? Future.succeededFuture(true) : isReadable(id, new HashSet<>()))
-        .map(
-            allowed -> {
-              if (!allowed) {
-                record("read", "", Future.failedFuture(rights.refusalOf(id)));
-                throw rights.refusalOf(id);
-              }
-              return null;
-            });
-  }
-
-  private Future<Boolean> isReadable(int id, Set<Integer> seen) {
-    return ask(all -> all.usesOf(id, true))
-        .compose(
-            uses ->
-                uses.stream().anyMatch(use -> rights.sees(use.subject()))
+                rights.seesAll()
                     ? Future.succeededFuture(true)
-                    : any(uses, use -> isReferredTo(use, seen)));
+                    : ask(all -> all.usesOf(id, true)).compose(this::reaches))
+        .compose(reached -> checked("read", "", () -> rights.requireId(reached, id)));
   }
 
-  /** A refusal must not tell whether the version exists. */
-  private Future<Boolean> isReferredTo(SubjectVersion used, Set<Integer> seen) {
-    return ask(all -> all.referencedBy(used.subject(), used.version()))
-        .map(only(id -> seen.size() < MAX_REFERRERS && seen.add(id)))
-        .compose(ids -> any(ids, id -> isReadable(id, seen)))
-        .recover(
-            cause ->
-                cause instanceof RegistryException refusal && !refusal.isTemporary()
-                    ? Future.succeededFuture(false)
-                    : Future.failedFuture(cause));
-  }
-
-  private static <T> Future<Boolean> any(List<T> items, Function<T, Future<Boolean>> test) {
-    List<Future<Boolean>> results = items.stream().limit(MAX_REFERRERS).map(test).toList();
-    return Future.all(results).map(all -> results.stream().anyMatch(Future::result));
+  private Future<Boolean> reaches(List<SubjectVersion> used) {
+    return new ReferrerSearch(loop, registry, rights::sees).reaches(used);
   }
 
   private <T> Future<T> read(Optional<String> subject, Function<Registry, Future<T>> call) {
@@ -281,7 +249,7 @@ final class PermittedRegistry implements Registry {
         .onFailure(denial -> record(action, target, Future.failedFuture(denial)));
   }
 
-  /** In a later turn of the loop, so that a chain of references needs no deep stack. */
+  /** In a later turn of the loop, so that many references need no deep stack. */
   private <T> Future<T> ask(Function<Registry, Future<T>> call) {
     Promise<Void> turn = loop.promise();
     loop.runOnContext(turn::complete);

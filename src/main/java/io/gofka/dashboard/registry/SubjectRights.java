@@ -65,14 +65,16 @@ record SubjectRights(Caller caller, boolean commands) {
         subject.orElse(""));
   }
 
-  /** It doesn't name the subjects, which the caller may not see. */
-  RegistryException refusalOf(int id) {
-    return new RegistryException(
-        RegistryException.DENIED,
-        caller.principal()
-            + " is not allowed to read schema "
-            + id
-            + ". It needs Describe on the topic of a subject that has this schema.");
+  /** The refusal doesn't name the subjects, which the caller may not see. */
+  void requireId(boolean readable, int id) {
+    if (!readable) {
+      throw new RegistryException(
+          RegistryException.DENIED,
+          caller.principal()
+              + " is not allowed to read schema "
+              + id
+              + ". It needs Describe on the topic of a subject that has this schema.");
+    }
   }
 
   private void requireCommands() {

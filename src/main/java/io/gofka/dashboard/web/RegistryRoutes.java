@@ -37,7 +37,7 @@ public final class RegistryRoutes {
   /** The largest schema fits in, also when JSON escapes most of it. */
   static final int MAX_BODY_BYTES = 4 << 20;
 
-  /** Of all requests that are not answered yet. */
+  /** Of all requests and answers under way. */
   private static final int MAX_BYTES_IN_PROGRESS = 32 << 20;
 
   /** So that it bounds the number of requests too. */
@@ -190,8 +190,11 @@ public final class RegistryRoutes {
       write(response, items.iterator(), Buffer.buffer("["), sent);
       return sent.future();
     }
-    return response.end(
-        result.result() instanceof String text ? text : Json.encode(result.result()));
+    Buffer whole =
+        result.result() instanceof String text
+            ? Buffer.buffer(text)
+            : Json.encodeToBuffer(result.result());
+    return counted(whole, response::end);
   }
 
   private void write(HttpServerResponse to, Iterator<?> rest, Buffer part, Promise<Void> sent) {
@@ -199,14 +202,21 @@ public final class RegistryRoutes {
       part.appendBuffer(Json.encodeToBuffer(rest.next())).appendString(rest.hasNext() ? "," : "");
     }
     if (!rest.hasNext()) {
-      to.end(part.appendString("]")).onComplete(sent);
+      counted(part.appendString("]"), to::end).onComplete(sent);
       return;
     }
-    (to.isChunked() ? to : to.setChunked(true))
-        .write(part)
+    counted(part, (to.isChunked() ? to : to.setChunked(true))::write)
         .onComplete(
             written -> vertx.runOnContext(next -> write(to, rest, Buffer.buffer(), sent)),
             sent::fail);
+  }
+
+  /** What a client doesn't read takes memory too. */
+  private Future<Void> counted(Buffer bytes, Function<Buffer, Future<Void>> send) {
+    int length = bytes.length();
+    Future<Void> sent = send.apply(bytes);
+    bytesInProgress += length;
+    return sent.onComplete(done -> bytesInProgress -= length);
   }
 
   private static RegistryException refusal(Throwable cause) {

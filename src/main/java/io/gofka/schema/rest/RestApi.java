@@ -84,6 +84,18 @@ public final class RestApi {
   private static final List<String> LEFT_OUT =
       List.of("exporters", "contexts", "dek-registry", "associations", "guids", "tags");
 
+  private static final Set<String> CONFIG_FIELDS =
+      Set.of(
+          Forms.NEW_LEVEL,
+          Forms.LEVEL,
+          "normalize",
+          "defaultMetadata",
+          "overrideMetadata",
+          "defaultRuleSet",
+          "overrideRuleSet",
+          "validateFields",
+          "validateRules");
+
   private final Vertx vertx;
   private final Registry registry;
   private final RestRequest asked;
@@ -280,7 +292,11 @@ public final class RestApi {
   }
 
   private Future<?> setConfig() {
-    asked.refuse("alias", "compatibilityGroup");
+    for (String field : asked.body().fieldNames()) {
+      if (!CONFIG_FIELDS.contains(field)) {
+        asked.refuse(field);
+      }
+    }
     Config change = Forms.config(asked.body());
     return registry.setConfig(asked.scope(), change).map(Forms.json(change, Forms.NEW_LEVEL));
   }

@@ -3,6 +3,7 @@ package io.gofka.schema.rest;
 import static io.gofka.schema.RegistryException.INVALID_SUBJECT;
 import static io.gofka.schema.RegistryException.INVALID_VERSION;
 
+import io.gofka.common.ClientName;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.Version;
@@ -166,13 +167,14 @@ final class RestRequest {
     }
   }
 
-  /** For fields that would change the answers of Confluent's registry. */
+  /** For fields that are unknown, or would change the answers of Confluent's registry. */
   void refuse(String... fields) {
     for (String field : fields) {
       Object value = body().getMap().get(field);
       if (value != null && !value.equals("") && !value.equals(List.of())) {
         throw new RegistryException(
-            RegistryException.NOT_PERMITTED, "Gofka doesn't support " + field + ".");
+            RegistryException.NOT_PERMITTED,
+            "Gofka doesn't support the field " + ClientName.shown(field) + ".");
       }
     }
   }

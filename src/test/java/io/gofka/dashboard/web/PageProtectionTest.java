@@ -11,7 +11,12 @@ import io.gofka.platform.security.tls.CertificateAuthority;
 import io.gofka.platform.security.tls.FileTls;
 import io.gofka.platform.security.tls.Identity;
 import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.rest.RegistryAddress;
+import io.gofka.schema.rest.RemoteRegistry;
 import io.gofka.support.InLongRuns;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -100,6 +105,18 @@ class PageProtectionTest {
       HttpResponse<String> login = logIn(node, ca);
       assertEquals("CN=first", subject(login));
       assertTrue(login.headers().firstValue("Set-Cookie").orElseThrow().contains("Secure"));
+
+      RegistryAddress address =
+          RegistryAddress.of(node.page() + "registry").withLogin("admin", "adminadmin");
+      Vertx vertx = Vertx.vertx();
+      RegistryAddress trusting =
+          address.withTrust(new PemTrustOptions().addCertPath(ca.toString()));
+      assertEquals(List.of(), new RemoteRegistry(vertx, trusting).subjects("", false).await());
+      RegistryException untrusted =
+          assertThrows(
+              RegistryException.class, new RemoteRegistry(vertx, address).schema(1)::await);
+      assertTrue(untrusted.getMessage().contains("not signed by a CA"), untrusted.getMessage());
+      vertx.close().await();
 
       Path password = Files.writeString(folder.resolve("password"), "adminadmin");
       String page = "undo --page " + node.page() + " --tls-ca " + ca;

@@ -222,6 +222,7 @@ class RegistryRoutesTest {
           POST   | /subjects/known-value/versions    | {'schema':'{}','schemaType':'XML'} | 42201
           PUT    | /config/known-value               | {'compatibility':'SOME'}           | 42203
           PUT    | /config/known-value               | {'alias':'other'}                  | 42205
+          PUT    | /config/known-value               | {'compatibilty':'NONE'}            | 42205
           PUT    | /mode/known-value                 | {}                                 | 42204
           """)
   void mistakesHaveTheirErrorCodes(String method, String path, String body, int expected) {

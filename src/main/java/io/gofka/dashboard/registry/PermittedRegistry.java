@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /**
  * A registry as one caller may use it, with changes and denials in the audit log. Lists have only
@@ -90,9 +91,25 @@ final class PermittedRegistry implements Registry {
                 read(Optional.of(subject), all -> all.lookup(subject, schema, normalize, deleted)));
   }
 
-  /** Producers register their schema at each start; the audit log has only the first time. */
+  /** Serializers also register the shared files that their schema imports, which mostly exist. */
   @Override
   public Future<Version> register(
+      String subject, Schema schema, boolean normalize, OptionalInt id, OptionalInt version) {
+    Supplier<Future<Version>> write = () -> write(subject, schema, normalize, id, version);
+    return ask(
+        all ->
+            rights.onlyReadsShared(subject) && id.isEmpty() && version.isEmpty()
+                ? lookup(subject, schema, normalize, false)
+                    .recover(cause -> isTemporary(cause) ? Future.failedFuture(cause) : write.get())
+                : write.get());
+  }
+
+  private static boolean isTemporary(Throwable cause) {
+    return cause instanceof RegistryException refusal && refusal.isTemporary();
+  }
+
+  /** Producers register their schema at each start; the audit log has only the first time. */
+  private Future<Version> write(
       String subject, Schema schema, boolean normalize, OptionalInt id, OptionalInt version) {
     Future<Version> known =
         checked("register", subject, () -> rights.requireChange(Operation.WRITE, subject))

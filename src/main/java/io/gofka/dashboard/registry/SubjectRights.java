@@ -38,6 +38,10 @@ record SubjectRights(Caller caller, boolean commands) {
         .orElseGet(() -> caller.maySomewhere(Operation.DESCRIBE, ResourceType.TOPIC));
   }
 
+  boolean onlyReadsShared(String subject) {
+    return topicOf(subject).isEmpty() && !caller.may(Operation.WRITE, ResourceType.TOPIC, subject);
+  }
+
   boolean seesAll() {
     return caller.mayOnEvery(Operation.DESCRIBE, ResourceType.TOPIC);
   }

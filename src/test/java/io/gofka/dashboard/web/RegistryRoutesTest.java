@@ -282,6 +282,9 @@ class RegistryRoutesTest {
     String bill = referring("Bill", "Person", "people-value").encode();
 
     assertEquals(200, code("ann", "GET", "/subjects/shop.Money/versions/latest", ""));
+    register("ann", "shop.Money", record("Money", "int"));
+    String changed = record("Money", "long").encode();
+    assertEquals(40301, code("ann", "POST", "/subjects/shop.Money/versions", changed));
     assertEquals(40301, code("ann", "POST", "/subjects/bills-value/versions", bill));
     assertEquals(200, code("admin", "POST", "/subjects/bills-value/versions", bill));
     assertEquals(200, code("ann", "GET", "/subjects/cities-value/versions/1", ""));

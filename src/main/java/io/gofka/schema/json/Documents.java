@@ -3,6 +3,7 @@ package io.gofka.schema.json;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.InvalidSchemaRefException;
@@ -95,7 +96,8 @@ final class Documents extends SchemaLoader {
     try {
       root =
           SchemaRegistry.builder()
-              .defaultDialectId(SpecificationVersion.DRAFT_7.getDialectId())
+              .defaultDialectId(
+                  tree.path("$schema").asText(SpecificationVersion.DRAFT_7.getDialectId()))
               .dialectRegistry((id, registry) -> dialect(id))
               .schemaLoader(this)
               .nodeReader(READER)
@@ -185,10 +187,15 @@ final class Documents extends SchemaLoader {
           return Dialect.builder(draft)
               .vocabularies(Map::clear)
               .keywords(
-                  draft.getKeywords().values().stream()
-                      .filter(keyword -> !keyword.getValue().equals("format"))
-                      .map(Observed::new)
-                      .toList())
+                  keywords -> {
+                    keywords.clear();
+                    draft
+                        .getKeywords()
+                        .forEach((name, keyword) -> keywords.put(name, new Observed(keyword)));
+                    // Most serializers don't check formats. The library refuses an "id" after draft
+                    // 4.
+                    keywords.keySet().removeAll(List.of("format", "id", "notAllowed"));
+                  })
               .unknownKeywordFactory((name, context) -> null)
               .build();
         });
@@ -213,7 +220,8 @@ final class Documents extends SchemaLoader {
       Documents documents = (Documents) context.getSchemaRegistry().getSchemaLoader();
       documents.compiled.putIfAbsent(schema.getSchemaNode(), schema);
       try {
-        KeywordValidator validator = keyword.newValidator(at, value, schema, context);
+        KeywordValidator validator =
+            keyword.newValidator(at, withoutEmptyFragment(value), schema, context);
         if (validator instanceof RefValidator ref && documents.unresolved != null) {
           documents.unresolved.add(ref);
         }
@@ -225,6 +233,13 @@ final class Documents extends SchemaLoader {
       } catch (Exception e) {
         throw new SchemaException(at + " is not valid: " + e.getMessage());
       }
+    }
+
+    /** The library finds nothing at "other.json#". */
+    private JsonNode withoutEmptyFragment(JsonNode value) {
+      return getValue().equals("$ref")
+          ? TextNode.valueOf(value.asText().replaceFirst("(?<=.)#$", ""))
+          : value;
     }
   }
 

@@ -7,6 +7,8 @@ import java.util.function.Supplier;
  * to the thread, because the validator hands no context to patterns.
  */
 final class Effort {
+  private static final long MIN_STEPS = 2_000_000;
+  private static final long STEPS_PER_BYTE = 1_000;
   private static final long MAX_STEPS = 100_000_000;
   private static final ThreadLocal<Effort> CURRENT = new ThreadLocal<>();
 
@@ -15,12 +17,14 @@ final class Effort {
     private static final long serialVersionUID = 1;
   }
 
-  private long left = MAX_STEPS;
+  private long left;
 
-  private Effort() {}
+  private Effort(long inputBytes) {
+    left = Math.min(MAX_STEPS, MIN_STEPS + STEPS_PER_BYTE * inputBytes);
+  }
 
-  static <T> T bounded(Supplier<T> work, Supplier<T> ifTooComplex) {
-    CURRENT.set(new Effort());
+  static <T> T bounded(long inputBytes, Supplier<T> work, Supplier<T> ifTooComplex) {
+    CURRENT.set(new Effort(inputBytes));
     try {
       return work.get();
     } catch (Exhausted | StackOverflowError e) { // Patterns and cycles of $ref recurse.

@@ -25,6 +25,7 @@ public final class JsonSchema implements ParsedSchema {
   private final JsonNode tree;
   private final List<SchemaSource.Named> referenced;
   private final Documents documents;
+  private final long bytes;
 
   /**
    * @throws IllegalArgumentException when it is not valid
@@ -32,8 +33,12 @@ public final class JsonSchema implements ParsedSchema {
   public JsonSchema(SchemaSource source) {
     tree = JsonText.schema(source.text().getBytes(UTF_8));
     referenced = source.referenced();
+    bytes =
+        source.text().length()
+            + referenced.stream().mapToLong(other -> other.text().length()).sum();
     documents =
         Effort.bounded(
+            bytes,
             () -> new Documents(tree, referenced),
             () -> {
               throw new IllegalArgumentException("It is too complex with all that it refers to.");
@@ -62,6 +67,7 @@ public final class JsonSchema implements ParsedSchema {
       return List.of();
     }
     return Effort.bounded(
+        bytes + other.bytes,
         () -> JsonCompatibility.reasons(Rules.of(documents), Rules.of(other.documents)),
         () ->
             List.of(
@@ -69,8 +75,8 @@ public final class JsonSchema implements ParsedSchema {
   }
 
   @Override
-  public byte[] toJson(byte[] bytes, int payloadOffset) {
-    return JsonText.compact(bytes, payloadOffset);
+  public byte[] toJson(byte[] record, int payloadOffset) {
+    return JsonText.compact(record, payloadOffset);
   }
 
   @Override
@@ -82,6 +88,7 @@ public final class JsonSchema implements ParsedSchema {
     JsonNode value = JsonText.record(json);
     Optional<String> misfit =
         Effort.bounded(
+            bytes + json.length,
             () -> misfit(documents.root, value),
             () ->
                 Optional.of(

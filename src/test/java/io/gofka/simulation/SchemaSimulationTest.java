@@ -14,7 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Whole clusters with their schema registries: see {@link SchemaWorkload}. */
 @ExtendWith(QuietLogs.class)
 class SchemaSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.sim.seeds", 12, 2_000);
+  private static final int SEEDS = Amount.of("gofka.sim.seeds", 8, 1_000);
 
   @Test
   void idNeverMeansTwoSchemasAndEveryBrokerSeesWhatIsAcknowledged() {

@@ -49,6 +49,10 @@ final class SchemaWorkload extends ReplicationWorkload {
   private final List<Version> kept = new ArrayList<>();
 
   private final List<Version> deleted = new ArrayList<>();
+
+  /** Each registry once for each call that it hasn't answered. */
+  private final List<Registry> calling = new ArrayList<>();
+
   private int nextName;
   private int numChecks;
   private boolean registeredAfterHealing;
@@ -111,12 +115,25 @@ final class SchemaWorkload extends ReplicationWorkload {
       case 4, 5 -> delete();
       case 6, 7 -> anyOf(deleted).ifPresent(this::expectDeleted);
       case 8 -> anyOf(kept).ifPresent(this::expectKept);
-      default ->
-          brokers()
-              .forEach(broker -> replicas(broker).ifPresent(here -> here.shard().clean(partition)));
+      default -> compact(partition);
     }
     if (!isHealed() && world.chance(0.02)) {
       anyOf(brokers()).flatMap(this::replicas).ifPresent(here -> produce(here.shard(), partition));
+    }
+  }
+
+  /**
+   * Tombstones expire within moments here, but a leader must keep them for as long as a load takes.
+   */
+  private void compact(TopicIdPartition partition) {
+    boolean mayLoad =
+        brokers().stream()
+            .anyMatch(broker -> broker.isUp() && calling.contains(registries.get(broker)));
+    for (SimulatedBroker broker : brokers()) {
+      replicas(broker)
+          .map(SimulatedReplicas::shard)
+          .filter(shard -> !mayLoad || shard.leadsInEpoch(partition) < 0)
+          .ifPresent(shard -> shard.clean(partition));
     }
   }
 
@@ -248,11 +265,15 @@ final class SchemaWorkload extends ReplicationWorkload {
     anyOf(brokers())
         .filter(broker -> replicas(broker).isPresent())
         .ifPresent(
-            broker ->
-                call.apply(registries.get(broker))
-                    .onComplete(
-                        answer -> world.after(0, () -> answered.accept(answer)),
-                        cause -> world.after(0, () -> onFailure(cause, refused))));
+            broker -> {
+              Registry registry = registries.get(broker);
+              calling.add(registry);
+              call.apply(registry)
+                  .andThen(ended -> calling.remove(registry))
+                  .onComplete(
+                      answer -> world.after(0, () -> answered.accept(answer)),
+                      cause -> world.after(0, () -> onFailure(cause, refused)));
+            });
   }
 
   private void onFailure(Throwable cause, Consumer<RegistryException> refused) {

@@ -109,7 +109,11 @@ final class LoadedTopic {
     return new Exchange(topicId, offset, lastEpoch, leaderEpoch, entries, tries);
   }
 
+  /** As for any reader of a compacted topic, the load must end within its delete.retention.ms. */
   Progress read(Excerpt excerpt) {
+    if (!loaded && offset > 0 && leaderEpoch != excerpt.leaderEpoch()) {
+      return Progress.GAP; // Each replica compacts on its own.
+    }
     boolean wasOwn = loaded && offset > 0 && !isWrittenByOthers();
     leaderEpoch = excerpt.leaderEpoch();
     offset = Math.max(offset, excerpt.startOffset());

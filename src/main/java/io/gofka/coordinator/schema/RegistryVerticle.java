@@ -80,6 +80,7 @@ public final class RegistryVerticle extends VerticleBase {
     final Backoff pauses = Backoff.withoutJitter(FIRST_PAUSE_MS, MAX_PAUSE_MS);
     final long arrivedAfter = numRequests;
     long deadlineMs = clock.nowMs() + MAX_CALL_MS;
+    long furthestOffset;
     int tries;
     boolean hasAskedBrokers;
     Optional<Proposal<T>> proposal = Optional.empty();
@@ -167,8 +168,6 @@ public final class RegistryVerticle extends VerticleBase {
                   RegistryException.TIMED_OUT,
                   "It is unknown whether the change was written to _schemas: %s. Try again.",
                   why));
-      // A load skips what compaction has removed, so it can't be continued much later.
-      loaded = loaded.filter(LoadedTopic::isLoaded);
     }
     return call.answer.future().isComplete();
   }
@@ -184,9 +183,9 @@ public final class RegistryVerticle extends VerticleBase {
               cause.getMessage()));
     } else if (cause instanceof ApiException refused) {
       trouble = Optional.of(refused.getMessage());
-      if (refused.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE) {
-        loaded = Optional.empty();
-      }
+      // A load skips what compaction has removed, so it can't be continued later.
+      boolean diverged = refused.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE;
+      loaded = loaded.filter(topic -> topic.isLoaded() && !diverged);
       vertx.setTimer(call.pauses.nextMs(), timer -> proceed());
       return;
     } else {
@@ -340,7 +339,8 @@ public final class RegistryVerticle extends VerticleBase {
               } else if (topic.offset() == asked.offset()) {
                 throw new ApiException(
                     ErrorCode.OFFSET_NOT_AVAILABLE, "its leader sends no records");
-              } else if (!topic.isLoaded()) {
+              } else if (!topic.isLoaded() && topic.offset() > call.furthestOffset) {
+                call.furthestOffset = topic.offset();
                 call.deadlineMs = clock.nowMs() + MAX_CALL_MS;
               }
               return null;

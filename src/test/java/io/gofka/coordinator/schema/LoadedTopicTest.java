@@ -6,6 +6,7 @@ import static io.gofka.schema.RegistryException.STORE_FAILED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
 import io.gofka.schema.Compatibility;
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
@@ -13,6 +14,7 @@ import io.gofka.schema.Reference;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
+import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -81,6 +83,16 @@ class LoadedTopicTest {
     topic.compact();
 
     assertEquals(LoadedTopic.Progress.GAP, topic.read());
+  }
+
+  @Test
+  void loadBeginsAgainWithAnotherLeaderWhichMayHaveCompactedMore() {
+    var loading = new LoadedTopic(topic.id, new KnownIds(), 1 << 20, topic.warnings::add);
+
+    assertEquals(
+        LoadedTopic.Progress.MORE, loading.read(new Excerpt(Unpooled.EMPTY_BUFFER, 5, 9, 0)));
+    assertEquals(
+        LoadedTopic.Progress.GAP, loading.read(new Excerpt(Unpooled.EMPTY_BUFFER, 5, 9, 1)));
   }
 
   @Test

@@ -17,10 +17,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import io.vertx.core.json.JsonArray;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
@@ -126,6 +128,23 @@ class RemoteRegistryTest {
         registry.register("a/b", TEXT, false, OptionalInt.empty(), OptionalInt.empty()).await());
     assertEquals(
         List.of(new Version("a/b", 1, 7, TEXT, true)), registry.all("a", true, false).await());
+  }
+
+  @Test
+  void longListIsReadInPagesAlsoFromARegistryThatIgnoresThem() {
+    List<String> names = IntStream.range(1_000, 3_001).mapToObj(Integer::toString).toList();
+    String paging =
+        server(
+            request -> {
+              int offset = Integer.parseInt(request.getParam("offset"));
+              List<String> page = names.stream().skip(offset).limit(1_000).toList();
+              request.response().end(new JsonArray(page).encode());
+            });
+    List<String> onePage = names.subList(0, 1_000);
+    String ignoring = server(Map.of("/subjects", new JsonArray(onePage).encode()));
+
+    assertEquals(names, at(paging).subjects("", false).await());
+    assertEquals(onePage, at(ignoring).subjects("", false).await());
   }
 
   @Test

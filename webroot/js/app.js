@@ -17,6 +17,7 @@ const pages = [
   [/^\/topics$/, 'topics'],
   [/^\/topics\/(?<topic>[^/]+)$/, 'topic'],
   [/^\/topics\/(?<topic>[^/]+)\/messages$/, 'messages'],
+  [/^\/schemas$/, 'schemas'],
   [/^\/groups$/, 'groups'],
   [/^\/groups\/(?<group>[^/]+)$/, 'groups'],
   [/^\/transactions$/, 'transactions'],
@@ -31,7 +32,7 @@ const pages = [
  * Forms open on any page by the end of the address, such as `#send?topic=orders`. Each is a module in
  * forms/ with `open(query)`; see form.js.
  */
-const forms = ['create', 'send', 'resend', 'letters', 'export', 'delete', 'reset', 'producer', 'group', 'move', 'user'];
+const forms = ['create', 'send', 'resend', 'letters', 'export', 'delete', 'reset', 'producer', 'group', 'move', 'user', 'register', 'registry', 'unregister'];
 
 /** Nothing is drawn in the place of a page that comes this fast. */
 const PATIENCE_MS = 300;

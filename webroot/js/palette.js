@@ -3,12 +3,12 @@ import { html, render } from '/lib/lit-html/lit-html.js';
 import { call } from './feed.js';
 
 const pages = [
-  ['Now', '/'], ['Flow', '/flow'], ['Events', '/events'], ['Topics', '/topics'], ['Groups', '/groups'],
+  ['Now', '/'], ['Flow', '/flow'], ['Events', '/events'], ['Topics', '/topics'], ['Schemas', '/schemas'], ['Groups', '/groups'],
   ['Transactions', '/transactions'], ['Nodes', '/nodes'], ['Raft', '/raft'], ['Security', '/security'], ['Chaos', '/chaos'],
 ].map(([name, path]) => ({ name, kind: 'page', path }));
 
 const actions = [
-  ['Create a topic', '#create'], ['Send a message', '#send'], ['Delete a topic', '#delete'], ['Move a group', '#reset'],
+  ['Create a topic', '#create'], ['Send a message', '#send'], ['Delete a topic', '#delete'], ['Register a schema', '#register'], ['Move a group', '#reset'],
   ['Balance the brokers', '/nodes#move?kind=balance'], ['Elect preferred leaders', '/nodes#move?kind=leaders'],
   ['Add a producer', '#producer'], ['Add a group', '#group'], ['End a transaction', '/transactions'], ['Break something', '/chaos'],
 ].map(([name, path]) => ({ name, kind: 'action', path }));

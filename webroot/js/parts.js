@@ -10,6 +10,7 @@ const icons = {
   flow: svg`<path d="M1.5 3.5h4c3 0 2 9 5 9h4M1.5 12.5h4c1.2 0 1.7-1.4 2-3M10.5 3.5h4M8.3 6c.4-1.5 1-2.5 2.2-2.5"/>`,
   events: svg`<circle cx="8" cy="8" r="6.2"/><path d="M8 4.5V8l2.5 1.5"/>`,
   topics: svg`<path d="M1.8 3.5h12.4M1.8 8h9M1.8 12.5h11"/>`,
+  schemas: svg`<path d="M5.8 2.2c-3.2 0-.4 5.8-3.8 5.8 3.4 0 .6 5.8 3.8 5.8M10.2 2.2c3.2 0 .4 5.8 3.8 5.8-3.4 0-.6 5.8-3.8 5.8"/>`,
   groups: svg`<path d="M2 3.5 7 8M2 12.5 7 8M2 8h5"/><circle cx="11" cy="8" r="3.2"/>`,
   transactions: svg`<path d="M2 5.5h11l-3-3M14 10.5H3l3 3"/>`,
   nodes: svg`<rect x="2" y="2.5" width="12" height="4.5" rx="1.2"/><rect x="2" y="9" width="12" height="4.5" rx="1.2"/><path d="M4.8 4.8h.01M4.8 11.3h.01"/>`,

@@ -12,7 +12,8 @@ export const kept = ({ keptMs, byKey }) => keptMs === undefined ? 'an undisclose
 
 /** Tabs of a topic's pages. */
 export const tabs = (topic, current) => html`<nav class="tabs" aria-label="Parts of the topic">
-  ${[['', 'Overview'], ['/messages', 'Messages']].map(([path, name]) => html`<a href=${addressOf(topic, path)} aria-current=${name === current ? 'page' : nothing}>${name}</a>`)}</nav>`;
+  ${[['', 'Overview'], ['/messages', 'Messages']].map(([path, name]) => html`<a href=${addressOf(topic, path)} aria-current=${name === current ? 'page' : nothing}>${name}</a>`)}
+  <a href=${withQuery('/schemas', { topic })}>Schemas</a></nav>`;
 
 /** An address of the dashboard with these values in its query; those that are empty are left out. */
 export function withQuery(path, values) {

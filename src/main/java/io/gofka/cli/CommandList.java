@@ -15,6 +15,7 @@ import io.gofka.cli.group.GroupsCommand;
 import io.gofka.cli.perf.PerfCommand;
 import io.gofka.cli.profile.ProfilesCommand;
 import io.gofka.cli.record.ProduceCommand;
+import io.gofka.cli.schema.SchemasCommand;
 import io.gofka.cli.streams.StreamsCommand;
 import io.gofka.cli.topic.RecordsCommand;
 import io.gofka.cli.topic.TopicsCommand;
@@ -36,6 +37,7 @@ enum CommandList {
   CONSUME(ConsumeCommand.class, ConsumeCommand.SUMMARY),
   TOPICS(TopicsCommand.class, TopicsCommand.SUMMARY),
   RECORDS(RecordsCommand.class, RecordsCommand.SUMMARY),
+  SCHEMAS(SchemasCommand.class, SchemasCommand.SUMMARY),
   GROUPS(GroupsCommand.class, GroupsCommand.SUMMARY),
   TRANSACTIONS(TransactionsCommand.class, TransactionsCommand.SUMMARY),
   STREAMS(StreamsCommand.class, StreamsCommand.SUMMARY),

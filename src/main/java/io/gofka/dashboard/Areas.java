@@ -8,6 +8,7 @@ import io.gofka.dashboard.area.message.MessageArea;
 import io.gofka.dashboard.area.move.MoveArea;
 import io.gofka.dashboard.area.node.NodeArea;
 import io.gofka.dashboard.area.now.NowArea;
+import io.gofka.dashboard.area.schema.SchemaArea;
 import io.gofka.dashboard.area.security.SecurityArea;
 import io.gofka.dashboard.area.topic.TopicArea;
 import io.gofka.dashboard.area.transaction.TransactionArea;
@@ -28,6 +29,7 @@ final class Areas {
             new TopicArea(context),
             new MoveArea(context),
             new MessageArea(context),
+            new SchemaArea(context),
             new GroupArea(context),
             new TransactionArea(context),
             new FlowArea(context),

@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * Text of another charset as UTF-8. Bytes that are no text there become a byte that is none here,
  * so that their line is refused.
  */
-final class ToUtf8 extends InputStream {
+public final class ToUtf8 extends InputStream {
   private static final int BUFFER_CHARS = 8_192;
 
   /** Half of a surrogate pair, which no decoded text has alone. */
@@ -49,7 +49,7 @@ final class ToUtf8 extends InputStream {
    *
    * @param charset of an input without such a mark; empty for UTF-8
    */
-  static InputStream of(InputStream in, Optional<Charset> charset) throws IOException {
+  public static InputStream of(InputStream in, Optional<Charset> charset) throws IOException {
     ByteOrderMark mark = ByteOrderMark.read(in);
     Charset found = mark.charset().or(() -> charset).orElse(StandardCharsets.UTF_8);
     InputStream whole = new SequenceInputStream(new ByteArrayInputStream(mark.rest()), in);

@@ -7,6 +7,7 @@
  *   <li>{@code topic}: topics and their partitions.
  *   <li>{@code move}: moves of replicas and leaders.
  *   <li>{@code message}: browsing and sending records.
+ *   <li>{@code schema}: subjects and their versions.
  *   <li>{@code group}: groups and their lag.
  *   <li>{@code transaction}: open transactions.
  *   <li>{@code flow}: who produces to and consumes from which topic.

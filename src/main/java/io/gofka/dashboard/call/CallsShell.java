@@ -30,6 +30,7 @@ public final class CallsShell {
   private static final List<String> TARGETS =
       List.of(
           "topic",
+          "subject",
           "source",
           "destinations",
           "group",

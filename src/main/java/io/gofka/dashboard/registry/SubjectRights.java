@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *
  * @param commands whether this node carries out commands that come over HTTP
  */
-record SubjectRights(Caller caller, boolean commands) {
+public record SubjectRights(Caller caller, boolean commands) {
   /** TOPIC-key, TOPIC-value, or TOPIC- and a record's full name, which has no dash. */
   private static final Pattern OF_TOPIC = Pattern.compile("([\\w.-]{1,249})-[\\p{L}\\w.]+");
 
@@ -27,7 +27,7 @@ record SubjectRights(Caller caller, boolean commands) {
           + " can connect, set http.commands: true (HTTP_COMMANDS=true) and restart the node. With a"
           + " login, each user's ACLs decide (docs/schemas.md).";
 
-  private static Optional<String> topicOf(String subject) {
+  public static Optional<String> topicOf(String subject) {
     Matcher parts = OF_TOPIC.matcher(subject);
     return parts.matches() ? Optional.of(parts.group(1)) : Optional.empty();
   }

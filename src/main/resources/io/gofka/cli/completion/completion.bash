@@ -48,7 +48,7 @@ _gofka_value() {
   esac
 }
 
-# The names of all profiles; or of topics, groups, applications or open transactions, asked for once in half a minute.
+# The names of all profiles; or of topics, subjects, groups, applications or open transactions, asked for once in half a minute.
 _gofka_names() {
   local kind=$1 bootstrap=()
   if [[ $kind == profiles ]]; then
@@ -59,7 +59,7 @@ _gofka_names() {
     bootstrap=(--bootstrap "${BASH_REMATCH[3]}")
   fi
   local option
-  for option in profile user password-file sasl-mechanism tls-ca tls-cert tls-key command-config; do
+  for option in profile user password-file sasl-mechanism tls-ca tls-cert tls-key command-config registry; do
     if [[ $COMP_LINE =~ --${option}[=\ ]+([^ ]+) ]]; then
       bootstrap+=("--$option" "${BASH_REMATCH[1]/#\~/$HOME}")
     fi

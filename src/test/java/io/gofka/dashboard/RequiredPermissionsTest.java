@@ -114,6 +114,12 @@ class RequiredPermissionsTest {
         records.export RECORDS: READ TOPIC t
         scenarios.list FIGURES: nothing
         scenarios.run COMMAND: chaos.users, DESCRIBE all
+        schema FIGURES: nothing
+        schema.check FIGURES: nothing
+        schema.configure COMMAND: nothing
+        schema.delete COMMAND: nothing
+        schema.register COMMAND: nothing
+        schemas FIGURES: nothing
         search.steer RECORDS: nothing
         security.may FIGURES: DESCRIBE CLUSTER kafka-cluster
         topic FIGURES: DESCRIBE TOPIC t

@@ -25,7 +25,9 @@ final class CompletionWords {
           Map.entry("TRANSACTION", "@transactions"),
           Map.entry("SUBJECT", "@schemas"),
           Map.entry("LANGUAGE", "AVRO PROTOBUF JSON"),
-          Map.entry("COMPATIBILITY", "BACKWARD BACKWARD_TRANSITIVE FORWARD FORWARD_TRANSITIVE FULL FULL_TRANSITIVE NONE"),
+          Map.entry(
+              "COMPATIBILITY",
+              "BACKWARD BACKWARD_TRANSITIVE FORWARD FORWARD_TRANSITIVE FULL FULL_TRANSITIVE NONE"),
           Map.entry("REGISTRY_MODE", "READWRITE READONLY READONLY_OVERRIDE IMPORT"),
           Map.entry("APP", "@streams"),
           Map.entry("PROFILE", "@profiles"),

@@ -9,10 +9,21 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** The topics, producers and groups that a new demo begins with, by the calls of its dashboard. */
+/** The topics, clients and schema that a new demo begins with, by the calls of its dashboard. */
 final class DemoTraffic {
   private static final long LIMIT_MS = 30_000;
   private static final long PAUSE_MS = 100;
+
+  private static final String ORDER =
+      """
+      {"title": "Order", "type": "object", "additionalProperties": false,
+       "required": ["order", "customer", "items"],
+       "properties": {"order": {"type": "string"}, "customer": {"type": "string"},
+        "items": {"type": "array", "items": {"type": "object", "additionalProperties": false,
+         "properties": {"article": {"type": "string"}, "count": {"type": "integer"},
+          "cents": {"type": "integer"}}}},
+        "note": {"type": "string"}}}
+      """;
 
   private final GofkaNode visualizer;
 
@@ -38,6 +49,9 @@ final class DemoTraffic {
     group("search-index", 1, "orders");
     group("fraud-check", 1, "payments");
     group("analytics", 2, "clicks", "orders");
+    if (!topics.contains("orders")) { // In a demo that is started again, the schema is the user's.
+      ask("schema.register", JsonObject.of("subject", "orders-value", "schema", ORDER));
+    }
   }
 
   private void topic(JsonArray known, String name, int partitions) throws InterruptedException {

@@ -28,7 +28,9 @@ abstract class SchemaAction implements Callable<Integer> {
     if (connection.json()) {
       connection.out().println(RecordJson.of(record).encodePrettily());
     } else {
-      text.lines().map(line -> Printable.of(line.replace("\t", "  "))).forEach(connection.out()::println);
+      text.lines()
+          .map(line -> Printable.of(line.replace("\t", "  ")))
+          .forEach(connection.out()::println);
     }
     return 0;
   }

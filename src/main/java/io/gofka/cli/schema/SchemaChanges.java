@@ -26,10 +26,16 @@ final class SchemaChanges {
     @Parameters(paramLabel = "SUBJECT", arity = "0..1", description = "Default: the registry.")
     private Optional<String> subject = Optional.empty();
 
-    @Option(names = "--compatibility", paramLabel = "COMPATIBILITY", description = "BACKWARD, FORWARD, FULL, each also with _TRANSITIVE; NONE, or DEFAULT.")
+    @Option(
+        names = "--compatibility",
+        paramLabel = "COMPATIBILITY",
+        description = "BACKWARD, FORWARD, FULL, each also with _TRANSITIVE; NONE, or DEFAULT.")
     private Optional<String> level = Optional.empty();
 
-    @Option(names = "--mode", paramLabel = "REGISTRY_MODE", description = "READWRITE, READONLY, READONLY_OVERRIDE, IMPORT, or DEFAULT.")
+    @Option(
+        names = "--mode",
+        paramLabel = "REGISTRY_MODE",
+        description = "READWRITE, READONLY, READONLY_OVERRIDE, IMPORT, or DEFAULT.")
     private Optional<String> mode = Optional.empty();
 
     @Option(names = "--force", description = "Allow IMPORT although there are schemas.")
@@ -38,11 +44,13 @@ final class SchemaChanges {
     @Override
     int run(Registry registry) {
       if (force && !mode.orElse("").equalsIgnoreCase("IMPORT")) {
-        throw connection.mistake("--force is for --mode IMPORT. See also 'gofka schemas take-over'");
+        throw connection.mistake(
+            "--force is for --mode IMPORT. See also 'gofka schemas take-over'");
       }
       var set = await(Subjects.configure(registry, subject, level, mode, force));
       String text = "%s has the compatibility level %s and the mode %s.";
-      return print(text.formatted(subject.orElse("The registry"), set.compatibility(), set.mode()), set);
+      return print(
+          text.formatted(subject.orElse("The registry"), set.compatibility(), set.mode()), set);
     }
   }
 
@@ -61,7 +69,9 @@ final class SchemaChanges {
     }
   }
 
-  @Command(name = "take-over", description = "Write to a topic _schemas that another registry wrote, after asking.")
+  @Command(
+      name = "take-over",
+      description = "Write to a topic _schemas that another registry wrote, after asking.")
   static final class TakeOver extends Confirmed {
     @Override
     int run(Registry registry) {
@@ -90,7 +100,10 @@ final class SchemaChanges {
               ? List.of(await(registry.version(subject, version, permanent)).version())
               : await(registry.versions(subject, permanent));
       String what = all.size() == 1 ? "version " + all.get(0) : "all " + all.size() + " versions";
-      String effect = permanent ? " for good. Records with such a schema can become unreadable." : ". Records stay readable.";
+      String effect =
+          permanent
+              ? " for good. Records with such a schema can become unreadable."
+              : ". Records stay readable.";
       return confirmed(
           "Deletes " + what + " of " + subject + effect,
           () -> Subjects.delete(registry, subject, given(version), permanent));

@@ -6,8 +6,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.ToUtf8;
-import io.gofka.schema.SchemaType;
 import io.gofka.schema.Registry;
+import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.SchemaLimits;
 import io.gofka.schema.manage.Draft;
 import io.gofka.schema.manage.Subjects;
@@ -27,21 +27,33 @@ abstract class SchemaFile extends SchemaAction {
   @Parameters(index = "0", paramLabel = "SUBJECT", description = "Such as orders-value.")
   String subject;
 
-  @Parameters(index = "1", paramLabel = "FILE", description = "The schema; - for the standard input.")
+  @Parameters(
+      index = "1",
+      paramLabel = "FILE",
+      description = "The schema; - for the standard input.")
   private String file;
 
-  @Option(names = "--type", paramLabel = "LANGUAGE", description = "AVRO, PROTOBUF or JSON. Default: by the file's extension or content.")
+  @Option(
+      names = "--type",
+      paramLabel = "LANGUAGE",
+      description = "AVRO, PROTOBUF or JSON. Default: by the file's extension or content.")
   private String type;
 
-  @Option(names = "--reference", paramLabel = "NAME=SUBJECT:VERSION", description = "A type, import or $ref that it uses. Default: the subject NAME, latest version.")
+  @Option(
+      names = "--reference",
+      paramLabel = "NAME=SUBJECT:VERSION",
+      description =
+          "A type, import or $ref that it uses. Default: the subject NAME, latest version.")
   private List<String> references = List.of();
 
   final Draft draft() {
-    var language = Optional.ofNullable(type).map(it -> Subjects.constant(SchemaType.values(), "type", it));
+    var language =
+        Optional.ofNullable(type).map(it -> Subjects.constant(SchemaType.values(), "type", it));
     try (InputStream in = file.equals("-") ? StandardStreams.in() : new FileInputStream(file)) {
       byte[] bytes = ToUtf8.of(in, Optional.empty()).readNBytes(SchemaLimits.MAX_BYTES + 1);
       if (bytes.length > SchemaLimits.MAX_BYTES) {
-        throw connection.mistake("A schema may have " + SchemaLimits.MAX_BYTES + " bytes, and " + file + " has more");
+        throw connection.mistake(
+            "A schema may have " + SchemaLimits.MAX_BYTES + " bytes, and " + file + " has more");
       }
       String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
       return new Draft(file, text, language, references);
@@ -52,9 +64,14 @@ abstract class SchemaFile extends SchemaAction {
     }
   }
 
-  @Command(name = "check", description = "Check whether a schema is compatible; exit code 1 if not.")
+  @Command(
+      name = "check",
+      description = "Check whether a schema is compatible; exit code 1 if not.")
   static final class Check extends SchemaFile {
-    @Option(names = "--against", paramLabel = "VERSION", description = "Default: those that the level names.")
+    @Option(
+        names = "--against",
+        paramLabel = "VERSION",
+        description = "Default: those that the level names.")
     private Integer version;
 
     @Override

@@ -7,13 +7,11 @@ import io.gofka.cli.Listing;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.dashboard.cluster.RecordJson;
-import io.gofka.schema.Version;
-import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
-import io.gofka.schema.Compatibility;
+import io.gofka.schema.Version;
+import io.gofka.schema.manage.Difference;
 import io.gofka.schema.manage.SchemaText;
 import io.gofka.schema.manage.Subjects;
-import io.gofka.schema.manage.Difference;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.util.List;
@@ -67,7 +65,10 @@ public final class SchemasCommand extends SchemaAction {
     }
     var rows = await(registry.all(prefix, false, true)).stream().map(Subjects.Row::of).toList();
     return new Listing<>("subjects", rows, RecordJson::of)
-        .printTable(connection, SchemasCommand::table, "No subject is found. Add one with 'gofka schemas register SUBJECT FILE'.");
+        .printTable(
+            connection,
+            SchemasCommand::table,
+            "No subject is found. Add one with 'gofka schemas register SUBJECT FILE'.");
   }
 
   private static void table(List<Subjects.Row> rows, PrintWriter out) {
@@ -96,7 +97,11 @@ public final class SchemasCommand extends SchemaAction {
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "Such as orders-value.")
     private String subject;
 
-    @Parameters(index = "1", paramLabel = "VERSION", arity = "0..1", description = "Default: the latest.")
+    @Parameters(
+        index = "1",
+        paramLabel = "VERSION",
+        arity = "0..1",
+        description = "Default: the latest.")
     private Integer version;
 
     @Option(names = "--text", description = "Print only the schema, as for a file.")
@@ -104,7 +109,8 @@ public final class SchemasCommand extends SchemaAction {
 
     @Override
     int run(Registry registry) {
-      Version shown = await(Subjects.version(registry, subject, given(version).orElse(Version.LATEST)));
+      Version shown =
+          await(Subjects.version(registry, subject, given(version).orElse(Version.LATEST)));
       String text = SchemaText.formatted(shown.schema());
       if (onlyText) {
         connection.print(text, JsonObject.of("text", text));
@@ -113,13 +119,20 @@ public final class SchemasCommand extends SchemaAction {
       Subjects.Details details = await(Subjects.details(registry, shown));
       StringBuilder out = new StringBuilder();
       fact(out, "Subject", subject);
-      fact(out, "Version", shown.version() + (details.versions().contains(shown.version()) ? "" : ", deleted"));
+      fact(
+          out,
+          "Version",
+          shown.version() + (details.versions().contains(shown.version()) ? "" : ", deleted"));
       fact(out, "Id", shown.id());
       fact(out, "Type", shown.schema().type());
       fact(out, "Versions", details.versions().toString().replaceAll("[\\[\\]]", ""));
       fact(out, "Compatibility", details.settings().compatibility());
       fact(out, "Mode", details.settings().mode());
-      shown.schema().references().forEach(it -> fact(out, "Refers to", it.name() + "=" + it.subject() + ":" + it.version()));
+      shown
+          .schema()
+          .references()
+          .forEach(
+              it -> fact(out, "Refers to", it.name() + "=" + it.subject() + ":" + it.version()));
       details.referencedBy().forEach(it -> fact(out, "Used by", it.subject() + ":" + it.version()));
       if (details.referrers() > details.referencedBy().size()) {
         fact(out, "Used by", details.referrers() + " schemas in all");
@@ -139,22 +152,35 @@ public final class SchemasCommand extends SchemaAction {
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "Such as orders-value.")
     private String subject;
 
-    @Parameters(index = "1", paramLabel = "FROM", arity = "0..1", description = "Default: the last but one.")
+    @Parameters(
+        index = "1",
+        paramLabel = "FROM",
+        arity = "0..1",
+        description = "Default: the last but one.")
     private Integer from;
 
-    @Parameters(index = "2", paramLabel = "TO", arity = "0..1", description = "Default: the latest.")
+    @Parameters(
+        index = "2",
+        paramLabel = "TO",
+        arity = "0..1",
+        description = "Default: the latest.")
     private Integer to;
 
     @Override
     int run(Registry registry) {
       Version next = await(Subjects.version(registry, subject, given(to).orElse(Version.LATEST)));
       List<Integer> all = from == null ? await(registry.versions(subject, false)) : List.of(from);
-      Version old = await(Subjects.version(registry, subject, all.get(Math.max(0, all.size() - 2))));
+      Version old =
+          await(Subjects.version(registry, subject, all.get(Math.max(0, all.size() - 2))));
       List<String> lines = Difference.of(old.schema(), next.schema());
       String text =
           old.version() == next.version() && from == null
               ? subject + " has only one version."
-              : "--- version %s\n+++ version %s\n%s".formatted(old.version(), next.version(), lines.isEmpty() ? "They are the same." : String.join("\n", lines));
+              : "--- version %s\n+++ version %s\n%s"
+                  .formatted(
+                      old.version(),
+                      next.version(),
+                      lines.isEmpty() ? "They are the same." : String.join("\n", lines));
       return print(text, new Compared(subject, old.version(), next.version(), lines));
     }
   }

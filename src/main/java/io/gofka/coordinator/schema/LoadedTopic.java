@@ -37,7 +37,7 @@ final class LoadedTopic {
 
   static final String HAND_OVER =
       "Stop the other registry, mirror or producer, then hand the topic over:"
-          + " PUT /mode?force=true with {\"mode\":\"READWRITE\"}.";
+          + " 'gofka schemas take-over', or PUT /mode?force=true with {\"mode\":\"READWRITE\"}.";
 
   private static final int MAX_WARNINGS = 20;
 

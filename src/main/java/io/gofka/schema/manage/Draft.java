@@ -1,14 +1,15 @@
 package io.gofka.schema.manage;
 
-import io.gofka.schema.Version;
-import io.gofka.schema.SchemaType;
+import io.gofka.schema.Compatibility;
 import io.gofka.schema.Reference;
 import io.gofka.schema.Registry;
-import io.gofka.schema.Compatibility;
 import io.gofka.schema.Schema;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.Version;
 import io.gofka.schema.language.SchemaLimits;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
@@ -49,7 +50,9 @@ public record Draft(String file, String text, Optional<SchemaType> type, List<St
                     .compose(
                         versions ->
                             Subjects.level(registry, Optional.of(subject))
-                                .map(level -> verdict(subject, versions.isEmpty(), level, reasons))));
+                                .map(
+                                    level ->
+                                        verdict(subject, versions.isEmpty(), level, reasons))));
   }
 
   private static Verdict verdict(
@@ -58,7 +61,13 @@ public record Draft(String file, String text, Optional<SchemaType> type, List<St
     String sentence =
         first
             ? "The schema is valid, and " + subject + " has no version to compare it with."
-            : "The schema is " + not + "compatible with " + subject + " at the level " + level + ".";
+            : "The schema is "
+                + not
+                + "compatible with "
+                + subject
+                + " at the level "
+                + level
+                + ".";
     return new Verdict(reasons.isEmpty(), sentence, reasons);
   }
 
@@ -71,18 +80,25 @@ public record Draft(String file, String text, Optional<SchemaType> type, List<St
         .compose(looked -> registry.register(subject, schema.result(), false, id, version))
         .map(
             it -> {
-              boolean created = known.result().filter(old -> old.version() == it.version()).isEmpty();
+              boolean created =
+                  known.result().filter(old -> old.version() == it.version()).isEmpty();
               String sentence =
                   "The %s schema %s version %s of %s, with the id %s."
-                      .formatted(language(), created ? "is registered as" : "is already", it.version(), subject, it.id());
+                      .formatted(
+                          language(),
+                          created ? "is registered as" : "is already",
+                          it.version(),
+                          subject,
+                          it.id());
               return new Registered(subject, it.version(), it.id(), created, sentence);
             });
   }
 
   /** The type that is given, or else that of the file's extension or of the text. */
   SchemaType language() {
-    if (type.isPresent() || file.endsWith(".avsc") || file.endsWith(".proto")) {
-      return type.orElse(file.endsWith(".avsc") ? SchemaType.AVRO : SchemaType.PROTOBUF);
+    String name = file.toLowerCase(Locale.ROOT);
+    if (type.isPresent() || name.endsWith(".avsc") || name.endsWith(".proto")) {
+      return type.orElse(name.endsWith(".avsc") ? SchemaType.AVRO : SchemaType.PROTOBUF);
     }
     Matcher start = JSON_START.matcher(text);
     if (!start.lookingAt()) {
@@ -105,7 +121,8 @@ public record Draft(String file, String text, Optional<SchemaType> type, List<St
   private static Future<Reference> reference(Registry registry, String text) {
     Matcher parts = REFERENCE.matcher(text);
     if (!parts.matches()) {
-      throw new IllegalArgumentException("A reference is NAME=SUBJECT:VERSION, not '" + text + "'.");
+      throw new IllegalArgumentException(
+          "A reference is NAME=SUBJECT:VERSION, not '" + text + "'.");
     }
     String subject = parts.group(parts.group(2) == null ? 1 : 2);
     int version = parts.group(3) == null ? Version.LATEST : Integer.parseInt(parts.group(3));

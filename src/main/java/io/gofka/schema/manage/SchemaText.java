@@ -3,9 +3,9 @@ package io.gofka.schema.manage;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
-import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,7 +47,8 @@ public final class SchemaText {
       parts.add(name + value(json, depth + 1));
     }
     String inline = String.join(", ", parts);
-    boolean flat = depth > 0 && inline.length() <= MAX_CHARS_OF_INLINE_PART && !inline.contains("{");
+    boolean flat =
+        depth > 0 && inline.length() <= MAX_CHARS_OF_INLINE_PART && !inline.contains("{");
     String line = "\n" + "  ".repeat(depth);
     String body =
         flat || depth >= MAX_INDENTED_DEPTH

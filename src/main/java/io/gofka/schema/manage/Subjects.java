@@ -1,21 +1,21 @@
 package io.gofka.schema.manage;
 
-import io.gofka.schema.Version;
-import io.gofka.schema.SchemaType;
-import io.gofka.schema.Mode;
-import io.gofka.schema.RegistryException;
-import io.gofka.schema.SubjectVersion;
-import io.gofka.schema.Config;
-import io.gofka.schema.Registry;
 import io.gofka.schema.Compatibility;
+import io.gofka.schema.Config;
+import io.gofka.schema.Mode;
+import io.gofka.schema.Registry;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.SchemaType;
+import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Version;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.ArrayList;
-import java.util.function.Supplier;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Questions and changes that take several calls of a registry. */
 public final class Subjects {
@@ -55,12 +55,22 @@ public final class Subjects {
   }
 
   public static Future<Details> details(Registry registry, Version shown) {
-    var versions = orEmpty(registry.versions(shown.subject(), false)).map(it -> it.orElse(List.of()));
+    var versions =
+        orEmpty(registry.versions(shown.subject(), false)).map(it -> it.orElse(List.of()));
     var settings = settings(registry, Optional.of(shown.subject()));
-    var ids = orEmpty(registry.referencedBy(shown.subject(), shown.version())).map(it -> it.orElse(List.of()));
+    var ids =
+        orEmpty(registry.referencedBy(shown.subject(), shown.version()))
+            .map(it -> it.orElse(List.of()));
     var named = ids.compose(all -> names(registry, all));
     return Future.all(versions, settings, named)
-        .map(all -> new Details(shown, versions.result(), settings.result(), ids.result().size(), named.result()));
+        .map(
+            all ->
+                new Details(
+                    shown,
+                    versions.result(),
+                    settings.result(),
+                    ids.result().size(),
+                    named.result()));
   }
 
   /** Leaves out those that the caller may not see. */
@@ -71,7 +81,12 @@ public final class Subjects {
             .map(id -> orEmpty(registry.usesOf(id, false), 403))
             .toList();
     return Future.all(uses)
-        .map(all -> uses.stream().flatMap(it -> it.result().orElse(List.of()).stream()).limit(MAX_NAMED_REFERRERS).toList());
+        .map(
+            all ->
+                uses.stream()
+                    .flatMap(it -> it.result().orElse(List.of()).stream())
+                    .limit(MAX_NAMED_REFERRERS)
+                    .toList());
   }
 
   /** Not every registry has modes. */
@@ -96,18 +111,34 @@ public final class Subjects {
    * @param force as in {@link Registry#setMode}
    */
   public static Future<Settings> configure(
-      Registry registry, Optional<String> subject, Optional<String> level, Optional<String> mode, boolean force) {
-    var newLevel = level.filter(it -> !DEFAULT.equalsIgnoreCase(it)).map(it -> constant(Compatibility.values(), "level", it));
-    var newMode = mode.filter(it -> !DEFAULT.equalsIgnoreCase(it) || subject.isEmpty()).map(it -> constant(Mode.values(), "mode", it));
+      Registry registry,
+      Optional<String> subject,
+      Optional<String> level,
+      Optional<String> mode,
+      boolean force) {
+    var newLevel =
+        level
+            .filter(it -> !DEFAULT.equalsIgnoreCase(it))
+            .map(it -> constant(Compatibility.values(), "level", it));
+    var newMode =
+        mode.filter(it -> !DEFAULT.equalsIgnoreCase(it) || subject.isEmpty())
+            .map(it -> constant(Mode.values(), "mode", it));
     List<Supplier<Future<?>>> steps = new ArrayList<>();
     if (mode.isPresent()) {
-      steps.add(() -> newMode.isPresent() ? registry.setMode(subject, newMode.get(), force) : orEmpty(registry.deleteMode(subject.get())));
+      steps.add(
+          () ->
+              newMode.isPresent()
+                  ? registry.setMode(subject, newMode.get(), force)
+                  : orEmpty(registry.deleteMode(subject.get())));
     }
     if (level.isPresent()) {
       Config change = new Config(newLevel, Optional.empty(), Optional.empty());
       steps.add(
           newMode.filter(it -> it.name().startsWith("READONLY")).isPresent() ? 0 : steps.size(),
-          () -> newLevel.isPresent() ? registry.setConfig(subject, change) : orEmpty(registry.deleteConfig(subject)));
+          () ->
+              newLevel.isPresent()
+                  ? registry.setConfig(subject, change)
+                  : orEmpty(registry.deleteConfig(subject)));
     }
     Future<?> done = Future.succeededFuture();
     for (Supplier<Future<?>> step : steps) {

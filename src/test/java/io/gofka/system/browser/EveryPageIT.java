@@ -61,6 +61,19 @@ class EveryPageIT {
     crowd = new Crowd(connection, TOPICS, GROUPS);
     node.allow(Crowd.USER + "_2", "read", "topic", Crowd.LONGEST_TOPIC);
     node.allow(Crowd.USER + "_2", "read", "group", Crowd.GROUP);
+    String shared = "shared/" + "Address".repeat(30);
+    register(shared, "Address", "", "");
+    String uses = "'Address=" + shared + "'";
+    String field = "{\\'name\\':\\'" + "to".repeat(100) + "\\',\\'type\\':\\'Address\\'}";
+    register(Crowd.LONGEST_TOPIC + "-value", "Order", field, uses);
+    register(Crowd.LONGEST_TOPIC + "-value", "Order", "", "");
+  }
+
+  private static void register(String subject, String name, String fields, String references) {
+    String schema = "{\\'type\\':\\'record\\',\\'name\\':\\'%s\\',\\'fields\\':[%s]}";
+    String body =
+        "{'schema':'" + schema.formatted(name, fields) + "','references':[" + references + "]}";
+    node.done("admin", "POST", "/schemas/" + subject.replace("/", "%2F"), body);
   }
 
   @AfterAll

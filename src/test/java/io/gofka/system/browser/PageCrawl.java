@@ -158,6 +158,9 @@ final class PageCrawl {
       return "#" + uri.getFragment();
     }
     String page = withoutNames(uri.getRawPath()).replaceFirst("^(/nodes|/groups)/.+", "$1");
+    if (page.equals("/schemas") && address.contains("subject=")) {
+      return address.contains("from=") ? "a difference" : "a subject";
+    }
     return address.contains("table=1") ? page + " as a table" : page;
   }
 

@@ -1,16 +1,24 @@
 package io.gofka.system.browser;
 
+import static java.nio.charset.StandardCharsets.UTF_16;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A topic and its records, from creating to deleting it, as somebody does it on the pages. */
 class TopicPagesIT {
@@ -95,5 +103,53 @@ class TopicPagesIT {
       BROWSER.click(Kind.BUTTON, "Show uncommitted records");
       BROWSER.see("not committed yet");
     }
+  }
+
+  @Test
+  void schemasAreRegisteredCheckedComparedAndDeletedOnThePageAndByTheCommand(@TempDir Path folder)
+      throws IOException {
+    String order =
+        "{\"type\":\"record\",\"name\":\"O\",\"fields\":[{\"name\":\"n\",\"type\":\"%s\"}]}";
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/schemas?topic=orders");
+    BROWSER.see("No subject of orders yet.");
+    BROWSER.click(Kind.BUTTON, "Register schema");
+    BROWSER.type("Schema", order.formatted("int"));
+    BROWSER.click(Kind.BUTTON, "Register under orders-value");
+    BROWSER.see("Version 1 is Avro with the id 1.");
+
+    Path file = Files.writeString(folder.resolve("order.txt"), order.formatted("string"), UTF_16);
+    assertTrue(schemas(1, "check orders-value " + file).contains("The field n "));
+    BROWSER.click(Kind.BUTTON, "Check or register");
+    BROWSER.type("Schema", order.formatted("string"));
+    BROWSER.see("The schema is not compatible with orders-value at the level BACKWARD.");
+    BROWSER.click(Kind.BUTTON, "Close");
+    BROWSER.click(Kind.BUTTON, "Settings");
+    BROWSER.type("Compatibility", "NONE");
+    BROWSER.click(Kind.BUTTON, "Change settings");
+    BROWSER.see("The settings are changed.");
+    assertTrue(schemas(0, "register orders-value " + file).contains("registered as version 2"));
+    assertTrue(schemas(0, "register orders-value " + file).contains("is already version 2"));
+
+    String added = "+     {\"name\": \"n\", \"type\": \"string\"}";
+    assertTrue(schemas(0, "compare orders-value").contains(added));
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/schemas?subject=orders-value&from=1");
+    BROWSER.see(added);
+    BROWSER.click(Kind.BUTTON, "Delete");
+    BROWSER.click(Kind.BUTTON, "Delete version 2 of orders-value");
+    BROWSER.see("1 subject");
+
+    schemas(0, "delete orders-value --permanent --dry-run");
+    assertEquals("orders-value\n", schemas(0, "--names"));
+    schemas(0, "delete orders-value --permanent --yes");
+    schemas(1, "show orders-value 2");
+    schemas(0, "set --mode import");
+    assertTrue(schemas(0, "register copy " + file + " --id 70 --json").contains("\"id\" : 70"));
+  }
+
+  private static String schemas(int exitCode, String words) {
+    CommandLineCalls calls = new CommandLineCalls();
+    String line = "schemas " + words + " -b " + NODE.bootstrap();
+    assertEquals(exitCode, calls.run(List.of(line.split(" ", -1))), calls.err::toString);
+    return calls.out.toString();
   }
 }

@@ -205,7 +205,14 @@ final class Registrations {
     if (version.isEmpty()) {
       return match(live).isPresent() ? List.of() : reasons(compared(live));
     }
-    return live.isEmpty() && version.getAsInt() == Version.LATEST
+    if (live.isEmpty() && version.getAsInt() != Version.LATEST) {
+      throw refusal(
+          RegistryException.VERSION_NOT_FOUND,
+          "Version %d not found: subject '%s' has none.",
+          version.getAsInt(),
+          subject);
+    }
+    return live.isEmpty()
         ? List.of()
         : reasons(List.of(queries.version(subject, version.getAsInt(), false)));
   }
@@ -282,8 +289,8 @@ final class Registrations {
     Schema stored = subjects.schema(id).orElseThrow();
     if (stored.type() != given.type()
         || !Set.copyOf(stored.references()).equals(Set.copyOf(given.references()))
-        || (given.metadata().isPresent() && !given.metadata().equals(stored.metadata()))
-        || (given.ruleSet().isPresent() && !given.ruleSet().equals(stored.ruleSet()))) {
+        || differs(given.metadata(), stored.metadata())
+        || differs(given.ruleSet(), stored.ruleSet())) {
       return false;
     }
     String wanted = text(parsed());
@@ -291,6 +298,12 @@ final class Registrations {
         || (subjects.textHashes(id).computeIfAbsent(normalize, first -> text(stored).hashCode())
                 == wanted.hashCode()
             && text(stored).equals(wanted));
+  }
+
+  private static boolean differs(Optional<String> given, Optional<String> stored) {
+    return given.isPresent()
+        && !SchemaRecordFormat.filled(given.get())
+            .equals(SchemaRecordFormat.filled(stored.orElse("{}")));
   }
 
   private String text(Schema stored) {

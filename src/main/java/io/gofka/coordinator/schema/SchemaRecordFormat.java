@@ -216,6 +216,13 @@ final class SchemaRecordFormat {
     return sorted(object(json)).toString();
   }
 
+  /** Without the fields that are null or empty, which only some clients send. */
+  static String filled(String json) {
+    return object(json)
+        .removeIf(value -> value.isNull() || (value.isContainerNode() && value.isEmpty()))
+        .toString();
+  }
+
   private static JsonNode sorted(JsonNode json) {
     if (json.isArray()) {
       return JSON.createArrayNode().addAll(json.valueStream().map(each -> sorted(each)).toList());

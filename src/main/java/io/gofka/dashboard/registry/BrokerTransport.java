@@ -73,7 +73,7 @@ final class BrokerTransport implements Transport {
     JsonObject request = new JsonObject(passed);
     Buffer body = request.getJsonObject("body").toBuffer();
     return RestApi.answer(
-            vertx, registry, request.getString("method"), request.getString("uri"), body)
+            vertx, registry, request.getString("method"), request.getString("uri"), body, true)
         .map(answer -> answer instanceof Stream<?> items ? new JsonArray(items.toList()) : answer)
         .map(answer -> fitting(JsonObject.of("answer", answer).toBuffer()))
         .recover(

@@ -93,7 +93,8 @@ public final class RegistryRoutes {
                     registries.apply(caller),
                     method,
                     OF_CLUSTER.matcher(uri).replaceFirst(""),
-                    body))
+                    body,
+                    request.headers().contains(RestApi.TAKES_ALL_FIELDS, "true", true)))
         .transform(result -> write(request, result))
         .onComplete(done -> bytesInProgress -= BYTES_OF_REQUEST + body.length());
   }

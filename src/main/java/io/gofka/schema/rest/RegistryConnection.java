@@ -115,6 +115,7 @@ final class RegistryConnection implements Transport {
             .setFollowRedirects(false)
             .setConnectTimeout(address.timeoutMs())
             .putHeader("Accept", Forms.MEDIA_TYPE + ", application/json")
+            .putHeader(RestApi.TAKES_ALL_FIELDS, "true")
             .putHeader("Content-Type", Forms.MEDIA_TYPE);
     server.authorization().ifPresent(login -> options.putHeader("Authorization", login));
     return options;

@@ -29,6 +29,9 @@ import java.util.stream.Stream;
 public final class RestApi {
   public static final String MEDIA_TYPE = Forms.MEDIA_TYPE;
 
+  /** The header of clients that ignore unknown fields. Older ones for Java fail on them. */
+  public static final String TAKES_ALL_FIELDS = "Confluent-Accept-Unknown-Properties";
+
   private static final int NOT_FOUND = 404;
   private static final int WRONG_METHOD = 405;
 
@@ -59,7 +62,7 @@ public final class RestApi {
           route("DELETE /subjects/*", RestApi::deleteSubject),
           route("GET /subjects/*/metadata", RestApi::latestWithMetadata),
           route("GET /subjects/*/versions", RestApi::versions),
-          route("POST /subjects/*/versions", RestApi::register),
+          route("POST /subjects/*/versions", api -> api.register()),
           route("GET /subjects/*/versions/*", RestApi::version),
           route("DELETE /subjects/*/versions/*", RestApi::deleteVersion),
           route("GET /subjects/*/versions/*/schema", api -> api.version().map(RestApi::textOnly)),
@@ -99,8 +102,10 @@ public final class RestApi {
   private final Vertx vertx;
   private final Registry registry;
   private final RestRequest asked;
+  private final boolean allFields;
 
-  private RestApi(Vertx vertx, Registry registry, RestRequest asked) {
+  private RestApi(Vertx vertx, Registry registry, RestRequest asked, boolean allFields) {
+    this.allFields = allFields;
     this.vertx = vertx;
     this.registry = registry;
     this.asked = asked;
@@ -116,11 +121,14 @@ public final class RestApi {
    * it is.
    *
    * @param uri path and query, still encoded
+   * @param allFields whether the request has {@link #TAKES_ALL_FIELDS}
    */
   public static Future<Object> answer(
-      Vertx vertx, Registry registry, String method, String uri, Buffer body) {
+      Vertx vertx, Registry registry, String method, String uri, Buffer body, boolean allFields) {
     return Future.succeededFuture()
-        .compose(start -> new RestApi(vertx, registry, new RestRequest(uri, body)).route(method));
+        .compose(
+            start ->
+                new RestApi(vertx, registry, new RestRequest(uri, body), allFields).route(method));
   }
 
   public static JsonObject error(RegistryException refusal) {
@@ -254,7 +262,16 @@ public final class RestApi {
   }
 
   private Future<?> register() {
-    Schema schema = asked.schema();
+    Future<Schema> schema =
+        asked.changesOnlyMetadataOrRules()
+            ? registry
+                .version(asked.subject(), Version.LATEST, false)
+                .map(latest -> asked.withTextOf(latest.schema()))
+            : Future.succeededFuture(asked.schema());
+    return schema.compose(this::register);
+  }
+
+  private Future<JsonObject> register(Schema schema) {
     requireFormat(schema);
     return registry
         .register(
@@ -263,7 +280,13 @@ public final class RestApi {
             asked.flag("normalize"),
             asked.given("id"),
             asked.given("version"))
-        .compose(this::formatted);
+        .compose(
+            added ->
+                allFields
+                        || added.schema().metadata().isPresent()
+                        || added.schema().ruleSet().isPresent()
+                    ? formatted(added)
+                    : Future.succeededFuture(JsonObject.of("id", added.id())));
   }
 
   private Future<?> test(OptionalInt version) {
@@ -320,7 +343,7 @@ public final class RestApi {
 
   private JsonObject json(Version version) {
     JsonObject json = Forms.json(version);
-    return asked.flag("deleted") ? json.put("deleted", version.deleted()) : json;
+    return allFields && asked.flag("deleted") ? json.put("deleted", version.deleted()) : json;
   }
 
   private Future<JsonObject> formatted(Version version) {

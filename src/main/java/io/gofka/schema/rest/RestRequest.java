@@ -184,6 +184,17 @@ final class RestRequest {
     return Forms.schema(body());
   }
 
+  /** Such a registration has no schema, and means the latest one. */
+  boolean changesOnlyMetadataOrRules() {
+    return body().getValue("schema") == null
+        && (body().getValue("metadata") != null || body().getValue("ruleSet") != null);
+  }
+
+  Schema withTextOf(Schema other) {
+    body().mergeIn(Forms.json(Schema.of(other.type(), other.text(), other.references())));
+    return schema();
+  }
+
   /** An id or a version in the body. Clients send 0 or -1 for none. */
   OptionalInt given(String field) {
     return Forms.field(body(), field, Integer.class).stream()

@@ -238,6 +238,15 @@ class RegistryRulesTest {
   }
 
   @Test
+  void emptyFieldsOfNewerClientsMakeNoNewVersion() {
+    Optional<String> empty = Optional.of("{\"tags\":null,\"properties\":{},\"sensitive\":[]}");
+    Schema sent = new Schema(SchemaType.AVRO, "x", List.of(), empty, Optional.of("{}"));
+    Version plain = topic.register("a", "x");
+
+    assertEquals(plain, topic.register("a", sent));
+  }
+
+  @Test
   void fieldsOfNewerClientsAreKeptAndInherited() {
     Optional<String> metadata = Optional.of("{\"properties\":{\"a\":\"1\",\"b\":\"2\"}}");
     Optional<String> reordered = Optional.of("{\"properties\": {\"b\":\"2\", \"a\":\"1\"}}");

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -176,6 +177,28 @@ class RegistryRoutesTest {
   }
 
   @Test
+  void clientsThatFailOnUnknownFieldsGetNone() {
+    String schema = record("Known", "int").encode();
+    String path = "/subjects/known-value/versions";
+
+    assertEquals(
+        Set.of("id"), new JsonObject(as("admin", "POST", path, schema).body()).fieldNames());
+    assertEquals(
+        Set.of("subject", "version", "id", "schema"),
+        new JsonObject(as("admin", "GET", path + "/1?deleted=true", "").body()).fieldNames());
+  }
+
+  @Test
+  void metadataWithoutASchemaIsAddedToTheLatestOne() {
+    register("admin", "owned", referring("Owned", "Known", "known-value"));
+    register(
+        "admin", "owned", JsonObject.of("metadata", Map.of("properties", Map.of("team", "a"))));
+
+    String added = get("admin", "/subjects/owned/metadata?key=team&value=a");
+    assertTrue(added.contains("'version':2") && added.contains("Owned"), added);
+  }
+
+  @Test
   void protobufIsGivenAsTextOrAsItsDescriptor() throws IOException {
     String text = "syntax = \"proto3\"; message Point { int32 x = 1; }";
     int id = register("admin", "Point", JsonObject.of("schemaType", "PROTOBUF", "schema", text));
@@ -220,6 +243,7 @@ class RegistryRoutesTest {
           POST   | /subjects/known-value/versions    | {}                                 | 42201
           POST   | /subjects/known-value/versions    | {'schema':{}}                      | 422
           POST   | /subjects/known-value/versions    | {'schema':'{}','schemaType':'XML'} | 42201
+          POST   | /compatibility/subjects/no/versions/1 | {'schema':'[]'}                | 40402
           PUT    | /config/known-value               | {'compatibility':'SOME'}           | 42203
           PUT    | /config/known-value               | {'alias':'other'}                  | 42205
           PUT    | /config/known-value               | {'compatibilty':'NONE'}            | 42205

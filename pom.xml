@@ -405,11 +405,12 @@
       <version>${kubernetes-model.version}</version>
       <scope>test</scope>
     </dependency>
+    <!-- Also for KafkaCodec, whose users have it; it is in none of our jars. -->
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-clients</artifactId>
       <version>${kafka.version}</version>
-      <scope>test</scope>
+      <scope>provided</scope>
       <exclusions>
         <exclusion>
           <groupId>org.lz4</groupId>

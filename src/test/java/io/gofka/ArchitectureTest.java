@@ -315,6 +315,8 @@ class ArchitectureTest {
       noClasses()
           .that()
           .resideOutsideOfPackages("io.gofka.cluster.rpc..", "io.gofka.schema.protobuf..")
+          .and()
+          .haveNameNotMatching("io\\.gofka\\.client\\..*Protobuf(Codec|Format)")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("com.google.protobuf..", "com.squareup..", "kotlin..");
@@ -338,6 +340,10 @@ class ArchitectureTest {
               "com.google.errorprone.annotations..",
               ""));
 
+  /** Only those who use one of these codecs load it. */
+  private static final String CODECS_OF_LIBRARIES =
+      ".*\\.((Json|Jackson3|Kafka|Avro|Protobuf)Codec|(Avro|Protobuf)Format|GeneratedClasses)(\\$.*)?";
+
   @ArchTest
   static final ArchRule CLIENT_NEEDS_FEW_LIBRARIES =
       noClasses()
@@ -346,7 +352,7 @@ class ArchitectureTest {
           .and()
           .resideOutsideOfPackage("io.gofka.protocol.codegen..")
           .and()
-          .doNotHaveSimpleName("JsonCodec")
+          .haveNameNotMatching(CODECS_OF_LIBRARIES)
           .should()
           .dependOnClassesThat(OPTIONAL_LIBRARY)
           .as("the client needs no library that is optional in the POM");

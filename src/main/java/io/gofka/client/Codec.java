@@ -13,13 +13,26 @@ import java.util.function.Function;
  * whatever its {@link FailurePolicy} says.
  *
  * <p>Must be safe for several threads. It runs where a record is sent, and where {@link
- * KafkaRecord#key()} or {@link KafkaRecord#value()} is called first: one that blocks, for instance
- * to ask a schema registry, needs blocking handlers.
+ * KafkaRecord#key()} or {@link KafkaRecord#value()} is called first: one that blocks needs blocking
+ * handlers. Those for a {@link SchemaRegistry} never block an event loop.
  */
 public interface Codec<T> {
   byte[] encode(T value);
 
   T decode(byte[] bytes);
+
+  /**
+   * What client and Streams call. Override it to see topic and headers, or to add headers. A codec
+   * around another one passes the context on.
+   */
+  default byte[] encodeFor(CodecContext context, T value) {
+    return encode(value);
+  }
+
+  /** As {@link #encodeFor}. */
+  default T decodeFrom(CodecContext context, byte[] bytes) {
+    return decode(bytes);
+  }
 
   /** UTF-8. */
   static Codec<String> string() {
@@ -50,8 +63,17 @@ public interface Codec<T> {
     return Codecs.json(type);
   }
 
+  /**
+   * JSON as your mapper reads and writes it.
+   *
+   * @param mapper an {@code ObjectMapper} of Jackson 2 or 3; the other one needn't be there
+   */
+  static <T> Codec<T> json(Class<T> type, Object mapper) {
+    return Codecs.json(type, mapper);
+  }
+
   /** A codec on top of this one. */
   default <R> Codec<R> map(Function<T, R> decode, Function<R, T> encode) {
-    return Codecs.of(bytes -> decode.apply(decode(bytes)), item -> encode(encode.apply(item)));
+    return Codecs.map(this, decode, encode);
   }
 }

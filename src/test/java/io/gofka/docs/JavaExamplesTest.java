@@ -23,7 +23,7 @@ class JavaExamplesTest {
 
   @Test
   void everyExampleOfTheClientIsCompiled() throws IOException {
-    assertCompiled("src/test/java/guide", "docs/client.md", "docs/deploy.md");
+    assertCompiled("src/test/java/guide", "docs/client.md", "docs/deploy.md", "docs/schemas.md");
   }
 
   @Test

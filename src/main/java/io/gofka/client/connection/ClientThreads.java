@@ -1,5 +1,8 @@
 package io.gofka.client.connection;
 
+import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
+import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.spi.VertxThreadFactory;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -19,8 +22,20 @@ public final class ClientThreads {
 
   private ClientThreads() {}
 
+  /** One event loop is enough for a client, and it reads no files from jars. */
+  public static Vertx ownVertx() {
+    return Vertx.vertx(
+        new VertxOptions()
+            .setEventLoopPoolSize(1)
+            .setUseDaemonThread(true)
+            .setFileSystemOptions(
+                new FileSystemOptions()
+                    .setFileCachingEnabled(false)
+                    .setClassPathResolvingEnabled(false)));
+  }
+
   /** At most so many threads; further tasks wait in their order. */
-  static ExecutorService atMost(int threads, String name) {
+  public static ExecutorService atMost(int threads, String name) {
     var pool =
         new ThreadPoolExecutor(
             threads,

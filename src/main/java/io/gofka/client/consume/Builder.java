@@ -72,10 +72,12 @@ record Builder<T>(Consumers consumers, ConsumerPlan plan, Items<T> item)
     if (maxWait.isNegative()) {
       throw new IllegalArgumentException("a record can't wait for " + maxWait);
     }
+    Items<List<T>> lists =
+        records -> records.stream().map(record -> item.of(List.of(record))).toList();
     return new Builder<>(
         consumers,
         plan.withLists(new Lists(atLeastOne("maxRecords", maxRecords), maxWait.toMillis())),
-        records -> records.stream().map(record -> item.of(List.of(record))).toList());
+        lists.preparedBy(item::prepare));
   }
 
   @Override

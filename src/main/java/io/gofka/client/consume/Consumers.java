@@ -12,6 +12,7 @@ import io.gofka.client.connection.Verticles;
 import io.gofka.client.consume.ConsumerShell.Guarantee;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.group.Subscription;
+import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.TypedRecord;
 import io.smallrye.mutiny.Multi;
@@ -62,10 +63,13 @@ public final class Consumers {
   /** Describes a consumer; nothing happens before it is started. */
   public <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(
       Subscription subscription, Codec<K> key, Codec<V> value) {
+    Items<KafkaRecord<K, V>> items = records -> new TypedRecord<>(records.get(0), key, value);
     return new Builder<>(
         this,
         ConsumerPlan.of(subscription),
-        records -> new TypedRecord<>(records.get(0), key, value));
+        CodecWaits.prepares(key, value)
+            ? items.preparedBy(task -> CodecWaits.prepare(key, value, task.stored()))
+            : items);
   }
 
   /**

@@ -3,10 +3,12 @@ package io.gofka.client.consume;
 import io.gofka.client.Delivery;
 import io.gofka.client.consume.order.Task;
 import io.gofka.client.queue.AckType;
+import io.gofka.client.value.PreparedSteps;
 import io.gofka.common.Loggers;
 import io.vertx.core.Context;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow.Subscriber;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -24,6 +26,7 @@ final class Deliveries<T> implements Handlers {
   private final Shell shell;
   private final Context context;
   private final Relay<Task> toSubscriber;
+  private final PreparedSteps inOrder;
 
   /** Only on the subscriber's context, except that a cancellation may come from anywhere. */
   private volatile boolean ended;
@@ -36,6 +39,7 @@ final class Deliveries<T> implements Handlers {
     this.subscriber = subscriber;
     this.items = items;
     this.shell = shell;
+    this.inOrder = new PreparedSteps(context);
     this.toSubscriber = new Relay<>(context, this::deliver);
   }
 
@@ -51,9 +55,17 @@ final class Deliveries<T> implements Handlers {
 
   private void deliver(List<Task> tasks) {
     for (Task task : tasks) {
-      if (!ended) {
-        deliver(new Waiting(task, items.of(task.stored())));
+      if (ended) {
+        return;
       }
+      CompletableFuture<?> ready = items.prepare(task);
+      inOrder.run(
+          ready,
+          () -> {
+            if (!ended) {
+              deliver(new Waiting(task, items.of(task.stored())));
+            }
+          });
     }
   }
 

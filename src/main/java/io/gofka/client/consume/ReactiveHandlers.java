@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -58,7 +59,14 @@ final class ReactiveHandlers<T> implements Handlers {
   private void turn() {
     long endMs = Clock.SYSTEM.nowMs() + MAX_TURN_MS;
     while (!waiting.isEmpty() && Clock.SYSTEM.nowMs() < endMs) {
-      new Run(waiting.removeFirst()).proceed();
+      Job<T> job = waiting.removeFirst();
+      CompletableFuture<?> ready = items.prepare(job.task());
+      if (ready.isDone()) {
+        new Run(job).proceed();
+      } else { // A failure is the handler's, when it decodes.
+        var unused =
+            ready.whenComplete((any, failure) -> context.runOnContext(v -> new Run(job).proceed()));
+      }
     }
     if (!waiting.isEmpty()) {
       context.runOnContext(v -> turn());

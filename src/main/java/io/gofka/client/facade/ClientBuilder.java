@@ -2,12 +2,11 @@ package io.gofka.client.facade;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.ClientThreads;
 import io.gofka.client.connection.Login;
 import io.gofka.common.HostPort;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.net.ClientSSLOptions;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -107,23 +106,11 @@ public final class ClientBuilder implements Gofka.Builder {
     Optional<Vertx> shared = vertx.or(() -> Optional.ofNullable(current).map(Context::owner));
     return new GofkaClient(
         addresses,
-        shared.orElseGet(ClientBuilder::ownVertx),
+        shared.orElseGet(ClientThreads::ownVertx),
         shared.isEmpty(),
         config,
         Set.copyOf(given.values().keySet()),
         closeMs);
-  }
-
-  /** One event loop is enough for a client, and it reads no files from jars. */
-  private static Vertx ownVertx() {
-    return Vertx.vertx(
-        new VertxOptions()
-            .setEventLoopPoolSize(1)
-            .setUseDaemonThread(true)
-            .setFileSystemOptions(
-                new FileSystemOptions()
-                    .setFileCachingEnabled(false)
-                    .setClassPathResolvingEnabled(false)));
   }
 
   private List<HostPort> addresses(GivenProperties given) {

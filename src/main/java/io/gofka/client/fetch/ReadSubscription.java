@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -46,6 +47,7 @@ final class ReadSubscription<T>
   private final Set<ReadSubscription<?>> open;
   private final Range range;
   private final Function<StoredRecord, T> toItem;
+  private final Function<List<T>, CompletableFuture<?>> prepare;
   private final Cluster cluster;
   private final OffsetLookup lookup;
   private final Fetcher fetcher;
@@ -61,6 +63,7 @@ final class ReadSubscription<T>
 
   /**
    * @param open contains each subscription from its beginning to its end
+   * @param prepare fetches the schemas that items need
    */
   ReadSubscription(
       Cluster cluster,
@@ -69,12 +72,14 @@ final class ReadSubscription<T>
       Set<ReadSubscription<?>> open,
       Range range,
       Function<StoredRecord, T> toItem,
+      Function<List<T>, CompletableFuture<?>> prepare,
       MultiSubscriber<? super T> subscriber) {
     this.cluster = cluster;
     this.loop = cluster.loop();
     this.open = open;
     this.range = range;
     this.toItem = toItem;
+    this.prepare = prepare;
     this.lookup = lookup;
     this.fetcher = new Fetcher(cluster, settings, this);
     this.context = loop.callersContext();
@@ -156,7 +161,7 @@ final class ReadSubscription<T>
         break;
       }
       bulksUnderWay++;
-      queue.add(bulk);
+      queue.add(bulk, prepare.apply(bulk));
     }
     if (mixer.isOver()) {
       queue.complete();

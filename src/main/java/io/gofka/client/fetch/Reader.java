@@ -4,6 +4,7 @@ import io.gofka.client.Codec;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
+import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TypedRecord;
 import io.gofka.client.value.TypedTopic;
@@ -82,13 +83,18 @@ public final class Reader {
     return new AbstractMulti<>() {
       @Override
       public void subscribe(MultiSubscriber<? super KafkaRecord<K, V>> subscriber) {
-        new ReadSubscription<KafkaRecord<K, V>>(
+        new ReadSubscription<TypedRecord<K, V>>(
                 cluster,
                 settings,
                 lookup,
                 open,
                 range,
                 stored -> new TypedRecord<>(stored, key, value),
+                bulk ->
+                    CodecWaits.prepares(key, value)
+                        ? CodecWaits.prepare(
+                            key, value, bulk.stream().map(TypedRecord::stored).toList())
+                        : CodecWaits.NONE,
                 subscriber)
             .begin();
       }

@@ -1,6 +1,8 @@
 package io.gofka.client.fetch;
 
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.value.CodecWaits;
+import io.gofka.client.value.PreparedSteps;
 import io.smallrye.mutiny.helpers.Subscriptions;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
 import io.vertx.core.Context;
@@ -8,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -35,6 +38,7 @@ final class SubscriberQueue<T> implements Flow.Subscription {
   private final Context context;
   private final MultiSubscriber<? super T> subscriber;
   private final Source source;
+  private final PreparedSteps inOrder;
   private final AtomicLong requested = new AtomicLong();
   private final AtomicBoolean isAsked = new AtomicBoolean();
   private final Queue<List<T>> bulks = new ArrayDeque<>();
@@ -47,6 +51,7 @@ final class SubscriberQueue<T> implements Flow.Subscription {
     this.context = context;
     this.subscriber = subscriber;
     this.source = source;
+    this.inOrder = new PreparedSteps(context);
   }
 
   /** How many items the subscriber has asked for and not got. */
@@ -81,11 +86,19 @@ final class SubscriberQueue<T> implements Flow.Subscription {
 
   /** Adds items behind the others. */
   void add(List<T> bulk) {
+    add(bulk, CodecWaits.NONE);
+  }
+
+  /** The same for items that have to wait for their schemas. */
+  void add(List<T> bulk, CompletableFuture<?> ready) {
     onContext(
-        () -> {
-          bulks.add(bulk);
-          handOver();
-        });
+        () ->
+            inOrder.run(
+                ready,
+                () -> {
+                  bulks.add(bulk);
+                  handOver();
+                }));
   }
 
   /** Ends the stream behind the last item. */
@@ -100,10 +113,13 @@ final class SubscriberQueue<T> implements Flow.Subscription {
 
   private void end(Runnable signal) {
     onContext(
-        () -> {
-          ending = Optional.of(signal);
-          handOver();
-        });
+        () ->
+            inOrder.run(
+                CodecWaits.NONE,
+                () -> {
+                  ending = Optional.of(signal);
+                  handOver();
+                }));
   }
 
   private void onContext(Runnable task) {

@@ -30,7 +30,10 @@ import java.util.List;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.slf4j.Logger;
 
 /**
@@ -52,6 +55,7 @@ final class ProducerShell {
   private final BatchWriter writer;
   private final ClusterQuestions questions;
   private final Outbox outbox;
+  private final DraftRecords drafts;
   private final Subscribers subscribers;
   private final Promise<Void> drained = Promise.promise();
   private volatile boolean isClosed;
@@ -88,6 +92,7 @@ final class ProducerShell {
             settings.bufferBytes() + Runtime.getRuntime().maxMemory() / WAITING_SHARE,
             settings.lingerMs() > 0,
             () -> loop.context().runOnContext(v -> drain()));
+    this.drafts = new DraftRecords(task -> loop.deliver(loop.context(), task), this::onFinished);
     this.subscribers = new Subscribers(loop);
   }
 
@@ -110,7 +115,7 @@ final class ProducerShell {
     if (isClosed) {
       throw closed();
     }
-    return record.encode(Clock.SYSTEM.timestampMs());
+    return record.encodeOrDraft(Clock.SYSTEM.timestampMs());
   }
 
   /** Takes a record, or refuses it at once: refusals in a queue could fill the heap, too. */
@@ -185,11 +190,45 @@ final class ProducerShell {
   private void take(QueuedRecord record, long nowMs) {
     if (drained.future().isComplete()) { // It came while the client was closed.
       onFailed(List.of(record), closed());
-    } else if (record.scope() != null && record.scope().transaction() != transaction) {
+    } else if (isAborted(record)) {
       onFailed(List.of(record), aborted());
-    } else {
+    } else if (!drafts.hold(record)) {
       core.add(record, nowMs);
     }
+  }
+
+  private boolean isAborted(QueuedRecord record) {
+    return record.scope() != null && record.scope().transaction() != transaction;
+  }
+
+  private void onFinished(List<QueuedRecord> records) {
+    long nowMs = nowMs();
+    for (QueuedRecord record : records) {
+      try {
+        record.content().finished().map(CompletableFuture::join).ifPresent(record::setContent);
+      } catch (CompletionException failed) {
+        onFailed(List.of(record), failed.getCause());
+        continue;
+      }
+      if (isAborted(record)) { // By the failure of one before it.
+        onFailed(List.of(record), aborted());
+      } else if (record.sizeInBytes() > settings.maxRequestBytes()) {
+        onFailed(List.of(record), tooLarge(record));
+      } else {
+        core.add(record, nowMs);
+      }
+    }
+    work();
+  }
+
+  /** Gives up all records; the function is told whether one may have been stored. */
+  private void failAll(Function<Boolean, GofkaException> cause) {
+    List<QueuedRecord> waiting = drafts.removeAll();
+    if (!waiting.isEmpty()) {
+      onFailed(waiting, cause.apply(false));
+    }
+    core.failAll(cause::apply);
+    work();
   }
 
   private static IllegalStateException closed() {
@@ -216,8 +255,7 @@ final class ProducerShell {
     transaction++;
     quiet = Promise.promise();
     Future<Void> discarded = quiet.future();
-    core.failAll(unknown -> aborted());
-    work();
+    failAll(unknown -> aborted());
     return discarded;
   }
 
@@ -241,7 +279,7 @@ final class ProducerShell {
       working = false;
     }
     wakeAt(core.nextMs());
-    if (isClosed && core.isEmpty()) {
+    if (isClosed && core.isEmpty() && drafts.isEmpty()) {
       drained.tryComplete();
     }
     if (!quiet.future().isComplete() && core.isQuiet()) {
@@ -341,7 +379,9 @@ final class ProducerShell {
   private void onFailed(List<QueuedRecord> records, Throwable cause) {
     // A failed send aborts its transaction, so nobody reads the record even if it was stored.
     Throwable told =
-        core.identity().isPresent() && cause instanceof GofkaException.Unavailable failure
+        core.identity().isPresent()
+                && cause instanceof GofkaException.Unavailable failure
+                && !failure.isInCodec()
             ? new GofkaException.Unavailable(
                 failure.getMessage(), failure.code().orElse(null), false)
             : cause;
@@ -405,15 +445,13 @@ final class ProducerShell {
         loop.vertx()
             .setTimer(
                 Math.max(1, timeoutMs),
-                late -> {
-                  core.failAll(
-                      unknown ->
-                          new GofkaException.Unavailable(
-                              "the client was closed before the record was acknowledged",
-                              null,
-                              unknown));
-                  work();
-                });
+                late ->
+                    failAll(
+                        unknown ->
+                            new GofkaException.Unavailable(
+                                "the client was closed before the record was acknowledged",
+                                null,
+                                unknown)));
     return drained
         .future()
         .eventually(

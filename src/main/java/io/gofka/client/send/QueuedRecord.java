@@ -20,14 +20,21 @@ abstract class QueuedRecord {
 
   private static final byte[][] NO_HEADERS = {};
 
-  private final EncodedRecord content;
-  private final byte[][] headers;
-  private final int sizeInBytes;
-  private final int keyHash;
+  private final int heldBytes;
+  private EncodedRecord content;
+  private byte[][] headers;
+  private int sizeInBytes;
+  private int keyHash;
   private long startedMs;
   private SendScope scope;
 
   QueuedRecord(EncodedRecord content) {
+    setContent(content);
+    this.heldBytes = sizeInBytes + OBJECT_BYTES;
+  }
+
+  /** Also in place of a draft, whose size goes on counting in the buffer. */
+  final void setContent(EncodedRecord content) {
     this.content = content;
     this.headers = content.headers().isEmpty() ? NO_HEADERS : flat(content.headers());
     int size = FORMAT_BYTES + length(content.key()) + length(content.value());
@@ -68,7 +75,7 @@ abstract class QueuedRecord {
 
   /** In the buffer. */
   final int heldBytes() {
-    return sizeInBytes + OBJECT_BYTES;
+    return heldBytes;
   }
 
   /** Of a record that has a key, and no partition yet. */

@@ -50,7 +50,8 @@ public final class CodecFailures {
    */
   private static boolean blamesData(Throwable cause) {
     return cause instanceof GofkaException.BadData
-        || cause.getClass().getName().startsWith("com.fasterxml.jackson.databind.exc.");
+        || cause.getClass().getName().startsWith("com.fasterxml.jackson.databind.exc.")
+        || cause.getClass().getName().startsWith("tools.jackson.databind.exc.");
   }
 
   private static boolean isTemporary(Throwable cause) {
@@ -65,7 +66,7 @@ public final class CodecFailures {
         .anyMatch(cause -> cause instanceof GofkaException.Unavailable away && away.isInCodec());
   }
 
-  private static Stream<Throwable> causes(Throwable failure) {
+  static Stream<Throwable> causes(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
   }
 }

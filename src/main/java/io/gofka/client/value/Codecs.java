@@ -1,6 +1,7 @@
 package io.gofka.client.value;
 
 import io.gofka.client.Codec;
+import io.gofka.client.CodecContext;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -23,7 +24,37 @@ public final class Codecs {
           bytes -> exactly(Long.BYTES, bytes).getLong(),
           number -> ByteBuffer.allocate(Long.BYTES).putLong(number).array());
 
+  private static final ClassValue<Boolean> USES_CONTEXT =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return overrides(type, "encodeFor", Object.class)
+              || overrides(type, "decodeFrom", byte[].class);
+        }
+      };
+
   private Codecs() {}
+
+  /** If it doesn't, those who would have to wrap it to give it one can leave that out. */
+  public static boolean usesContext(Codec<?> codec) {
+    return USES_CONTEXT.get(codec.getClass());
+  }
+
+  private static boolean overrides(Class<?> type, String method, Class<?> parameter) {
+    try {
+      return type.getMethod(method, CodecContext.class, parameter).getDeclaringClass()
+          != Codec.class;
+    } catch (NoSuchMethodException | LinkageError unknown) {
+      return true;
+    }
+  }
+
+  /** As {@link Codec#map}. */
+  public static <T, R> Codec<R> map(Codec<T> base, Function<T, R> decode, Function<R, T> encode) {
+    return usesContext(base)
+        ? new MappedCodec<>(base, decode, encode)
+        : of(bytes -> decode.apply(base.decode(bytes)), item -> base.encode(encode.apply(item)));
+  }
 
   /** A codec of two functions. */
   public static <T> Codec<T> of(Function<byte[], T> decode, Function<T, byte[]> encode) {
@@ -56,6 +87,23 @@ public final class Codecs {
               + " java.time",
           missing);
     }
+  }
+
+  /** Goes by the names of classes, so that no Jackson is loaded but that of the mapper. */
+  public static <T> Codec<T> json(Class<T> type, Object mapper) {
+    Objects.requireNonNull(type, "type");
+    Objects.requireNonNull(mapper, "mapper");
+    for (Class<?> kind = mapper.getClass(); kind != null; kind = kind.getSuperclass()) {
+      if (kind.getName().equals("com.fasterxml.jackson.databind.ObjectMapper")) {
+        return new JsonCodec<>(type, mapper);
+      }
+      if (kind.getName().equals("tools.jackson.databind.ObjectMapper")) {
+        return new Jackson3Codec<>(type, mapper);
+      }
+    }
+    throw new IllegalArgumentException(
+        "the mapper must be an ObjectMapper of Jackson 2 or 3, not a "
+            + mapper.getClass().getName());
   }
 
   private static byte[] utf8(String text) {

@@ -41,8 +41,12 @@ final class JsonCodec<T> implements Codec<T> {
   private final ObjectWriter writer;
 
   JsonCodec(Class<T> type) {
-    this.reader = MAPPER.readerFor(type);
-    this.writer = MAPPER.writerFor(type);
+    this(type, MAPPER);
+  }
+
+  JsonCodec(Class<T> type, Object mapper) {
+    this.reader = ((ObjectMapper) mapper).readerFor(type);
+    this.writer = ((ObjectMapper) mapper).writerFor(type);
   }
 
   @Override

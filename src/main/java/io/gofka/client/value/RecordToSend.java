@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.IntUnaryOperator;
 import java.util.function.ToIntBiFunction;
 
@@ -18,6 +20,9 @@ public final class RecordToSend<K, V> implements NewRecord {
   private static final int ANY_PARTITION = -1;
   private static final long NOW = Long.MIN_VALUE;
   private static final Instant LAST_TIME = Instant.ofEpochMilli(Long.MAX_VALUE);
+
+  /** Of one record, whose codec may be made of several that need a schema. */
+  private static final int MAX_DRAFTS = 10;
 
   private final TypedTopic<K, V> topic;
   private final K key;
@@ -100,26 +105,88 @@ public final class RecordToSend<K, V> implements NewRecord {
    * @throws GofkaException.Unavailable when a codec can't work now
    */
   public EncodedRecord encode(long nowMs) {
-    return new EncodedRecord(
-        topic.name(),
-        encode("key", topic.key(), key),
-        encode("value", topic.value(), value),
-        headers,
-        partition,
-        key == null ? Optional.empty() : topic.partitioner().map(this::partitionOf),
-        timestampMs == NOW ? nowMs : timestampMs);
+    return encode(nowMs, 0);
   }
 
-  private <T> byte[] encode(String what, Codec<T> codec, T item) {
+  /** The same, but a codec that would have to wait leaves a draft: see {@link EncodedRecord}. */
+  public EncodedRecord encodeOrDraft(long nowMs) {
+    return encode(nowMs, MAX_DRAFTS);
+  }
+
+  private EncodedRecord encode(long nowMs, int draftsLeft) {
+    boolean allowsDraft = draftsLeft > 0;
+    var ofKey = new RecordContext(topic.name(), true, headers).allowingDraft(allowsDraft);
+    byte[] keyBytes = encode(ofKey, topic.key(), key);
+    var ofValue =
+        new RecordContext(topic.name(), false, ofKey.headersToSend()).allowingDraft(allowsDraft);
+    byte[] valueBytes = encode(ofValue, topic.value(), value);
+    var encoded =
+        new EncodedRecord(
+            topic.name(),
+            keyBytes,
+            valueBytes,
+            ofValue.headersToSend(),
+            partition,
+            key == null ? Optional.empty() : topic.partitioner().map(this::partitionOf),
+            timestampMs == NOW ? nowMs : timestampMs);
+    return ofKey.hasDraft() || ofValue.hasDraft()
+        ? draft(encoded, ofKey, ofValue, draftsLeft - 1)
+        : encoded;
+  }
+
+  /** Encodes again only if it must, since the sender may have changed its objects by then. */
+  private EncodedRecord draft(
+      EncodedRecord draft, RecordContext ofKey, RecordContext ofValue, int draftsLeft) {
+    CompletableFuture<EncodedRecord> finished =
+        finished(ofKey, draft.key())
+            .thenCombine(
+                finished(ofValue, draft.value()),
+                (keyBytes, valueBytes) -> draft.with(keyBytes, valueBytes, Optional.empty()));
+    if (ofKey.isMadeOfDraft(draft.key())
+        || ofValue.isMadeOfDraft(draft.value())
+        || !draft.headers().equals(headers)) {
+      finished = finished.thenCompose(any -> encodeAgain(draft.timestampMs(), draftsLeft));
+    }
+    return draft.with(draft.key(), draft.value(), Optional.of(finished));
+  }
+
+  private CompletableFuture<EncodedRecord> encodeAgain(long nowMs, int draftsLeft) {
+    if (draftsLeft == 0) {
+      throw new GofkaException.BadData(
+          "a codec of "
+              + topic.name()
+              + " needs another schema each time: make the codecs inside it once",
+          null);
+    }
+    EncodedRecord again = encode(nowMs, draftsLeft);
+    return again.finished().orElseGet(() -> CompletableFuture.completedFuture(again));
+  }
+
+  private CompletableFuture<byte[]> finished(RecordContext context, byte[] returned) {
+    return context
+        .finished(returned)
+        .exceptionally(
+            failure -> {
+              throw failure(
+                  context, failure instanceof CompletionException ? failure.getCause() : failure);
+            });
+  }
+
+  private <T> byte[] encode(RecordContext context, Codec<T> codec, T item) {
     if (item == null) {
       return null;
     }
     try {
-      return Objects.requireNonNull(codec.encode(item), "the codec has returned null");
+      return Objects.requireNonNull(codec.encodeFor(context, item), "the codec has returned null");
     } catch (Throwable failure) { // Also a failed assertion: the sender waits for an answer.
-      throw CodecFailures.toUser(
-          "the " + what + " of a record for " + topic.name() + " can't be encoded", failure);
+      throw failure(context, failure);
     }
+  }
+
+  private GofkaException failure(RecordContext context, Throwable thrown) {
+    String what = context.isKey() ? "key" : "value";
+    return CodecFailures.toUser(
+        "the " + what + " of a record for " + topic.name() + " can't be encoded", thrown);
   }
 
   private IntUnaryOperator partitionOf(ToIntBiFunction<K, Integer> partitioner) {
@@ -158,6 +225,7 @@ public final class RecordToSend<K, V> implements NewRecord {
    * @param partition -1 when it isn't given
    * @param partitioner of the topic: chooses from the number of partitions; empty when the topic
    *     has none, or the record no key
+   * @param finished only of a draft, which is never sent: the record that takes its place
    */
   @SuppressWarnings("ArrayRecordComponent") // Never compared.
   public record EncodedRecord(
@@ -167,5 +235,23 @@ public final class RecordToSend<K, V> implements NewRecord {
       List<Header> headers,
       int partition,
       Optional<IntUnaryOperator> partitioner,
-      long timestampMs) {}
+      long timestampMs,
+      Optional<CompletableFuture<EncodedRecord>> finished) {
+    public EncodedRecord(
+        String topic,
+        byte[] key,
+        byte[] value,
+        List<Header> headers,
+        int partition,
+        Optional<IntUnaryOperator> partitioner,
+        long timestampMs) {
+      this(topic, key, value, headers, partition, partitioner, timestampMs, Optional.empty());
+    }
+
+    private EncodedRecord with(
+        byte[] newKey, byte[] newValue, Optional<CompletableFuture<EncodedRecord>> later) {
+      return new EncodedRecord(
+          topic, newKey, newValue, headers, partition, partitioner, timestampMs, later);
+    }
+  }
 }

@@ -56,7 +56,7 @@ public final class TypedRecord<K, V> implements KafkaRecord<K, V> {
   @Override
   public K key() {
     if (key == null && stored.key() != null) {
-      key = decode("key", keyCodec, stored.key());
+      key = decode(true, keyCodec, stored.key());
     }
     return key;
   }
@@ -64,15 +64,18 @@ public final class TypedRecord<K, V> implements KafkaRecord<K, V> {
   @Override
   public V value() {
     if (value == null && stored.value() != null) {
-      value = decode("value", valueCodec, stored.value());
+      value = decode(false, valueCodec, stored.value());
     }
     return value;
   }
 
-  private <T> T decode(String what, Codec<T> codec, byte[] bytes) {
+  private <T> T decode(boolean isKey, Codec<T> codec, byte[] bytes) {
     try {
-      return Objects.requireNonNull(codec.decode(bytes), "the codec has returned null");
+      var context = new RecordContext(stored.topic(), isKey, stored.headers());
+      return Objects.requireNonNull(
+          codec.decodeFrom(context, bytes), "the codec has returned null");
     } catch (Exception failure) { // Codecs in other languages throw checked ones, too.
+      String what = isKey ? "key" : "value";
       throw CodecFailures.toUser("the " + what + " of " + place() + " can't be decoded", failure);
     }
   }

@@ -16,6 +16,7 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.StreamsStatus;
 import io.gofka.streams.TestDriver;
 import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.query.Page;
 import io.gofka.streams.query.Question;
@@ -225,13 +226,14 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
 
   @Override
   public <K, V> List<StreamRecord<K, V>> take(Topic<K, V> topic) {
-    TypedTopic<K, V> typed = TypedTopic.of(topic);
+    TypedTopic<K, V> typed =
+        PlacedCodec.input(setup.layout().topology().name(), TypedTopic.of(topic));
     return topics.take(typed.name()).stream()
         .map(
             record ->
                 new StreamRecord<>(
-                    Datum.valueOf(Datum.stored(record.key(), typed.key())),
-                    Datum.valueOf(Datum.stored(record.value(), typed.value())),
+                    Datum.valueOf(Datum.received(record.key(), typed.key(), record.headers())),
+                    Datum.valueOf(Datum.received(record.value(), typed.value(), record.headers())),
                     Instant.ofEpochMilli(record.timestampMs()),
                     record.headers()))
         .toList();

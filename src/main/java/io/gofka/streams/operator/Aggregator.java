@@ -10,6 +10,7 @@ import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 
 /**
  * An {@link Aggregate}.
@@ -76,6 +77,10 @@ public record Aggregator<V, A>(
     return codec.isPresent()
         ? this
         : new Aggregator<>(Optional.of((Codec<A>) values.get()), first, add, merge, remove);
+  }
+
+  public Aggregator<V, A> withCodec(UnaryOperator<Codec<A>> change) {
+    return new Aggregator<>(codec.map(change), first, add, merge, remove);
   }
 
   /** {@code null} for {@code null}. */

@@ -1,8 +1,10 @@
 package io.gofka.streams.operator;
 
 import io.gofka.client.Codec;
+import io.gofka.client.Header;
 import io.gofka.client.value.CodecFailures;
 import io.gofka.client.value.Codecs;
+import java.util.List;
 import java.util.Objects;
 
 /** A key or a value, as an object and as bytes. Each is made from the other when it is needed. */
@@ -31,10 +33,19 @@ public final class Datum<T> {
    * A key of a user's topic. Its producer may write other bytes than the codec does, such as JSON
    * with spaces, so it is encoded again: state must find a key however it was written.
    */
-  public static <T> Datum<T> inputKey(byte[] bytes, Codec<T> codec) {
+  public static <T> Datum<T> inputKey(byte[] bytes, Codec<T> codec, List<Header> headers) {
+    Datum<T> key = received(bytes, codec, headers);
+    if (key != null && !isPlain(codec)) {
+      key.bytes = null;
+    }
+    return key;
+  }
+
+  /** Of a record, and decoded at once. {@code null} for {@code null}. */
+  public static <T> Datum<T> received(byte[] bytes, Codec<T> codec, List<Header> headers) {
     return bytes == null
         ? null
-        : new Datum<>(codec, decode(bytes, codec), isPlain(codec) ? bytes : null);
+        : new Datum<>(codec, decode(bytes, PlacedCodec.withHeaders(codec, headers)), bytes);
   }
 
   /** Whether a codec has one form for each value, and shares no array with the value. */

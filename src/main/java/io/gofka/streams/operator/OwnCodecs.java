@@ -35,6 +35,9 @@ public final class OwnCodecs {
   }
 
   public static <K, V> Codec<StreamRecord<K, V>> record(Codec<K> key, Codec<V> value) {
+    if (Codecs.usesContext(value)) {
+      return PlacedCodec.around(value, placed -> record(key, placed));
+    }
     return of(
         in -> new StreamRecord<>(read(in, key), read(in, value), time(in), Fields.headers(in)),
         whole ->

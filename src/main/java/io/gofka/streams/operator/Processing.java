@@ -132,8 +132,8 @@ public final class Processing<K, V, S, R> implements Operator<K, V> {
           },
           key,
           name,
-          keyCodec,
-          valueCodec);
+          PlacedCodec.key(Objects.requireNonNull(keyCodec, "key"), table.changelog()),
+          PlacedCodec.value(Objects.requireNonNull(valueCodec, "value"), table.changelog()));
     }
 
     @Override

@@ -38,8 +38,8 @@ final class StoredMap<K, V> implements StateMap<K, V> {
         new Fields.Writer()
             .bytes(Objects.requireNonNull(name, "name").getBytes(StandardCharsets.UTF_8))
             .done();
-    this.keyCodec = Objects.requireNonNull(keyCodec, "key");
-    this.valueCodec = Objects.requireNonNull(valueCodec, "value");
+    this.keyCodec = keyCodec;
+    this.valueCodec = valueCodec;
   }
 
   private TimedKey stored(K key) {

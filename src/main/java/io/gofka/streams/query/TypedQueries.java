@@ -1,5 +1,6 @@
 package io.gofka.streams.query;
 
+import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.GlobalTable;
 import io.gofka.streams.Queries;
@@ -7,11 +8,13 @@ import io.gofka.streams.Table;
 import io.gofka.streams.Window;
 import io.gofka.streams.WindowedTable;
 import io.gofka.streams.operator.Datum;
+import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.TableView;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.operator.WindowState;
 import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.KeyRange;
+import io.gofka.streams.state.StateEntry;
 import io.gofka.streams.topology.DescribedGlobalTable;
 import io.gofka.streams.topology.DescribedTable;
 import io.gofka.streams.topology.DescribedWindows;
@@ -21,6 +24,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** {@link Queries}, for whoever can read ranges of state. */
@@ -31,28 +35,34 @@ public interface TypedQueries extends Queries {
   default <K, V> Uni<Optional<V>> get(Table<K, V> table, K key) {
     TableView<K, ?, V> view = DescribedTable.of(table).view();
     Datum<K> asked = Datum.of(Objects.requireNonNull(key, "key"), view.keyCodec());
-    return new Ranges(reader(), view.changelog())
-        .ofKey(asked, () -> KeyRange.only(view.storedKey(asked)))
-        .map(entries -> entries.stream().findFirst().map(entry -> view.row(key, entry.value())));
+    return CodecWaits.repeating(
+        new Ranges(reader(), view.changelog())
+            .ofKey(asked, () -> KeyRange.only(view.storedKey(asked)))
+            .map(
+                entries ->
+                    entries.stream().findFirst().map(entry -> view.row(key, entry.value()))));
   }
 
   @Override
   default <K, V> Uni<Optional<V>> get(GlobalTable<K, V> table, K key) {
     TypedTopic<K, V> topic = DescribedGlobalTable.of(table).topic();
     Objects.requireNonNull(key, "key");
-    return reader()
-        .layout()
-        .invoke(
-            layout -> {
-              if (layout.topology().globalTables().stream()
-                  .noneMatch(each -> each.name().equals(topic.name()))) {
-                throw new IllegalArgumentException(
-                    topic.name() + " is no global table of " + layout.topology().name());
-              }
-            })
-        .chain(() -> reader().readGlobal(topic.name(), new Bytes(Datum.encode(key, topic.key()))))
-        .map(
-            stored -> Optional.ofNullable(stored).map(bytes -> Datum.decode(bytes, topic.value())));
+    return CodecWaits.repeating(
+        reader()
+            .layout()
+            .invoke(
+                layout -> {
+                  if (layout.topology().globalTables().stream()
+                      .noneMatch(each -> each.name().equals(topic.name()))) {
+                    throw new IllegalArgumentException(
+                        topic.name() + " is no global table of " + layout.topology().name());
+                  }
+                })
+            .chain(
+                () -> reader().readGlobal(topic.name(), new Bytes(Datum.encode(key, topic.key()))))
+            .map(
+                stored ->
+                    Optional.ofNullable(stored).map(bytes -> Datum.decode(bytes, topic.value()))));
   }
 
   @Override
@@ -70,16 +80,24 @@ public interface TypedQueries extends Queries {
   }
 
   private <K, V> Multi<Map.Entry<K, V>> rows(TableView<K, ?, V> view, Supplier<KeyRange> range) {
-    return new Ranges(reader(), view.changelog())
-        .inAllPartitions(range)
-        .map(
-            entry -> {
-              K key = Datum.decode(view.format().rowOf(entry.key()), view.keyCodec());
-              return Optional.ofNullable(view.row(key, entry.value()))
-                  .map(row -> Map.entry(key, row));
-            })
-        .filter(Optional::isPresent)
-        .map(Optional::orElseThrow);
+    Function<StateEntry, Optional<Map.Entry<K, V>>> decode =
+        entry -> {
+          K key = Datum.decode(view.format().rowOf(entry.key()), view.keyCodec());
+          return Optional.ofNullable(view.row(key, entry.value())).map(row -> Map.entry(key, row));
+        };
+    var ranges = new Ranges(reader(), view.changelog());
+    boolean mayWait =
+        view.keyCodec() instanceof PlacedCodec || view.storedCodec() instanceof PlacedCodec;
+    Multi<Optional<Map.Entry<K, V>>> rows =
+        mayWait
+            ? CodecWaits.repeating(Uni.createFrom().item(range))
+                .onItem()
+                .transformToMulti(keys -> ranges.inAllPartitions(() -> keys))
+                .onItem()
+                .transformToUniAndConcatenate(
+                    entry -> CodecWaits.repeating(Uni.createFrom().item(entry).map(decode)))
+            : ranges.inAllPartitions(range).map(decode);
+    return rows.filter(Optional::isPresent).map(Optional::orElseThrow);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.gofka.streams.query;
 
+import io.gofka.client.value.CodecWaits;
 import io.gofka.streams.Window;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Times;
@@ -32,14 +33,14 @@ record WindowQuery<K, A>(
         state.shape().type() == WindowShape.Type.SLIDING
             ? read(EntryKind.SLICE, fromMs - sizeMs, lastEndMs)
             : Uni.createFrom().item(List.of());
-    return slices
-        .chain(
-            parts ->
-                read(EntryKind.OPEN_WINDOW, fromMs, lastEndMs)
-                    .chain(
-                        open ->
-                            read(EntryKind.CLOSED_WINDOW, fromMs, lastEndMs)
-                                .map(closed -> combine(open, parts, closed))))
+    return CodecWaits.repeating(
+            slices.chain(
+                parts ->
+                    read(EntryKind.OPEN_WINDOW, fromMs, lastEndMs)
+                        .chain(
+                            open ->
+                                read(EntryKind.CLOSED_WINDOW, fromMs, lastEndMs)
+                                    .map(closed -> combine(open, parts, closed)))))
         .onItem()
         .transformToMulti(windows -> Multi.createFrom().iterable(windows));
   }

@@ -51,7 +51,7 @@ public final class GlobalRows {
 
   private static byte[] keyOf(StoredRecord record, TypedTopic<?, ?> topic) {
     try {
-      return Datum.inputKey(record.key(), topic.key()).bytes();
+      return Datum.inputKey(record.key(), topic.key(), record.headers()).bytes();
     } catch (GofkaException.BadData unreadable) {
       return record.key(); // No lookup can name it.
     }

@@ -203,8 +203,8 @@ final class Input<K, V> {
       Datum<K> key =
           source.isInternal()
               ? Datum.stored(record.key(), keyCodec)
-              : Datum.inputKey(record.key(), keyCodec);
-      Datum<V> after = Datum.stored(data.after(), source.topic().value());
+              : Datum.inputKey(record.key(), keyCodec, record.headers());
+      Datum<V> after = Datum.received(data.after(), source.topic().value(), record.headers());
       V value = Datum.valueOf(after);
       long atMs =
           source.timestamp().isEmpty()

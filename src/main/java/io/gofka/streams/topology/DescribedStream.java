@@ -23,6 +23,7 @@ import io.gofka.streams.operator.Joiner;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
 import io.gofka.streams.operator.OwnCodecs;
+import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.Processing;
 import io.gofka.streams.operator.Repartitioning;
 import io.gofka.streams.operator.Sorter;
@@ -237,13 +238,17 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   public <N> KeyedStream<N, V> keyBy(
       String name, Function<? super V, ? extends N> key, Codec<N> newKeyCodec) {
     Objects.requireNonNull(key, "key");
+    Codec<N> keys =
+        PlacedCodec.key(
+            Objects.requireNonNull(newKeyCodec, "codec"),
+            InternalTopics.repartition(app.name(), name));
     return repartitioned(
         "keyBy",
         name,
-        Objects.requireNonNull(newKeyCodec, "codec"),
+        keys,
         (context, record) -> {
           Element<N, V> rekeyed =
-              record.with(Datum.<N>of(key.apply(record.value()), newKeyCodec), record.value());
+              record.with(Datum.<N>of(key.apply(record.value()), keys), record.value());
           return context.hasKey(rekeyed) ? rekeyed : null;
         });
   }
@@ -282,7 +287,7 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
 
   @Override
   public KeyedStream<K, V> sorted(String name) {
-    Codec<V> values = codecFor("sorted " + name);
+    Codec<V> values = app.inState(name, codecFor("sorted " + name));
     requireGrace("sorted " + name);
     app.claim(name, NameKind.SORTED);
     return sameValues(
@@ -298,7 +303,9 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
   @Override
   public <A> Table<K, A> aggregate(String name, Aggregate<V, A> aggregate) {
     Aggregator<V, A> aggregator =
-        Aggregator.of(aggregate).storedLike(() -> codecFor("aggregate " + name));
+        Aggregator.of(aggregate)
+            .storedLike(() -> codecFor("aggregate " + name))
+            .withCodec(own -> app.inState(name, own));
     app.claim(name, NameKind.AGGREGATE);
     return DescribedTable.stored(
         app,
@@ -316,7 +323,10 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
       String name, Windows windows, Aggregate<V, A> aggregate) {
     String call = "aggregate " + name;
     WindowShape shape = WindowShape.of(windows);
-    Aggregator<V, A> aggregator = Aggregator.of(aggregate).storedLike(() -> codecFor(call));
+    Aggregator<V, A> aggregator =
+        Aggregator.of(aggregate)
+            .storedLike(() -> codecFor(call))
+            .withCodec(own -> app.inState(name, own));
     requireGrace(call);
     if (shape.followsRecords() && aggregator.merge().isEmpty()) {
       throw new IllegalArgumentException(
@@ -422,8 +432,8 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     Objects.requireNonNull(within, "within");
     long beforeMs = Times.of(within.before(), 0, "the time before a record");
     long afterMs = Times.of(within.after(), 0, "the time after a record");
-    Codec<V> left = codecFor(call);
-    Codec<T> right = other.codecFor(call);
+    Codec<V> left = app.inState(name, codecFor(call));
+    Codec<T> right = app.inState(name, other.codecFor(call));
     requireGrace(call);
     other.requireGrace(call);
     String distance = Times.text(beforeMs) + " before to " + Times.text(afterMs) + " after";
@@ -446,14 +456,17 @@ class DescribedStream<K, V> implements KeyedStream<K, V> {
     app.claim(name, NameKind.PROCESS);
     var view =
         TableView.of(
-            app.state(name, StateFormat.TIMED).changelog(), StateFormat.TIMED, keyCodec, state);
+            app.state(name, StateFormat.TIMED).changelog(),
+            StateFormat.TIMED,
+            keyCodec,
+            app.inState(name, state));
     Node node =
         timed(name, add("process " + name, context -> new Processing<>(context, view, processor)));
     return new Processed<>(
         this,
         node,
         new DescribedTable<>(
-            app, name, node.output(Processing.STATE_OUTPUT), view, state, hasGrace));
+            app, name, node.output(Processing.STATE_OUTPUT), view, view.storedCodec(), hasGrace));
   }
 
   private static final class Processed<K, S, R> extends DescribedStream<K, R>

@@ -117,9 +117,11 @@ public record DescribedTable<K, V>(
 
   private <R> Table<K, R> viewOf(
       String label, BiFunction<? super K, ? super V, ? extends R> function, Codec<R> rows) {
-    Objects.requireNonNull(rows, "codec");
-    Node node = add(label, context -> Tables.view(context, function, rows));
-    return new DescribedTable<>(app, name, node.output(0), view.<R>then(function), rows, hasGrace);
+    Codec<R> placed =
+        rows == codec ? rows : app.inState(name, Objects.requireNonNull(rows, "codec"));
+    Node node = add(label, context -> Tables.view(context, function, placed));
+    return new DescribedTable<>(
+        app, name, node.output(0), view.<R>then(function), placed, hasGrace);
   }
 
   @Override
@@ -159,7 +161,7 @@ public record DescribedTable<K, V>(
         joiner.type().method() + " " + as,
         List.of(output, other.output),
         keyCodec(),
-        rows,
+        app.inState(as, rows),
         hasGrace && other.hasGrace,
         (context, result) -> Tables.join(context, view, other.view, joiner, result));
   }
@@ -241,7 +243,7 @@ public record DescribedTable<K, V>(
         joiner.type().method() + " " + as,
         List.of(answered.output(0), output),
         keyCodec(),
-        rows,
+        app.inState(as, rows),
         hasGrace && other.hasGrace,
         join::results);
   }
@@ -254,7 +256,7 @@ public record DescribedTable<K, V>(
       Aggregate<V, A> aggregate) {
     Objects.requireNonNull(group, "group");
     Objects.requireNonNull(groupCodec, "codec");
-    Aggregator<V, A> aggregator = Aggregator.of(aggregate);
+    Aggregator<V, A> aggregator = Aggregator.of(aggregate).withCodec(own -> app.inState(as, own));
     if (aggregator.remove().isEmpty()) {
       throw new IllegalArgumentException(
           "aggregateBy "
@@ -274,7 +276,7 @@ public record DescribedTable<K, V>(
         as,
         "aggregateBy " + as,
         List.of(grouped.output(0)),
-        groupCodec,
+        topic.topic().key(),
         aggregator.codec().orElseThrow(),
         hasGrace,
         (context, table) -> Tables.aggregateChanges(context, table, aggregator));
@@ -292,7 +294,7 @@ public record DescribedTable<K, V>(
             context ->
                 (Operator<K, Update<V>>)
                     record -> Repartitioning.row(context, topic.topic(), record));
-    return storing(app, as, moved, keyCodec(), codec, hasGrace);
+    return storing(app, as, moved, keyCodec(), topic.topic().value(), hasGrace);
   }
 
   @Override

@@ -15,6 +15,7 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.Table;
 import io.gofka.streams.operator.Operator;
 import io.gofka.streams.operator.OperatorContext;
+import io.gofka.streams.operator.PlacedCodec;
 import io.gofka.streams.operator.Times;
 import io.gofka.streams.state.StateFormat;
 import java.time.Duration;
@@ -71,14 +72,17 @@ public final class Description implements Streams {
 
   @Override
   public <K, V> KeyedStream<K, V> stream(Topic<K, V> topic) {
-    return stream(TypedTopic.of(topic), Optional.empty());
+    return stream(input(topic), Optional.empty());
   }
 
   @Override
   public <K, V> KeyedStream<K, V> stream(
       Topic<K, V> topic, Function<? super V, Instant> timestamp) {
-    return stream(
-        TypedTopic.of(topic), Optional.of(Objects.requireNonNull(timestamp, "timestamp")));
+    return stream(input(topic), Optional.of(Objects.requireNonNull(timestamp, "timestamp")));
+  }
+
+  private <K, V> TypedTopic<K, V> input(Topic<K, V> topic) {
+    return PlacedCodec.input(name, TypedTopic.of(topic));
   }
 
   private <K, V> KeyedStream<K, V> stream(
@@ -91,12 +95,12 @@ public final class Description implements Streams {
 
   @Override
   public <K, V> Table<K, V> table(Topic<K, V> topic) {
-    return table(TypedTopic.of(topic), Source.Kind.TABLE);
+    return table(input(topic), Source.Kind.TABLE);
   }
 
   @Override
   public <K, V> Table<K, V> lookupTable(Topic<K, V> topic) {
-    return table(TypedTopic.of(topic), Source.Kind.LOOKUP_TABLE);
+    return table(input(topic), Source.Kind.LOOKUP_TABLE);
   }
 
   private <K, V> Table<K, V> table(TypedTopic<K, V> topic, Source.Kind kind) {
@@ -109,7 +113,7 @@ public final class Description implements Streams {
   @Override
   public <K, V> GlobalTable<K, V> globalTable(Topic<K, V> topic) {
     requireOpen();
-    TypedTopic<K, V> typed = TypedTopic.of(topic);
+    TypedTopic<K, V> typed = input(topic);
     if (globalTables.putIfAbsent(typed.name(), typed) != null) {
       throw new IllegalArgumentException(
           typed.name() + " is a global table already: use that object again");
@@ -227,7 +231,8 @@ public final class Description implements Streams {
       String ofName, String topic, Source.Kind kind, Codec<K> key, Codec<V> value) {
     return new Source<>(
         ofName,
-        new TypedTopic<>(topic, key, value, Optional.empty()),
+        new TypedTopic<>(
+            topic, PlacedCodec.key(key, topic), PlacedCodec.value(value, topic), Optional.empty()),
         kind,
         true,
         Optional.empty());
@@ -236,6 +241,11 @@ public final class Description implements Streams {
   <K, V> Source<K, V> repartitioning(
       String ofName, Source.Kind kind, Codec<K> key, Codec<V> value) {
     return repartitioning(ofName, InternalTopics.repartition(name, ofName), kind, key, value);
+  }
+
+  /** The codec of values in the state with this name. */
+  <V> Codec<V> inState(String ofName, Codec<V> codec) {
+    return PlacedCodec.value(codec, InternalTopics.changelog(name, ofName));
   }
 
   StateSpec state(String ofName, StateFormat format) {

@@ -1,0 +1,30 @@
+package io.gofka.client;
+
+/**
+ * A codec in the wire format of a {@link SchemaRegistry}: a zero byte, the id of the schema, and
+ * the data. By default, it registers its schema under {@code TOPIC-key} or {@code TOPIC-value}.
+ * Each method that returns one leaves this one as it is.
+ *
+ * <p>It blocks no event loop: the client fetches ids and schemas before they are needed. A registry
+ * that is away or refuses the login makes it {@link GofkaException.Unavailable}; an unknown id or
+ * an incompatible schema is {@link GofkaException.BadData}.
+ */
+public interface SchemaCodec<T> extends Codec<T> {
+  /** What a subject is named after. */
+  enum Subjects {
+    /** {@code orders-value} */
+    TOPIC,
+    /** {@code shop.Order} */
+    RECORD,
+    /** {@code orders-shop.Order} */
+    TOPIC_AND_RECORD
+  }
+
+  SchemaCodec<T> subjects(Subjects naming);
+
+  /** Its schema has to be a version of the subject already. */
+  SchemaCodec<T> withoutRegistering();
+
+  /** Registers nothing, and writes with the version that is the latest when it first asks. */
+  SchemaCodec<T> useLatest();
+}

@@ -1,0 +1,118 @@
+package io.gofka.client.value;
+
+import io.gofka.client.Codec;
+import io.gofka.client.GofkaException;
+import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
+import io.vertx.core.Context;
+import io.vertx.core.Vertx;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+
+/** How callers wait for a codec that fetches schemas, without blocking an event loop. */
+public final class CodecWaits {
+  public static final CompletableFuture<?> NONE = CompletableFuture.completedFuture(null);
+
+  /** Of one query, each for another schema. */
+  private static final int MAX_WAITS = 100;
+
+  private CodecWaits() {}
+
+  /** The cause of a failure that is over when its future is done. */
+  private static final class NotYet extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    private final transient CompletableFuture<?> until;
+
+    NotYet(CompletableFuture<?> until) {
+      super("an event loop can't wait for it", null, false, false);
+      this.until = until;
+    }
+  }
+
+  public static boolean mayBlock() {
+    return !Context.isOnEventLoopThread() && Infrastructure.canCallerThreadBeBlocked();
+  }
+
+  /**
+   * Waits where the thread may block. The future must end by itself, and fail unchecked.
+   *
+   * @throws GofkaException.Unavailable where it may not
+   */
+  public static <T> T await(CompletableFuture<T> answer) {
+    if (!answer.isDone() && !mayBlock()) {
+      throw GofkaException.Unavailable.inCodec(
+          "the schema registry has not answered yet", new NotYet(answer));
+    }
+    try {
+      return answer.get();
+    } catch (ExecutionException failed) {
+      throw failed.getCause() instanceof RuntimeException unchecked
+          ? unchecked
+          : new CompletionException(failed.getCause());
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw GofkaException.Unavailable.inCodec(
+          "the wait for the schema registry was interrupted", interrupted);
+    }
+  }
+
+  /** Done when the codecs can decode all these records at once, or know why they can't. */
+  public static CompletableFuture<?> prepare(
+      Codec<?> key, Codec<?> value, List<StoredRecord> records) {
+    Set<CompletableFuture<?>> open = new HashSet<>();
+    for (StoredRecord record : records) {
+      prepare(key, record.key(), open);
+      prepare(value, record.value(), open);
+    }
+    return open.isEmpty() ? NONE : CompletableFuture.allOf(open.toArray(CompletableFuture[]::new));
+  }
+
+  private static void prepare(Codec<?> codec, byte[] bytes, Set<CompletableFuture<?>> open) {
+    if (bytes != null && codec instanceof PreparingCodec<?> preparing) {
+      CompletableFuture<?> ready = preparing.prepare(bytes);
+      if (!ready.isDone()) {
+        open.add(ready);
+      }
+    }
+  }
+
+  /** Whether {@link #prepare} is needed at all. */
+  public static boolean prepares(Codec<?> key, Codec<?> value) {
+    return key instanceof PreparingCodec || value instanceof PreparingCodec;
+  }
+
+  /** Subscribes again, on the same context, each time that a codec has got what it lacked. */
+  public static <T> Uni<T> repeating(Uni<T> work) {
+    return Uni.createFrom().deferred(() -> repeating(work, Vertx.currentContext(), MAX_WAITS));
+  }
+
+  private static <T> Uni<T> repeating(Uni<T> work, Context context, int waitsLeft) {
+    return work.onFailure(failure -> waitsLeft > 0 && notYet(failure).isPresent())
+        .recoverWithUni(
+            failure ->
+                Uni.createFrom()
+                    .completionStage(notYet(failure).orElseThrow().until.handle((any, no) -> true))
+                    .emitOn(
+                        task -> {
+                          if (context == null) {
+                            task.run();
+                          } else {
+                            context.runOnContext(v -> task.run());
+                          }
+                        })
+                    .chain(() -> repeating(work, context, waitsLeft - 1)));
+  }
+
+  private static Optional<NotYet> notYet(Throwable failure) {
+    return CodecFailures.causes(failure)
+        .filter(NotYet.class::isInstance)
+        .map(NotYet.class::cast)
+        .findFirst();
+  }
+}

@@ -15,7 +15,7 @@ import org.apache.avro.SchemaCompatibility.Incompatibility;
 
 /** Avro's own check of a reader's schema against a writer's, with its results in plain words. */
 final class AvroCompatibility {
-  private static final int MAX_STEPS = 500_000;
+  private static final int MAX_STEPS = 1_000_000;
   private static final int MAX_LEVELS = 4 * SchemaLimits.MAX_DEPTH;
 
   private final Set<String> reasons = new LinkedHashSet<>();
@@ -31,7 +31,7 @@ final class AvroCompatibility {
     } catch (AvroRuntimeException e) {
       check.reasons.add(
           "The reader's schema can't be compared with the writer's schema: "
-              + e.getMessage()
+              + e.getMessage().replaceFirst("(?s) in writer record schema .*", "")
               + ".");
     }
     return List.copyOf(check.reasons);
@@ -39,10 +39,7 @@ final class AvroCompatibility {
 
   private void compare(Schema reader, Schema writer, String path) {
     measure(reader, writer, new IdentityHashMap<>(), 0);
-    for (Incompatibility found :
-        SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
-            .getResult()
-            .getIncompatibilities()) {
+    for (Incompatibility found : SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult().getIncompatibilities()) {
       if (reasons.size() < SchemaLimits.MAX_REASONS) {
         explain(found, path(path, reader, found.getLocation()));
       }
@@ -51,40 +48,44 @@ final class AvroCompatibility {
 
   /**
    * Avro's check has no bound, and lists a fault once for each way that leads to it, which can be
-   * exponentially many. This visits the same pairs first, and counts those ways.
+   * exponentially many. This visits the same pairs first.
+   *
+   * @return the most faults that Avro may list for the pair
    */
-  private long measure(
-      Schema reader,
-      Schema writer,
-      IdentityHashMap<Schema, IdentityHashMap<Schema, Long>> seen,
-      int level) {
-    IdentityHashMap<Schema, Long> ofReader =
-        seen.computeIfAbsent(reader, any -> new IdentityHashMap<>(2));
-    Long known = ofReader.putIfAbsent(writer, 1L);
-    long ways = known == null ? 1 : known;
-    if (known == null && level < MAX_LEVELS) {
-      if (writer.isUnion()) {
-        for (Schema branch : writer.getTypes()) {
-          ways += measure(reader, branch, seen, level + 1);
-        }
-      } else if (reader.isUnion()) {
-        reader.getTypes().forEach(branch -> measure(branch, writer, seen, level + 1));
-      } else if (reader.getType() == Schema.Type.RECORD && writer.getType() == Schema.Type.RECORD) {
-        for (Schema.Field field : reader.getFields()) {
-          Schema.Field written = SchemaCompatibility.lookupWriterField(writer, field);
-          ways += written == null ? 1 : measure(field.schema(), written.schema(), seen, level + 1);
-        }
-      } else if (reader.getType() == writer.getType()
-          && List.of(Schema.Type.ARRAY, Schema.Type.MAP).contains(reader.getType())) {
-        ways += measure(element(reader), element(writer), seen, level + 1);
-      }
-      ofReader.put(writer, ways);
-    }
-    steps += ways;
-    if (steps > MAX_STEPS || level == MAX_LEVELS) {
+  private long measure(Schema reader, Schema writer, IdentityHashMap<Schema, IdentityHashMap<Schema, Long>> seen, int level) {
+    IdentityHashMap<Schema, Long> ofReader = seen.computeIfAbsent(reader, any -> new IdentityHashMap<>(2));
+    Long known = ofReader.putIfAbsent(writer, 0L);
+    if (++steps > MAX_STEPS || level > MAX_LEVELS) {
       throw new AvroRuntimeException("they are too complex");
     }
-    return ways;
+    long faults = 0;
+    if (known != null) {
+      faults = known;
+    } else if (writer.isUnion()) {
+      for (Schema branch : writer.getTypes()) {
+        faults += measure(reader, branch, seen, level + 1);
+      }
+    } else if (reader.isUnion()) {
+      faults = 1;
+      for (int i = 0; i < reader.getTypes().size() && faults > 0; i++) {
+        faults = Math.min(1, measure(reader.getTypes().get(i), writer, seen, level + 1));
+      }
+    } else if (reader.getType() != writer.getType()) {
+      faults = 1;
+    } else if (reader.getType() == Schema.Type.RECORD) {
+      faults = reader.getName().equals(writer.getName()) ? 0 : 1;
+      for (Schema.Field field : reader.getFields()) {
+        Schema.Field written = SchemaCompatibility.lookupWriterField(writer, field);
+        faults += written != null ? measure(field.schema(), written.schema(), seen, level + 1) : field.hasDefaultValue() ? 0 : 1;
+      }
+    } else if (reader.getType() == Schema.Type.ARRAY || reader.getType() == Schema.Type.MAP) {
+      faults = measure(element(reader), element(writer), seen, level + 1);
+    } else {
+      faults = Unions.isNamed(reader) && !reader.equals(writer) ? 2 : 0;
+    }
+    ofReader.put(writer, faults);
+    steps += faults;
+    return faults;
   }
 
   private static Schema element(Schema schema) {

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import com.networknt.schema.ExecutionContext;
+import com.networknt.schema.path.NodePath;
+import com.networknt.schema.keyword.UniqueItemsValidator;
 import com.networknt.schema.AbsoluteIri;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.InvalidSchemaRefException;
@@ -220,8 +223,7 @@ final class Documents extends SchemaLoader {
       Documents documents = (Documents) context.getSchemaRegistry().getSchemaLoader();
       documents.compiled.putIfAbsent(schema.getSchemaNode(), schema);
       try {
-        KeywordValidator validator =
-            keyword.newValidator(at, withoutEmptyFragment(value), schema, context);
+        KeywordValidator validator = getValue().equals("uniqueItems") ? uniqueItems(at, value, schema, context) : keyword.newValidator(at, withoutEmptyFragment(value), schema, context);
         if (validator instanceof RefValidator ref && documents.unresolved != null) {
           documents.unresolved.add(ref);
         }
@@ -233,6 +235,18 @@ final class Documents extends SchemaLoader {
       } catch (Exception e) {
         throw new SchemaException(at + " is not valid: " + e.getMessage());
       }
+    }
+
+    /** The library would apply it to the values of an object too. */
+    private static KeywordValidator uniqueItems(SchemaLocation at, JsonNode value, Schema schema, SchemaContext context) {
+      return new UniqueItemsValidator(at, value, schema, context) {
+        @Override
+        public void validate(ExecutionContext execution, JsonNode node, JsonNode root, NodePath path) {
+          if (node.isArray()) {
+            super.validate(execution, node, root, path);
+          }
+        }
+      };
     }
 
     /** The library finds nothing at "other.json#". */

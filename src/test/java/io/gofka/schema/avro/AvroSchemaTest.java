@@ -252,7 +252,7 @@ class AvroSchemaTest {
     List<String> reasons = diamonds("'int'").whyItCantRead(diamonds("'string'"));
 
     assertTrue(reasons.get(0).contains("too complex"), reasons.get(0));
-    assertEquals(List.of(), diamonds("'int'").whyItCantRead(diamonds("'int'")));
+    assertEquals(List.of(), diamonds("['null','int']").whyItCantRead(diamonds("'int'")));
   }
 
   private static ParsedSchema diamonds(String innermost) {

@@ -129,6 +129,7 @@ class JsonSchemaTest {
       {'items':{'$ref':'#'},'type':'array'} ¦ [[[]]] ¦ [[1]]
       {'pattern':'^(?!.*x)(a|b)+?c{2}$'} ¦ 'abcc' ¦ 'abcc\\n'
       {'pattern':'^{[[&\\\\]]\\\\p{Letter}[^]}$'} ¦ '{]é1}' ¦ '{a11}'
+      {'uniqueItems':true} ¦ {'a':1,'b':1} ¦ [1,1]
       {'format':'date','type':'string'} ¦ 'today' ¦ 1
       """)
   void recordIsValidatedByItsDraft(String text, String valid, String invalid) {

@@ -321,6 +321,27 @@ class ArchitectureTest {
           .dependOnClassesThat()
           .resideInAnyPackage("com.google.protobuf..", "com.squareup..", "kotlin..");
 
+  @ArchTest
+  static final ArchRule ONLY_ITS_LANGUAGE_AND_CODEC_KNOW_AVRO =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.gofka.schema.avro..")
+          .and()
+          .haveNameNotMatching(
+              "io\\.gofka\\.client\\..*(Avro(Codec|Format)|GeneratedClasses)(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("org.apache.avro..");
+
+  @ArchTest
+  static final ArchRule ONLY_ITS_LANGUAGE_KNOWS_THE_VALIDATOR_OF_JSON_SCHEMA =
+      noClasses()
+          .that()
+          .resideOutsideOfPackage("io.gofka.schema.json..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("com.networknt..");
+
   /** Who depends on the client gets these libraries; all others are optional in the POM. */
   private static final DescribedPredicate<JavaClass> OPTIONAL_LIBRARY =
       DescribedPredicate.not(

@@ -39,7 +39,10 @@ final class AvroCompatibility {
 
   private void compare(Schema reader, Schema writer, String path) {
     measure(reader, writer, new IdentityHashMap<>(), 0);
-    for (Incompatibility found : SchemaCompatibility.checkReaderWriterCompatibility(reader, writer).getResult().getIncompatibilities()) {
+    for (Incompatibility found :
+        SchemaCompatibility.checkReaderWriterCompatibility(reader, writer)
+            .getResult()
+            .getIncompatibilities()) {
       if (reasons.size() < SchemaLimits.MAX_REASONS) {
         explain(found, path(path, reader, found.getLocation()));
       }
@@ -52,8 +55,13 @@ final class AvroCompatibility {
    *
    * @return the most faults that Avro may list for the pair
    */
-  private long measure(Schema reader, Schema writer, IdentityHashMap<Schema, IdentityHashMap<Schema, Long>> seen, int level) {
-    IdentityHashMap<Schema, Long> ofReader = seen.computeIfAbsent(reader, any -> new IdentityHashMap<>(2));
+  private long measure(
+      Schema reader,
+      Schema writer,
+      IdentityHashMap<Schema, IdentityHashMap<Schema, Long>> seen,
+      int level) {
+    IdentityHashMap<Schema, Long> ofReader =
+        seen.computeIfAbsent(reader, any -> new IdentityHashMap<>(2));
     Long known = ofReader.putIfAbsent(writer, 0L);
     if (++steps > MAX_STEPS || level > MAX_LEVELS) {
       throw new AvroRuntimeException("they are too complex");
@@ -76,7 +84,10 @@ final class AvroCompatibility {
       faults = reader.getName().equals(writer.getName()) ? 0 : 1;
       for (Schema.Field field : reader.getFields()) {
         Schema.Field written = SchemaCompatibility.lookupWriterField(writer, field);
-        faults += written != null ? measure(field.schema(), written.schema(), seen, level + 1) : field.hasDefaultValue() ? 0 : 1;
+        faults +=
+            written != null
+                ? measure(field.schema(), written.schema(), seen, level + 1)
+                : field.hasDefaultValue() ? 0 : 1;
       }
     } else if (reader.getType() == Schema.Type.ARRAY || reader.getType() == Schema.Type.MAP) {
       faults = measure(element(reader), element(writer), seen, level + 1);

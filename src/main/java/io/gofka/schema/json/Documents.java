@@ -4,10 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import com.networknt.schema.ExecutionContext;
-import com.networknt.schema.path.NodePath;
-import com.networknt.schema.keyword.UniqueItemsValidator;
 import com.networknt.schema.AbsoluteIri;
+import com.networknt.schema.ExecutionContext;
 import com.networknt.schema.InputFormat;
 import com.networknt.schema.InvalidSchemaRefException;
 import com.networknt.schema.Schema;
@@ -22,6 +20,8 @@ import com.networknt.schema.dialect.Dialect;
 import com.networknt.schema.keyword.Keyword;
 import com.networknt.schema.keyword.KeywordValidator;
 import com.networknt.schema.keyword.RefValidator;
+import com.networknt.schema.keyword.UniqueItemsValidator;
+import com.networknt.schema.path.NodePath;
 import com.networknt.schema.path.PathType;
 import com.networknt.schema.resource.InputStreamSource;
 import com.networknt.schema.resource.SchemaLoader;
@@ -223,7 +223,10 @@ final class Documents extends SchemaLoader {
       Documents documents = (Documents) context.getSchemaRegistry().getSchemaLoader();
       documents.compiled.putIfAbsent(schema.getSchemaNode(), schema);
       try {
-        KeywordValidator validator = getValue().equals("uniqueItems") ? uniqueItems(at, value, schema, context) : keyword.newValidator(at, withoutEmptyFragment(value), schema, context);
+        KeywordValidator validator =
+            getValue().equals("uniqueItems")
+                ? uniqueItems(at, value, schema, context)
+                : keyword.newValidator(at, withoutEmptyFragment(value), schema, context);
         if (validator instanceof RefValidator ref && documents.unresolved != null) {
           documents.unresolved.add(ref);
         }
@@ -238,10 +241,12 @@ final class Documents extends SchemaLoader {
     }
 
     /** The library would apply it to the values of an object too. */
-    private static KeywordValidator uniqueItems(SchemaLocation at, JsonNode value, Schema schema, SchemaContext context) {
+    private static KeywordValidator uniqueItems(
+        SchemaLocation at, JsonNode value, Schema schema, SchemaContext context) {
       return new UniqueItemsValidator(at, value, schema, context) {
         @Override
-        public void validate(ExecutionContext execution, JsonNode node, JsonNode root, NodePath path) {
+        public void validate(
+            ExecutionContext execution, JsonNode node, JsonNode root, NodePath path) {
           if (node.isArray()) {
             super.validate(execution, node, root, path);
           }

@@ -205,7 +205,7 @@ final class RemoteSchemas implements Schemas {
     }
     return hasCode(cause, REFUSED)
         ? new GofkaException.BadData(what + " is refused: " + reason, cause)
-        : GofkaException.Unavailable.inCodec(what + " can't be had: " + reason, cause);
+        : GofkaException.Unavailable.inCodec(what + " is not available: " + reason, cause);
   }
 
   @Override

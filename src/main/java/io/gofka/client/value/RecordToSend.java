@@ -114,24 +114,33 @@ public final class RecordToSend<K, V> implements NewRecord {
   }
 
   private EncodedRecord encode(long nowMs, int draftsLeft) {
-    boolean allowsDraft = draftsLeft > 0;
-    var ofKey = new RecordContext(topic.name(), true, headers).allowingDraft(allowsDraft);
-    byte[] keyBytes = encode(ofKey, topic.key(), key);
+    if (!topic.usesContext()) {
+      return encoded(
+          encode(true, topic.key(), key, null),
+          encode(false, topic.value(), value, null),
+          headers,
+          nowMs);
+    }
+    var ofKey = new RecordContext(topic.name(), true, headers).allowingDraft(draftsLeft > 0);
+    byte[] keyBytes = encode(true, topic.key(), key, ofKey);
     var ofValue =
-        new RecordContext(topic.name(), false, ofKey.headersToSend()).allowingDraft(allowsDraft);
-    byte[] valueBytes = encode(ofValue, topic.value(), value);
-    var encoded =
-        new EncodedRecord(
-            topic.name(),
-            keyBytes,
-            valueBytes,
-            ofValue.headersToSend(),
-            partition,
-            key == null ? Optional.empty() : topic.partitioner().map(this::partitionOf),
-            timestampMs == NOW ? nowMs : timestampMs);
+        new RecordContext(topic.name(), false, ofKey.headersToSend()).allowingDraft(draftsLeft > 0);
+    byte[] valueBytes = encode(false, topic.value(), value, ofValue);
+    EncodedRecord encoded = encoded(keyBytes, valueBytes, ofValue.headersToSend(), nowMs);
     return ofKey.hasDraft() || ofValue.hasDraft()
         ? draft(encoded, ofKey, ofValue, draftsLeft - 1)
         : encoded;
+  }
+
+  private EncodedRecord encoded(byte[] keyBytes, byte[] valueBytes, List<Header> all, long nowMs) {
+    return new EncodedRecord(
+        topic.name(),
+        keyBytes,
+        valueBytes,
+        all,
+        partition,
+        key == null ? Optional.empty() : topic.partitioner().map(this::partitionOf),
+        timestampMs == NOW ? nowMs : timestampMs);
   }
 
   /** Encodes again only if it must, since the sender may have changed its objects by then. */
@@ -168,23 +177,29 @@ public final class RecordToSend<K, V> implements NewRecord {
         .exceptionally(
             failure -> {
               throw failure(
-                  context, failure instanceof CompletionException ? failure.getCause() : failure);
+                  context.isKey(),
+                  failure instanceof CompletionException ? failure.getCause() : failure);
             });
   }
 
-  private <T> byte[] encode(RecordContext context, Codec<T> codec, T item) {
+  /**
+   * @param context null for a codec that uses none
+   */
+  private <T> byte[] encode(boolean isKey, Codec<T> codec, T item, RecordContext context) {
     if (item == null) {
       return null;
     }
     try {
-      return Objects.requireNonNull(codec.encodeFor(context, item), "the codec has returned null");
+      return Objects.requireNonNull(
+          context == null ? codec.encode(item) : codec.encodeFor(context, item),
+          "the codec has returned null");
     } catch (Throwable failure) { // Also a failed assertion: the sender waits for an answer.
-      throw failure(context, failure);
+      throw failure(isKey, failure);
     }
   }
 
-  private GofkaException failure(RecordContext context, Throwable thrown) {
-    String what = context.isKey() ? "key" : "value";
+  private GofkaException failure(boolean isKey, Throwable thrown) {
+    String what = isKey ? "key" : "value";
     return CodecFailures.toUser(
         "the " + what + " of a record for " + topic.name() + " can't be encoded", thrown);
   }

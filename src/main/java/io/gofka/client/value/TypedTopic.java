@@ -11,14 +11,30 @@ import java.util.function.ToIntBiFunction;
  * A {@link Topic}.
  *
  * @param partitioner empty for the choice of Kafka's clients
+ * @param usesContext whether one of its codecs does; if not, none is made for each record
  */
 public record TypedTopic<K, V>(
-    String name, Codec<K> key, Codec<V> value, Optional<ToIntBiFunction<K, Integer>> partitioner)
+    String name,
+    Codec<K> key,
+    Codec<V> value,
+    Optional<ToIntBiFunction<K, Integer>> partitioner,
+    boolean usesContext)
     implements Topic<K, V> {
   public TypedTopic {
     TopicNames.check(name);
-    Objects.requireNonNull(key, "key");
-    Objects.requireNonNull(value, "value");
+  }
+
+  public TypedTopic(
+      String name,
+      Codec<K> key,
+      Codec<V> value,
+      Optional<ToIntBiFunction<K, Integer>> partitioner) {
+    this(
+        name,
+        Objects.requireNonNull(key, "key"),
+        Objects.requireNonNull(value, "value"),
+        partitioner,
+        Codecs.usesContext(key) || Codecs.usesContext(value));
   }
 
   /** What the rest of the client needs to know of a topic that it is given. */

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -46,71 +48,64 @@ final class BuiltInFiles {
               WrappersProto.getDescriptor())
           .collect(Collectors.toMap(FileDescriptor::getName, file -> file));
 
+  /** A file for each entry. Its fields and enum values have no numbers here: they count up. */
+  private static final String DECLARATIONS =
+      """
+      google/type/calendar_period: enum CalendarPeriod { CALENDAR_PERIOD_UNSPECIFIED,DAY,WEEK,\
+      FORTNIGHT,MONTH,QUARTER,HALF,YEAR; }
+      google/type/color: import 'google/protobuf/wrappers.proto'; \
+      message Color { float red,green,blue; google.protobuf.FloatValue alpha; }
+      google/type/date: message Date { int32 year,month,day; }
+      google/type/datetime: import 'google/protobuf/duration.proto'; \
+      message DateTime { int32 year,month,day,hours,minutes,seconds,nanos; \
+      oneof time_offset { google.protobuf.Duration utc_offset; TimeZone time_zone; } } \
+      message TimeZone { string id,version; }
+      google/type/dayofweek: enum DayOfWeek { DAY_OF_WEEK_UNSPECIFIED,MONDAY,TUESDAY,WEDNESDAY,\
+      THURSDAY,FRIDAY,SATURDAY,SUNDAY; }
+      google/type/decimal: message Decimal { string value; }
+      google/type/expr: message Expr { string expression,title,description,location; }
+      google/type/fraction: message Fraction { int64 numerator,denominator; }
+      google/type/interval: import 'google/protobuf/timestamp.proto'; \
+      message Interval { google.protobuf.Timestamp start_time,end_time; }
+      google/type/latlng: message LatLng { double latitude,longitude; }
+      google/type/localized_text: message LocalizedText { string text,language_code; }
+      google/type/money: message Money { string currency_code; int64 units; int32 nanos; }
+      google/type/month: enum Month { MONTH_UNSPECIFIED,JANUARY,FEBRUARY,MARCH,APRIL,MAY,JUNE,JULY,\
+      AUGUST,SEPTEMBER,OCTOBER,NOVEMBER,DECEMBER; }
+      google/type/phone_number: message PhoneNumber { \
+      oneof kind { string e164_number; ShortCode short_code; } string extension; \
+      message ShortCode { string region_code,number; } }
+      google/type/postal_address: message PostalAddress { int32 revision; \
+      string region_code,language_code,postal_code,sorting_code,administrative_area,locality,\
+      sublocality; repeated string address_lines,recipients; string organization; }
+      google/type/quaternion: message Quaternion { double x,y,z,w; }
+      google/type/timeofday: message TimeOfDay { int32 hours,minutes,seconds,nanos; }
+      confluent/type/decimal: message Decimal { bytes value; uint32 precision; int32 scale; }
+      confluent/type/variant: message Variant { bytes metadata,value; }
+      confluent/meta: import 'google/protobuf/descriptor.proto'; \
+      message Meta { string doc; map<string,string> params; repeated string tags; \
+      repeated Rule rules; } message Rule { string name,doc,expr,sql; } \
+      extend google.protobuf.FileOptions { Meta file_meta = 1088; } \
+      extend google.protobuf.MessageOptions { Meta message_meta = 1088; } \
+      extend google.protobuf.FieldOptions { Meta field_meta = 1088; } \
+      extend google.protobuf.EnumOptions { Meta enum_meta = 1088; } \
+      extend google.protobuf.EnumValueOptions { Meta enum_value_meta = 1088; }
+      """;
+
+  /** The start of a type, or names with what they have in common. */
+  private static final Pattern PART =
+      Pattern.compile("(message|enum) \\w+ \\{|(?<=[{};] )([^{};=']+ )?([\\w,]+);");
+
   private static final Map<String, String> TEXTS = new HashMap<>();
   private static final Map<String, FileDescriptor> READ = new ConcurrentHashMap<>();
 
   static {
-    String time = "int32 hours,minutes,seconds,nanos";
-    google(
-        "color",
-        uses("wrappers")
-            + message("Color", "float red,green,blue;google.protobuf.FloatValue alpha"));
-    google("date", message("Date", "int32 year,month,day"));
-    google("decimal", message("Decimal", "string value"));
-    google("expr", message("Expr", "string expression,title,description,location"));
-    google("fraction", message("Fraction", "int64 numerator,denominator"));
-    google(
-        "interval",
-        uses("timestamp") + message("Interval", "google.protobuf.Timestamp start_time,end_time"));
-    google("latlng", message("LatLng", "double latitude,longitude"));
-    google("localized_text", message("LocalizedText", "string text,language_code"));
-    google("money", message("Money", "string currency_code;int64 units;int32 nanos"));
-    google("quaternion", message("Quaternion", "double x,y,z,w"));
-    google("timeofday", message("TimeOfDay", time));
-    google(
-        "datetime",
-        uses("duration")
-            + message(
-                "DateTime",
-                "int32 year,month,day;"
-                    + time
-                    + ";oneof time_offset {;google.protobuf.Duration utc_offset;TimeZone time_zone;}")
-            + message("TimeZone", "string id,version"));
-    google(
-        "phone_number",
-        message(
-                "PhoneNumber",
-                message("ShortCode", "string region_code,number").replace(';', '|')
-                    + ";oneof kind {;string e164_number;ShortCode short_code;};string extension")
-            .replace('|', ';'));
-    google(
-        "postal_address",
-        message(
-            "PostalAddress",
-            "int32 revision;string region_code,language_code,postal_code,"
-                + "sorting_code,administrative_area,locality,sublocality;repeated string address_lines,recipients;string organization"));
-    google(
-        "calendar_period",
-        values(
-            "CalendarPeriod",
-            "CALENDAR_PERIOD_UNSPECIFIED,DAY,WEEK,FORTNIGHT,MONTH,QUARTER,HALF,YEAR"));
-    google(
-        "dayofweek", values("DayOfWeek", "DAY_OF_WEEK_UNSPECIFIED," + names(DayOfWeek.values())));
-    google("month", values("Month", "MONTH_UNSPECIFIED," + names(Month.values())));
-
-    String decimal =
-        "package confluent.type;" + message("Decimal", "bytes value;uint32 precision;int32 scale");
-    TEXTS.put("confluent/type/decimal.proto", decimal);
-    TEXTS.put(
-        "confluent/types/decimal.proto", decimal); // Its name in the clients for Node.js and Go.
-    StringBuilder meta = new StringBuilder("package confluent;" + uses("descriptor"));
-    meta.append(message("Meta", "string doc;map<string,string> params;repeated string tags"));
-    for (String place : List.of("file", "message", "field", "enum", "enum_value")) {
-      meta.append(
-          "extend google.protobuf.%sOptions { Meta %s_meta = 1088; }"
-              .formatted(Symbols.camelCase("_" + place), place));
-    }
-    TEXTS.put(META, meta.toString());
+    DECLARATIONS.lines().map(line -> line.split(": ", 2)).forEach(entry -> {
+      String folder = entry[0].substring(0, entry[0].lastIndexOf('/'));
+      TEXTS.put(entry[0] + ".proto", "package " + folder.replace('/', '.') + ";" + entry[1]);
+    });
+    // Its name in the clients for Node.js and Go.
+    TEXTS.put("confluent/types/decimal.proto", TEXTS.get("confluent/type/decimal.proto"));
   }
 
   private BuiltInFiles() {}
@@ -137,43 +132,19 @@ final class BuiltInFiles {
   }
 
   private static FileDescriptor read(String name) {
-    return new ProtoReader(name, Map.of(), new Symbols())
-        .text("syntax = 'proto3';" + TEXTS.get(name));
-  }
-
-  private static void google(String name, String declarations) {
-    TEXTS.put("google/type/" + name + ".proto", "package google.type;" + declarations);
-  }
-
-  private static String uses(String name) {
-    return "import 'google/protobuf/" + name + ".proto';";
-  }
-
-  /** Numbers the fields from 1. A part with a brace stays as it is. */
-  private static String message(String name, String parts) {
-    StringBuilder text = new StringBuilder("message " + name + " {");
-    int number = 1;
-    for (String part : parts.split(";", -1)) {
-      if (part.endsWith("{") || part.endsWith("}")) {
-        text.append(part);
+    StringBuilder text = new StringBuilder("syntax = 'proto3';");
+    Matcher part = PART.matcher(TEXTS.get(name));
+    int number = 0;
+    while (part.find()) {
+      part.appendReplacement(text, part.group(1) == null ? "" : "$0");
+      if (part.group(1) != null) {
+        number = part.group(1).equals("enum") ? 0 : 1;
         continue;
       }
-      int names = part.lastIndexOf(' ');
-      for (String field : part.substring(names).split(",", -1)) {
-        text.append(part, 0, names).append(" " + field + " = " + number++ + ";");
+      for (String member : part.group(3).split(",", -1)) {
+        text.append(part.group(2) == null ? "" : part.group(2)).append(member + " = " + number++ + ";");
       }
     }
-    return text + "}";
-  }
-
-  private static String values(String name, String values) {
-    String[] all = values.split(",", -1);
-    return IntStream.range(0, all.length)
-        .mapToObj(number -> all[number] + " = " + number + ";")
-        .collect(Collectors.joining("", "enum " + name + " {", "}"));
-  }
-
-  private static String names(Enum<?>[] values) {
-    return Stream.of(values).map(Enum::name).collect(Collectors.joining(","));
+    return new ProtoReader(name, Map.of(), new Symbols()).text(part.appendTail(text).toString());
   }
 }

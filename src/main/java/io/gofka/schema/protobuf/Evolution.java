@@ -1,8 +1,8 @@
 package io.gofka.schema.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
@@ -16,9 +16,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** The rules of compatibility, as docs/schemas.md lists them. Used once. */
 final class Evolution {
+  private static final int MAX_COMPARED_FIELDS = 1_000_000;
+
   private record Pair(Descriptor reader, Descriptor writer) {}
 
   private final Symbols ofReader;
@@ -50,8 +53,13 @@ final class Evolution {
                         "the writer's schema has this message, and the reader's schema doesn't"));
       }
     }
-    while (!pending.isEmpty()) {
+    for (int compared = 0; !pending.isEmpty(); ) {
       Pair next = pending.remove();
+      compared += 1 + next.reader().getFields().size() + next.writer().getFields().size();
+      if (compared > MAX_COMPARED_FIELDS) {
+        add(next.reader(), "the reader's schema and the writer's schema are too large to compare");
+        break;
+      }
       compare(next.reader(), next.writer());
     }
     return List.copyOf(reasons);
@@ -76,7 +84,7 @@ final class Evolution {
         compare(field, other);
       }
     }
-    Set<String> oneofs = new HashSet<>();
+    Set<String> oneofs = new HashSet<>(); // Those that stay, by their name in either schema.
     for (OneofDescriptor oneof : reader.getRealOneofs()) {
       oneofs.add(oneof.getName());
       List<FieldDescriptor> members =
@@ -84,11 +92,9 @@ final class Evolution {
               .map(field -> written.get(field.getNumber()))
               .filter(field -> field != null)
               .toList();
-      if (members.stream()
-              .map(field -> field.getContainingOneof() == null ? field : field.getContainingOneof())
-              .distinct()
-              .count()
-          > 1) {
+      Set<GenericDescriptor> origins = members.stream().map(field -> field.getContainingOneof() == null ? field : field.getContainingOneof()).collect(Collectors.toSet());
+      origins.forEach(origin -> oneofs.add(origin.getName()));
+      if (origins.size() > 1) {
         add(
             oneof,
             "the reader's schema keeps only one of "
@@ -120,7 +126,7 @@ final class Evolution {
     boolean sameEncoding = encoding(reader) == encoding(writer);
     if (sameEncoding && reader.getJavaType() == JavaType.MESSAGE) {
       // The name of a map's entries follows that of its field, which may change.
-      if (reader.isMapField() || writer.isMapField() || type(reader).equals(type(writer))) {
+      if (reader.isMapField() || writer.isMapField() || reader.getMessageType().getName().equals(writer.getMessageType().getName())) {
         compareLater(reader.getMessageType(), writer.getMessageType());
         return;
       }

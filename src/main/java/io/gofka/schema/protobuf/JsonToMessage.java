@@ -9,13 +9,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.UnknownFieldSet;
+import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.SchemaLimits;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -27,9 +28,11 @@ import java.time.OffsetDateTime;
 import java.util.ArrayDeque;
 import java.util.Base64;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -48,6 +51,8 @@ final class JsonToMessage {
   private final char[] json;
   private final Deque<String> path = new ArrayDeque<>();
   private final JsonParser in;
+  private final MemoryBudget memory = new MemoryBudget();
+  private final Map<Descriptor, Map<String, FieldDescriptor>> fieldsByKey = new HashMap<>();
   private int depth;
 
   private JsonToMessage(Symbols symbols, char[] json) throws IOException {
@@ -59,8 +64,7 @@ final class JsonToMessage {
 
   static ByteString convert(Symbols symbols, Descriptor type, byte[] json) {
     if (json.length > SchemaLimits.MAX_JSON_BYTES) {
-      throw new IllegalArgumentException(
-          "The JSON has more than " + SchemaLimits.MAX_JSON_BYTES + " bytes.");
+      throw JsonText.tooLarge();
     }
     try {
       JsonToMessage converter =
@@ -71,17 +75,14 @@ final class JsonToMessage {
       converter.require(converter.in.nextToken() == null, "more text follows the JSON");
       return message.toByteString();
     } catch (IOException invalid) {
-      String cause =
-          invalid instanceof JsonProcessingException syntax
-              ? syntax.getOriginalMessage()
-              : "it is not UTF-8";
-      throw new IllegalArgumentException("Invalid JSON: " + cause, invalid);
+      throw JsonText.malformed(invalid);
     }
   }
 
   private Message message(Descriptor type) throws IOException {
     require(
         depth++ <= SchemaLimits.MAX_DEPTH, "it is nested deeper than " + SchemaLimits.MAX_DEPTH);
+    memory.takeMessage(type);
     DynamicMessage.Builder message = DynamicMessage.newBuilder(type);
     switch (WellKnown.of(type)) {
       case ANY -> any(message);
@@ -157,7 +158,9 @@ final class JsonToMessage {
 
   private UnknownFieldSet unknownFields() throws IOException {
     try {
-      return UnknownFieldSet.parseFrom(bytes());
+      ByteString bytes = bytes();
+      memory.takeValues(bytes.size());
+      return UnknownFieldSet.parseFrom(bytes);
     } catch (InvalidProtocolBufferException invalid) {
       throw failure("these bytes are no Protobuf fields");
     }
@@ -171,26 +174,20 @@ final class JsonToMessage {
   }
 
   private FieldDescriptor find(Descriptor type, String name) {
-    return Optional.ofNullable(name.contains(".") ? null : type.findFieldByName(name))
-        .or(
-            () ->
-                type.getFields().stream()
-                    .filter(field -> field.getJsonName().equals(name))
-                    .findFirst())
-        .or(
-            () ->
-                symbols.extensionsOf(type).values().stream()
-                    .filter(field -> name.equals("[" + field.getFullName() + "]"))
-                    .findFirst())
-        .orElseThrow(
-            () ->
-                failure(
-                    type.getFullName()
-                        + " has no such field"
-                        + (type.getFields().isEmpty()
-                            ? ""
-                            : ". It has "
-                                + Symbols.some(type.getFields(), FieldDescriptor::getName))));
+    FieldDescriptor field = fieldsByKey.computeIfAbsent(type, this::byKey).get(name);
+    if (field == null) {
+      String known = Symbols.some(type.getFields(), FieldDescriptor::getName);
+      throw failure(type.getFullName() + " has no such field. It has " + (known.isEmpty() ? "none" : known));
+    }
+    return field;
+  }
+
+  private Map<String, FieldDescriptor> byKey(Descriptor type) {
+    Map<String, FieldDescriptor> fields = new HashMap<>();
+    type.getFields().forEach(field -> fields.put(field.getJsonName(), field));
+    type.getFields().forEach(field -> fields.put(field.getName(), field));
+    symbols.extensionsOf(type).values().forEach(one -> fields.put("[" + one.getFullName() + "]", one));
+    return fields;
   }
 
   private void field(Message.Builder message, FieldDescriptor field) throws IOException {
@@ -199,6 +196,7 @@ final class JsonToMessage {
       Descriptor type = field.getMessageType();
       while (in.nextToken() == JsonToken.FIELD_NAME) {
         path.addLast("." + in.getText());
+        memory.takeMessage(type);
         Message.Builder entry = DynamicMessage.newBuilder(type);
         set(entry, 1, value(type.findFieldByNumber(1)));
         in.nextToken();
@@ -219,6 +217,7 @@ final class JsonToMessage {
   }
 
   private Object value(FieldDescriptor field) throws IOException {
+    memory.takeValues(1);
     return switch (field.getType()) {
       case INT32, SINT32, SFIXED32 -> integer(Integer.MIN_VALUE, Integer.MAX_VALUE).intValue();
       case UINT32, FIXED32 -> integer(0, 0xffff_ffffL).intValue();
@@ -317,6 +316,7 @@ final class JsonToMessage {
     set(any, 1, typeUrl);
     Optional<Descriptor> type = WellKnown.content(typeUrl, symbols);
     if (type.isPresent() && WellKnown.of(type.get()) == WellKnown.NONE) {
+      memory.takeMessage(type.get());
       DynamicMessage.Builder content = DynamicMessage.newBuilder(type.get());
       fields(content, Set.of(WellKnown.TYPE));
       set(any, 2, content.buildPartial().toByteString());

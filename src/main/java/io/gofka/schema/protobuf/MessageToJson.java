@@ -6,11 +6,12 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
+import io.gofka.schema.language.JsonText;
 import io.gofka.schema.language.SchemaLimits;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -27,16 +28,10 @@ final class MessageToJson {
   static final JsonFactory JSON =
       JsonFactory.builder().disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES).build();
 
-  /** Two bytes of a payload can be a message, which takes a hundred times as much in memory. */
-  private static final long MAX_MEMORY_BYTES = 64 << 20;
-
-  private static final int BYTES_PER_MESSAGE = 200;
-  private static final int BYTES_PER_VALUE = 24;
-
   private final Symbols symbols;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final JsonGenerator out = JSON.createGenerator(bytes);
-  private long memoryBytes;
+  private final MemoryBudget memory = new MemoryBudget();
 
   private MessageToJson(Symbols symbols) throws IOException {
     this.symbols = symbols;
@@ -57,7 +52,7 @@ final class MessageToJson {
   }
 
   private Message parse(Descriptor type, ByteString payload, int depth) throws IOException {
-    memoryBytes += payload.size();
+    memory.takeBytes(payload.size());
     measure(type, payload.newCodedInput(), depth);
     return DynamicMessage.parseFrom(type, payload, symbols.extensions);
   }
@@ -69,14 +64,15 @@ final class MessageToJson {
    */
   private void measure(Descriptor type, CodedInputStream in, int depth) throws IOException {
     checkDepth(depth);
-    take(BYTES_PER_MESSAGE + (type == null ? 0 : 4L * type.toProto().getOneofDeclCount()));
+    memory.takeMessage(type);
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       int wireType = WireFormat.getTagWireType(tag);
       FieldDescriptor field =
           type == null ? null : fieldOf(type, WireFormat.getTagFieldNumber(tag));
       Descriptor inner =
           field != null && field.getJavaType() == JavaType.MESSAGE ? field.getMessageType() : null;
-      take(field == null ? BYTES_PER_MESSAGE : BYTES_PER_VALUE);
+      memory.takeValues(1);
+if (field == null) { memory.takeMessage(null); }
       if (wireType == WireFormat.WIRETYPE_END_GROUP) {
         return;
       } else if (wireType == WireFormat.WIRETYPE_START_GROUP) {
@@ -94,7 +90,7 @@ final class MessageToJson {
         int length = in.readRawVarint32();
         in.skipRawBytes(length);
         if (field != null && field.isPackable()) {
-          take((long) BYTES_PER_VALUE * length / smallestSize(field));
+          memory.takeValues(length / smallestSize(field));
         }
       }
     }
@@ -113,23 +109,15 @@ final class MessageToJson {
     };
   }
 
-  private void take(long moreBytes) throws IOException {
-    memoryBytes += moreBytes;
-    if (memoryBytes > MAX_MEMORY_BYTES) {
-      throw new IOException(
-          "it has too many values for " + (MAX_MEMORY_BYTES >> 20) + " MiB of memory");
-    }
-  }
-
   private static void checkDepth(int depth) throws IOException {
     if (depth > SchemaLimits.MAX_DEPTH) {
       throw new IOException("it is nested deeper than " + SchemaLimits.MAX_DEPTH);
     }
   }
 
-  private void checkSize() throws IOException {
+  private void checkSize() {
     if (bytes.size() + out.getOutputBuffered() > SchemaLimits.MAX_JSON_BYTES) {
-      throw new IOException("its JSON has more than " + SchemaLimits.MAX_JSON_BYTES + " bytes");
+      throw JsonText.tooLarge();
     }
   }
 

@@ -6,6 +6,6 @@
  * the canonical text. {@code Symbols}, {@code Options} and {@code BuiltInFiles} serve both ways.
  * {@code Evolution} has the rules of compatibility. A payload begins with {@link
  * io.gofka.schema.protobuf.MessageIndexes}; {@code MessageToJson} and {@code JsonToMessage} convert
- * the rest, with the forms of {@code WellKnown}.
+ * the rest, with the forms of {@code WellKnown} and within a {@code MemoryBudget}.
  */
 package io.gofka.schema.protobuf;

@@ -6,6 +6,8 @@ import static io.gofka.schema.protobuf.ProtobufSchemaTest.proto3;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.schema.language.SchemaSource;
+import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class EvolutionTest {
@@ -50,6 +52,7 @@ class EvolutionTest {
     assertContains(
         "A.b (field 2): the writer's schema has it in the oneof o",
         reasons("oneof o { int32 a = 1; }", two));
+    assertContains("in the oneof o", reasons("oneof renamed { int32 a = 1; }", two));
     assertContains("keeps only one of a, b", reasons(two, "int32 a = 1; optional int32 b = 2;"));
   }
 
@@ -63,6 +66,12 @@ class EvolutionTest {
         parse("message A { required int32 a = 1; }")
             .whyItCantRead(parse("message A { optional int32 a = 1; }"))
             .get(0));
+  }
+
+  @Test
+  void importedMessageMayMoveToAnotherPackage() {
+    Function<String, ProtobufSchema> in = name -> parse("import 'b'; message A { optional " + name + ".B b = 1; }", new SchemaSource.Named("b", "package " + name + "; message B {}"));
+    assertEquals(List.of(), in.apply("v2").whyItCantRead(in.apply("v1")));
   }
 
   @Test

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaType;
@@ -17,6 +17,7 @@ import io.gofka.schema.language.SchemaSource;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 class ProtobufSchemaTest {
@@ -176,6 +177,14 @@ class ProtobufSchemaTest {
     assertInvalid("imports \"a/b.proto\", but has no reference", text);
     assertTrue(ProtobufSchema.isBuiltIn("confluent/type/decimal.proto"));
     assertFalse(ProtobufSchema.isBuiltIn("google/api/http.proto"));
+  }
+
+  @Test
+  void builtInFilesHaveTheirOwnersNumbers() {
+    Function<String, FileDescriptor> builtIn = name -> BuiltInFiles.find("google/type/" + name + ".proto").orElseThrow();
+    assertContains("TimeZone time_zone = 9;", ProtobufSchema.textOf(builtIn.apply("datetime")));
+    assertContains("string number = 2;", ProtobufSchema.textOf(builtIn.apply("phone_number")));
+    assertContains("DECEMBER = 12;", ProtobufSchema.textOf(builtIn.apply("month")));
   }
 
   @Test

@@ -13,17 +13,13 @@ import com.google.protobuf.StructProto;
 import com.google.protobuf.TimestampProto;
 import com.google.protobuf.TypeProto;
 import com.google.protobuf.WrappersProto;
-import java.time.DayOfWeek;
-import java.time.Month;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -100,10 +96,15 @@ final class BuiltInFiles {
   private static final Map<String, FileDescriptor> READ = new ConcurrentHashMap<>();
 
   static {
-    DECLARATIONS.lines().map(line -> line.split(": ", 2)).forEach(entry -> {
-      String folder = entry[0].substring(0, entry[0].lastIndexOf('/'));
-      TEXTS.put(entry[0] + ".proto", "package " + folder.replace('/', '.') + ";" + entry[1]);
-    });
+    DECLARATIONS
+        .lines()
+        .map(line -> line.split(": ", 2))
+        .forEach(
+            entry -> {
+              String folder = entry[0].substring(0, entry[0].lastIndexOf('/'));
+              TEXTS.put(
+                  entry[0] + ".proto", "package " + folder.replace('/', '.') + ";" + entry[1]);
+            });
     // Its name in the clients for Node.js and Go.
     TEXTS.put("confluent/types/decimal.proto", TEXTS.get("confluent/type/decimal.proto"));
   }
@@ -142,7 +143,8 @@ final class BuiltInFiles {
         continue;
       }
       for (String member : part.group(3).split(",", -1)) {
-        text.append(part.group(2) == null ? "" : part.group(2)).append(member + " = " + number++ + ";");
+        text.append(part.group(2) == null ? "" : part.group(2))
+            .append(member + " = " + number++ + ";");
       }
     }
     return new ProtoReader(name, Map.of(), new Symbols()).text(part.appendTail(text).toString());

@@ -1,8 +1,8 @@
 package io.gofka.schema.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
@@ -92,7 +92,10 @@ final class Evolution {
               .map(field -> written.get(field.getNumber()))
               .filter(field -> field != null)
               .toList();
-      Set<GenericDescriptor> origins = members.stream().map(field -> field.getContainingOneof() == null ? field : field.getContainingOneof()).collect(Collectors.toSet());
+      Set<GenericDescriptor> origins =
+          members.stream()
+              .map(field -> field.getContainingOneof() == null ? field : field.getContainingOneof())
+              .collect(Collectors.toSet());
       origins.forEach(origin -> oneofs.add(origin.getName()));
       if (origins.size() > 1) {
         add(
@@ -126,7 +129,9 @@ final class Evolution {
     boolean sameEncoding = encoding(reader) == encoding(writer);
     if (sameEncoding && reader.getJavaType() == JavaType.MESSAGE) {
       // The name of a map's entries follows that of its field, which may change.
-      if (reader.isMapField() || writer.isMapField() || reader.getMessageType().getName().equals(writer.getMessageType().getName())) {
+      if (reader.isMapField()
+          || writer.isMapField()
+          || reader.getMessageType().getName().equals(writer.getMessageType().getName())) {
         compareLater(reader.getMessageType(), writer.getMessageType());
         return;
       }

@@ -3,14 +3,13 @@ package io.gofka.schema.protobuf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -177,7 +176,8 @@ final class JsonToMessage {
     FieldDescriptor field = fieldsByKey.computeIfAbsent(type, this::byKey).get(name);
     if (field == null) {
       String known = Symbols.some(type.getFields(), FieldDescriptor::getName);
-      throw failure(type.getFullName() + " has no such field. It has " + (known.isEmpty() ? "none" : known));
+      throw failure(
+          type.getFullName() + " has no such field. It has " + (known.isEmpty() ? "none" : known));
     }
     return field;
   }
@@ -186,7 +186,10 @@ final class JsonToMessage {
     Map<String, FieldDescriptor> fields = new HashMap<>();
     type.getFields().forEach(field -> fields.put(field.getJsonName(), field));
     type.getFields().forEach(field -> fields.put(field.getName(), field));
-    symbols.extensionsOf(type).values().forEach(one -> fields.put("[" + one.getFullName() + "]", one));
+    symbols
+        .extensionsOf(type)
+        .values()
+        .forEach(one -> fields.put("[" + one.getFullName() + "]", one));
     return fields;
   }
 

@@ -2,7 +2,9 @@ package io.gofka.schema.protobuf;
 
 import com.google.protobuf.Descriptors.Descriptor;
 
-/** Estimates the memory of one record: two bytes can be a message that takes a hundred times more. */
+/**
+ * Estimates the memory of one record: two bytes can be a message that takes a hundred times more.
+ */
 final class MemoryBudget {
   private static final long MAX_BYTES = 64 << 20;
   private static final int BYTES_PER_MESSAGE = 200;
@@ -15,7 +17,9 @@ final class MemoryBudget {
    * @param type null for a field that the schema doesn't know
    */
   void takeMessage(Descriptor type) {
-    takeBytes(BYTES_PER_MESSAGE + (type == null ? 0L : BYTES_PER_FIELD * (long) type.toProto().getFieldCount()));
+    takeBytes(
+        BYTES_PER_MESSAGE
+            + (type == null ? 0L : BYTES_PER_FIELD * (long) type.toProto().getFieldCount()));
   }
 
   void takeValues(long count) {
@@ -28,7 +32,8 @@ final class MemoryBudget {
   void takeBytes(long bytes) {
     usedBytes += bytes;
     if (usedBytes > MAX_BYTES) {
-      throw new IllegalArgumentException("The record has too many values for " + (MAX_BYTES >> 20) + " MiB of memory.");
+      throw new IllegalArgumentException(
+          "The record has too many values for " + (MAX_BYTES >> 20) + " MiB of memory.");
     }
   }
 }

@@ -6,8 +6,8 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
 import com.google.protobuf.WireFormat;
@@ -72,7 +72,9 @@ final class MessageToJson {
       Descriptor inner =
           field != null && field.getJavaType() == JavaType.MESSAGE ? field.getMessageType() : null;
       memory.takeValues(1);
-if (field == null) { memory.takeMessage(null); }
+      if (field == null) {
+        memory.takeMessage(null);
+      }
       if (wireType == WireFormat.WIRETYPE_END_GROUP) {
         return;
       } else if (wireType == WireFormat.WIRETYPE_START_GROUP) {

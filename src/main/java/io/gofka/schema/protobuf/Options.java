@@ -1,8 +1,8 @@
 package io.gofka.schema.protobuf;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
@@ -79,7 +79,9 @@ final class Options {
           : text(primitive.getValue(), resolve, depth);
     } else if (value instanceof Map<?, ?> fields) {
       return fields.entrySet().stream()
-          .map(field -> key(field.getKey().toString(), resolve) + ": " + inner.apply(field.getValue()))
+          .map(
+              field ->
+                  key(field.getKey().toString(), resolve) + ": " + inner.apply(field.getValue()))
           .collect(Collectors.joining(" ", "{", "}"));
     } else if (value instanceof List<?> items) {
       return items.stream().map(inner).collect(Collectors.joining(", ", "[", "]"));
@@ -88,7 +90,9 @@ final class Options {
   }
 
   private static String key(String key, Function<String, String> resolve) {
-    return key.startsWith("[") ? "[" + resolve.apply(key.substring(1, key.length() - 1)) + "]" : key;
+    return key.startsWith("[")
+        ? "[" + resolve.apply(key.substring(1, key.length() - 1)) + "]"
+        : key;
   }
 
   /** Each as "name = value", in the order of their numbers. */

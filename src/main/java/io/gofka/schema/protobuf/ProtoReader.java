@@ -7,8 +7,8 @@ import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.DescriptorValidationException;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
@@ -134,6 +134,9 @@ final class ProtoReader {
   private FileDescriptor link() {
     FileDescriptorProto proto = file.setName(fileName).buildPartial();
     Validity.checkNames(proto.getPackage(), proto.getMessageTypeList());
+    if (Set.copyOf(proto.getDependencyList()).size() < proto.getDependencyCount()) {
+      throw new IllegalArgumentException("it imports a file twice");
+    }
     FileDescriptor[] imported =
         proto.getDependencyList().stream().map(this::imported).toArray(FileDescriptor[]::new);
     try {
@@ -214,6 +217,10 @@ final class ProtoReader {
       }
     }
     for (ExtensionsElement extensions : element.getExtensions()) {
+      if (extensions.getValues().size() > 1 && !extensions.getOptions().isEmpty()) {
+        throw new IllegalArgumentException(
+            name + ": give each range of extensions with options its own statement");
+      }
       for (Object value : extensions.getValues()) {
         var range =
             message

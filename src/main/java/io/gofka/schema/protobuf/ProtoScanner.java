@@ -21,7 +21,7 @@ final class ProtoScanner {
   static final int MAX_NAME_LENGTH = 512;
 
   /** Wire compares the name of each with all before it. */
-  private static final int MAX_TOP_LEVEL_BLOCKS = 5_000;
+  private static final int MAX_TOP_LEVEL_BLOCKS = 2_000;
 
   private static final Pattern WORD = Pattern.compile("[0-9.]++[eE]\\+[0-9]++|[\\w.]++");
   private static final Pattern NOT_DECIMAL = Pattern.compile("0([0-7]+)|0[xX](\\p{XDigit}+)");

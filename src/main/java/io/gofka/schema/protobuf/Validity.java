@@ -5,8 +5,8 @@ import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import java.util.HashMap;
@@ -19,6 +19,9 @@ import java.util.Set;
 final class Validity {
   static final int MAX_FIELD_NUMBER = (1 << 29) - 1;
   static final String NO_EDITIONS = "editions are not supported; use proto2 or proto3";
+
+  /** The library compares each number with each range. */
+  private static final int MAX_RESERVED_RANGES = 1_000;
 
   private static final Set<JavaType> MAP_KEYS =
       Set.of(JavaType.INT, JavaType.LONG, JavaType.BOOLEAN, JavaType.STRING);
@@ -50,6 +53,7 @@ final class Validity {
   static FileDescriptor checked(FileDescriptor file) {
     boolean proto3 = file.toProto().getSyntax().equals("proto3");
     for (Descriptor message : Symbols.messages(file)) {
+      checkRanges(message.toProto().getReservedRangeCount(), message);
       Map<String, String> jsonNames = new HashMap<>();
       Set<String> reservedNames = new HashSet<>(message.toProto().getReservedNameList());
       for (FieldDescriptor field : message.getFields()) {
@@ -98,6 +102,7 @@ final class Validity {
   private static void check(EnumDescriptor type, boolean proto3) {
     require(
         !proto3 || type.getValues().get(0).getNumber() == 0, type, "must begin with the value 0");
+    checkRanges(type.toProto().getReservedRangeCount(), type);
     Map<Integer, String> names = new HashMap<>();
     Set<String> reservedNames = new HashSet<>(type.toProto().getReservedNameList());
     for (EnumValueDescriptor value : type.getValues()) {
@@ -109,6 +114,13 @@ final class Validity {
       require(!type.isReservedNumber(value.getNumber()), value, "has a reserved number");
       require(!reservedNames.contains(value.getName()), value, "has a reserved name");
     }
+  }
+
+  private static void checkRanges(int count, GenericDescriptor type) {
+    require(
+        count <= MAX_RESERVED_RANGES,
+        type,
+        "has more than " + MAX_RESERVED_RANGES + " reserved ranges");
   }
 
   private static void require(boolean condition, GenericDescriptor place, String problem) {

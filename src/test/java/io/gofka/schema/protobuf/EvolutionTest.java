@@ -70,7 +70,11 @@ class EvolutionTest {
 
   @Test
   void importedMessageMayMoveToAnotherPackage() {
-    Function<String, ProtobufSchema> in = name -> parse("import 'b'; message A { optional " + name + ".B b = 1; }", new SchemaSource.Named("b", "package " + name + "; message B {}"));
+    Function<String, ProtobufSchema> in =
+        name ->
+            parse(
+                "import 'b'; message A { optional " + name + ".B b = 1; }",
+                new SchemaSource.Named("b", "package " + name + "; message B {}"));
     assertEquals(List.of(), in.apply("v2").whyItCantRead(in.apply("v1")));
   }
 

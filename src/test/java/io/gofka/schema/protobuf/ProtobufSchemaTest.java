@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
-import com.google.protobuf.DescriptorProtos;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaType;
@@ -181,7 +181,8 @@ class ProtobufSchemaTest {
 
   @Test
   void builtInFilesHaveTheirOwnersNumbers() {
-    Function<String, FileDescriptor> builtIn = name -> BuiltInFiles.find("google/type/" + name + ".proto").orElseThrow();
+    Function<String, FileDescriptor> builtIn =
+        name -> BuiltInFiles.find("google/type/" + name + ".proto").orElseThrow();
     assertContains("TimeZone time_zone = 9;", ProtobufSchema.textOf(builtIn.apply("datetime")));
     assertContains("string number = 2;", ProtobufSchema.textOf(builtIn.apply("phone_number")));
     assertContains("DECEMBER = 12;", ProtobufSchema.textOf(builtIn.apply("month")));
@@ -211,6 +212,10 @@ class ProtobufSchemaTest {
     assertInvalid("nesting", "message A {".repeat(50_000));
     assertInvalid("longer than 512", "package " + "a".repeat(513) + ";");
     assertInvalid("longer than 512", ("message " + "A".repeat(200) + " {").repeat(3) + "}}}");
-    assertInvalid("5000 declarations", "message A {}".repeat(5_001));
+    assertInvalid("1000 reserved ranges", "message A { reserved 1" + ", 2".repeat(1_000) + "; }");
+    assertInvalid(
+        "its own statement", "message A { extensions 1, 2 [verification = UNVERIFIED]; }");
+    assertInvalid("a file twice", "import 'google/protobuf/any.proto';".repeat(2));
+    assertInvalid("2000 declarations", "message A {}".repeat(2_001));
   }
 }

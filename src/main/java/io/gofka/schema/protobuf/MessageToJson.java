@@ -17,10 +17,12 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** One message as JSON, by Protobuf's mapping, with the schema's field names and with defaults. */
@@ -32,6 +34,7 @@ final class MessageToJson {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private final JsonGenerator out = JSON.createGenerator(bytes);
   private final MemoryBudget memory = new MemoryBudget();
+  private long measuredValues;
 
   private MessageToJson(Symbols symbols) throws IOException {
     this.symbols = symbols;
@@ -65,6 +68,7 @@ final class MessageToJson {
   private void measure(Descriptor type, CodedInputStream in, int depth) throws IOException {
     checkDepth(depth);
     memory.takeMessage(type);
+    Set<FieldDescriptor> seen = new HashSet<>();
     for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
       int wireType = WireFormat.getTagWireType(tag);
       FieldDescriptor field =
@@ -74,6 +78,10 @@ final class MessageToJson {
       memory.takeValues(1);
       if (field == null) {
         memory.takeMessage(null);
+      }
+      measuredValues++;
+      if (inner != null && !field.isRepeated() && !seen.add(field)) {
+        memory.takeValues(measuredValues); // To merge two parts of a message, the library copies.
       }
       if (wireType == WireFormat.WIRETYPE_END_GROUP) {
         return;

@@ -151,6 +151,7 @@ class ProtobufJsonTest {
     assertRefused("too many values", () -> json(SCHEMA, hex("0202" + "1200".repeat(400_000))));
     assertRefused(
         "too many values", () -> payload(SCHEMA, "{'more':[" + "{},".repeat(400_000), "Node"));
+    assertRefused("too many values", () -> json(SCHEMA, hex("0202" + "0a023801".repeat(5_000))));
     assertRefused("can't be shown as p.Node", () -> json(SCHEMA, hex("02021affffffff07")));
     ProtobufSchema wide =
         proto3("message A { repeated A a = 1; bool " + "b".repeat(500) + " = 2; }");

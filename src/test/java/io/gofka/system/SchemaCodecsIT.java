@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.protobuf.DynamicMessage;
 import io.gofka.client.*;
 import io.gofka.client.registry.Parcel;
+import io.gofka.client.value.CodecWaits;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.language.SchemaSource;
@@ -24,6 +25,7 @@ import io.gofka.system.process.WatchedVertx;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.http.HttpServerRequest;
@@ -268,6 +270,21 @@ class SchemaCodecsIT {
     var topic = Topic.of(cluster.createTopic(1), Codec.string(), base64);
     result(onEventLoop(() -> kafka.send(topic.record(parcel(1)))));
     assertEquals("p-1", idOf(kafka.read(topic, earliest()).toUni().await().atMost(LIMIT)));
+  }
+
+  @Test
+  void queryOnAnEventLoopIsRepeatedThereWhenItsSchemaHasCome() throws Exception {
+    byte[] stored =
+        AvroCodec.of(registry(), String.class).encodeFor(CodecContext.ofKey("asked"), "k");
+    Codec<String> fresh = AvroCodec.of(registry(), String.class);
+    Promise<Void> opened = Promise.promise();
+    gate = opened.future();
+    Uni<String> query =
+        Uni.createFrom()
+            .item(() -> fresh.decode(stored) + " " + Context.isOnEventLoopThread())
+            .onFailure(GofkaException.Unavailable.class)
+            .invoke(() -> opened.complete());
+    assertEquals("k true", result(onEventLoop(() -> CodecWaits.repeating(query))));
   }
 
   @Test

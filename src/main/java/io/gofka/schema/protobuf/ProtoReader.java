@@ -143,9 +143,12 @@ final class ProtoReader {
       FileDescriptor linked = FileDescriptor.buildFrom(proto, imported);
       symbols.add(linked);
       return linked;
-    } catch (DescriptorValidationException | RuntimeException invalid) {
-      // The library trusts a descriptor in places, and fails in any way on one that is made up.
+    } catch (DescriptorValidationException invalid) {
       throw new IllegalArgumentException(invalid.getMessage(), invalid);
+    } catch (RuntimeException invalid) {
+      // The library trusts a descriptor in places, and fails in any way on one that is made up.
+      throw new IllegalArgumentException(
+          "its descriptor is incomplete or contradicts itself. Send the .proto text.", invalid);
     }
   }
 

@@ -29,7 +29,7 @@ export function open({ subject: first = '' }) {
   /** Unlike File.text(), a FileReader follows a byte order mark. */
   function read({ target }) {
     const reader = new FileReader(), [chosen] = target.files;
-    reader.onload = () => { file = chosen.name; target.form.elements.schema.value = reader.result; target.value = ''; draw(); };
+    reader.onload = () => { file = chosen.name; target.form.elements.schema.value = reader.result; draw(); };
     if (chosen) reader.readAsText(chosen.slice(0, 2 * MAX_BYTES + 4));
   }
 
@@ -37,7 +37,7 @@ export function open({ subject: first = '' }) {
     title: 'Register a schema',
     fields: () => html`${two(field('Subject', html`<input name="subject" value=${first} placeholder="orders-value" autocomplete="off" spellcheck="false">`),
       field('Type', html`<select name="type">${options([['', 'Detect'], ...Object.entries(types)])}</select>`))}
-      ${field('File', html`<input type="file" @change=${read}>`, 'tall')}
+      ${field('File', html`<input type="file" @click=${event => { event.target.value = ''; }} @change=${read}>`, 'tall')}
       ${field('Schema', html`<textarea name="schema" rows="9" spellcheck="false" @input=${() => { file = ''; }}></textarea>`, 'tall')}
       <details><summary>References</summary>${field('One in a line', html`<textarea name="references" rows="2" placeholder="NAME=SUBJECT:VERSION" spellcheck="false"></textarea>`, 'tall')}</details>`,
     say(values) {

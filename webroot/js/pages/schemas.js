@@ -1,7 +1,7 @@
 // The subjects of the schema registry, or one version of a subject. Filter, page, version and comparison stand in the address.
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { go, keep } from '../app.js';
-import { call } from '../feed.js';
+import { call, connection, live } from '../feed.js';
 import { options } from '../form.js';
 import { count, plural } from '../format.js';
 import { copy, empty, health } from '../parts.js';
@@ -17,14 +17,18 @@ const REFRESH_MS = 10_000;
 export function open(main, place) {
   let query, asked = 0, timer;
 
-  async function load(next = query) {
+  async function load(next) {
     const number = ++asked, { subject, version, from, q, topic, page } = query = next;
     clearTimeout(timer);
     const shown = await (subject ? call('schema', { subject, version, from }).then(one) : call('schemas', { q, topic, page }).then(list))
       .catch(refused => html`${health('bad', `${subject ?? 'The schemas'} can’t be shown.`, refused.message)}<p><a class="btn" href="/schemas">Show all subjects</a></p>`);
     if (number !== asked) return;
     render(shown, main);
-    timer = setTimeout(load, REFRESH_MS);
+    refreshLater();
+  }
+
+  function refreshLater() {
+    timer = setTimeout(() => (document.hidden || live.paused || !connection.live ? refreshLater() : load(query)), REFRESH_MS);
   }
 
   const address = change => withQuery('/schemas', { ...query, ...change });
@@ -34,10 +38,10 @@ export function open(main, place) {
     const { q, topic } = query, register = withQuery('#register', { subject: topic && `${topic}-value` });
     const of = topic ? html` of <a href=${addressOf(topic)}>${topic}</a>` : nothing;
     return html`<section class="hero">${health(undefined, html`${found ? plural(found, 'subject') : 'No subject'}${of}${q ? ` ${found > 1 ? 'have' : 'has'} “${q}” in the name` : found ? '' : ' yet'}.`,
-      settings.mode === 'READWRITE' ? `By default: ${levels[settings.compatibility].replace(/^./, first => first.toLowerCase())}` : modes[settings.mode])}
+      settings.mode === 'READWRITE' ? `By default: ${levels[settings.compatibility].replace(/^./, first => first.toLowerCase())}` : `The mode is ${settings.mode}. ${modes[settings.mode]}`)}
       <div class="bar actions">${topic ? html`<a class="btn" href="/schemas">All subjects</a>` : html`<a class="btn" href=${withQuery('#registry', settings)}>Settings</a>`}<a class="btn main" href=${register}>Register schema</a></div></section>
       ${found > 10 || q !== undefined ? html`<label class="field"><span>Name contains</span><input data-search autocomplete="off" spellcheck="false" value=${q ?? ''} @input=${filter}></label>` : nothing}
-      ${found || !q ? html`<section class="panel">${found ? table(rows) : empty('A subject holds the versions of a schema.', 'Register Avro, Protobuf or JSON Schema here, let a serializer do it with this page’s address and /registry, or use a terminal:',
+      ${found || !q ? html`<section class="panel">${found ? table(rows) : empty('A subject holds the versions of a schema.', 'Serializers register their schemas by themselves. Add Avro, Protobuf or JSON Schema here, or from a terminal:',
         `gofka schemas register ${topic ?? 'orders'}-value schema.avsc -b ${bootstrap()}`)}</section>` : nothing}
       ${pages > 1 ? html`<nav class="bar" aria-label="Pages of the list"><span class="quiet">Page ${count(page)} of ${count(pages)}</span>
         ${page > 1 ? html`<a class="btn tiny" href=${address({ page: page - 1 })}>Back</a>` : nothing}${page < pages ? html`<a class="btn tiny" href=${address({ page: page + 1 })}>Next</a>` : nothing}</nav>` : nothing}`;
@@ -63,13 +67,13 @@ export function open(main, place) {
     return html`<section class="hero">${health(undefined, `${subject} has ${versions.length ? plural(versions.length, 'version') : 'been deleted'}.`, `Version ${version} is ${types[schema.type]} with the id ${id}${deleted ? ', and is deleted' : ''}.`)}
       <div class="bar actions"><a class="btn main" href=${withQuery('#register', { subject })}>Check or register</a></div></section>
       <div class="bar">${difference ? choose('From version', 'from', query.from) : nothing}${choose(difference ? 'To version' : 'Version', 'version', version)}
-        ${difference ? html`<a class="btn" href=${address({ from: '' })}>Show the schema</a>` : versions.length > 1 ? html`<a class="btn" href=${address({ from: before ?? versions.at(-1) })}>Compare</a>` : nothing}</div>
+        ${difference ? html`<a class="btn" href=${address({ from: '' })}>Show the schema</a>` : versions.length > 1 ? html`<a class="btn" href=${address(before ? { from: before } : { from: version, version: versions.at(-1) })}>Compare</a>` : nothing}</div>
       <div class="cols"><section class="panel"><header><h2>${difference ? 'Difference' : 'Schema'}</h2><button class="btn bare tiny push" type="button" @click=${() => copy(difference?.join('\n') ?? text)}>Copy</button></header>
         <div class="pad"><pre class="json schema" tabindex="0">${!difference ? text : !difference.length ? 'They are the same.'
           : difference.map(line => (line[0] === '+' ? html`<ins>${line}</ins>` : line[0] === '-' ? html`<del>${line}</del>` : html`<span>${line}</span>`))}</pre></div></section>
         <div class="stack"><section class="panel"><header><h2>Subject</h2></header><div class="pad stack"><dl class="facts">
           ${topic ? html`<dt>Topic</dt><dd><a href=${addressOf(topic)}>${topic}</a></dd>` : nothing}
-          <dt>Compatibility</dt><dd>${settings.compatibility}<br><span class="quiet">${levels[settings.compatibility]}</span></dd><dt>Mode</dt><dd>${settings.mode}</dd>
+          <dt>Level</dt><dd>${settings.compatibility}<br><span class="quiet">${levels[settings.compatibility]}</span></dd><dt>Mode</dt><dd>${settings.mode}</dd>
           ${schema.references.length ? html`<dt>Refers to</dt><dd>${schema.references.map(each => html`<p>${each.name}: ${link(each)}</p>`)}</dd>` : nothing}
           <dt>Used by</dt><dd>${referencedBy.map(each => html`<p>${link(each)}</p>`)}${referrers > referencedBy.length ? `${plural(referrers, 'schema')} in all` : referrers ? nothing : 'no other schema'}</dd></dl>
           <div class="bar"><a class="btn" href=${withQuery('#registry', { subject, ...settings })}>Settings</a><a class="btn" href=${withQuery('#unregister', { subject, version })}>Delete</a></div></div></section></div></div>`;

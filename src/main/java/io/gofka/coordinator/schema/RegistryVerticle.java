@@ -292,6 +292,9 @@ public final class RegistryVerticle extends VerticleBase {
 
   private <T> Future<?> propose(Call<T> call, Proposal<T> proposal, ClusterImage image) {
     LoadedTopic topic = proposal.topic;
+    if (call.tries == 0) {
+      call.deadlineMs = clock.nowMs() + MAX_CALL_MS; // The calls before it may have taken long.
+    }
     return exchange(call, topic, topic.exchange(proposal.entries, call.tries++), image)
         .map(
             read -> {
@@ -301,6 +304,7 @@ public final class RegistryVerticle extends VerticleBase {
                 throw new ApiException(
                     ErrorCode.REQUEST_TIMED_OUT, "an earlier change is not committed yet");
               }
+              call.pauses.reset();
               return null;
             });
   }

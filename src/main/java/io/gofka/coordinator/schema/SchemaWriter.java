@@ -6,6 +6,7 @@ import io.gofka.coordinator.runtime.StateMachine;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
+import java.util.List;
 import java.util.UUID;
 
 /**
@@ -79,6 +80,7 @@ final class SchemaWriter implements StateMachine<Entry> {
       mostTries = asked.tries();
       priorityEndMs = step.nowMs() + PRIORITY_MS;
     }
-    step.answer(requestId, leaderEpoch);
+    // Behind the append that is under way, so that the sender reads it and can decide again.
+    step.commit(requestId, List.of(), leaderEpoch);
   }
 }

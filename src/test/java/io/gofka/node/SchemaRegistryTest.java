@@ -145,11 +145,7 @@ class SchemaRegistryTest {
 
   @Test
   void topicOfKafkaClientsIsReadAndThenHandedOver() throws Exception {
-    admin
-        .createTopics(
-            List.of(new NewTopic(TOPIC, 1, (short) 3).configs(Map.of("cleanup.policy", "compact"))))
-        .all()
-        .get();
+    createCompacted(1);
     try (var producer =
         new KafkaProducer<>(bootstrap(), new StringSerializer(), new StringSerializer())) {
       for (int id = 1_001; id <= 1_003; id++) {
@@ -171,6 +167,18 @@ class SchemaRegistryTest {
     admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3))).all().get();
 
     assertTrue(refusal(register(0, "a", 300)).getMessage().contains("cleanup.policy"));
+  }
+
+  @Test
+  void topicWhoseOtherPartitionsMayHaveIdsGetsNoSchemas() throws Exception {
+    createCompacted(2);
+
+    assertTrue(refusal(register(0, "a", 400)).getMessage().contains("2 partitions"));
+  }
+
+  private static void createCompacted(int numPartitions) throws Exception {
+    NewTopic topic = new NewTopic(TOPIC, numPartitions, (short) 3);
+    admin.createTopics(List.of(topic.configs(Map.of("cleanup.policy", "compact")))).all().get();
   }
 
   private static Map<String, Object> bootstrap() {

@@ -67,7 +67,10 @@ final class LoadedTopic {
     /** All that was committed is read. */
     AT_END,
     MORE,
-    /** Compaction may have removed a tombstone that wasn't read: the topic must be loaded again. */
+    /**
+     * Compaction may have removed a tombstone that wasn't read, or a record that was: the topic
+     * must be loaded again.
+     */
     GAP
   }
 
@@ -133,6 +136,10 @@ final class LoadedTopic {
       offset = batch.nextOffset();
       lastEpoch = batch.partitionLeaderEpoch();
       at += batch.sizeInBytes();
+      // A change removes all that its broker ignores. So that broker has read other records.
+      if (loaded && !isWrittenByOthers() && !ignored.isEmpty()) {
+        return Progress.GAP;
+      }
     }
     boolean atEnd = offset >= excerpt.endOffset();
     if (isWrittenByOthers() && (wasOwn || (!loaded && atEnd && ownEndOffset > 0))) {
@@ -162,6 +169,7 @@ final class LoadedTopic {
           SchemaRecordFormat.read(entry).ifPresent(read -> apply(read, entry, record.offset()));
         } catch (IllegalArgumentException unreadable) {
           warn(record.offset(), unreadable.getMessage());
+          SchemaRecordFormat.id(entry).ifPresent(subjects.known()::raiseTo);
         }
       }
     }

@@ -258,12 +258,20 @@ public final class RegistryVerticle extends VerticleBase {
           RegistryException.NOT_PERMITTED,
           "The topic _schemas would lose old schemas. Set its cleanup.policy to compact.");
     }
+    boolean takesOver = topic.offset() == 0 || topic.isWrittenByOthers();
+    int numPartitions = image.topic(TopicImage.SCHEMAS).orElseThrow().partitions().size();
+    if (takesOver && numPartitions > 1) {
+      throw Queries.refusal(
+          RegistryException.NOT_PERMITTED,
+          "The topic _schemas has %d partitions. Only the first is read, so an id could be given"
+              + " twice. Create the topic again with one partition, and copy its records there.",
+          numPartitions);
+    }
     // Other brokers may have read ids in a topic that was deleted.
     int id =
         decision.records().get(0) instanceof SchemaRecord.VersionSet set ? set.version().id() : 0;
     boolean mayBeFormerId = id > 0 && id <= known.highest() && known.of(id).isEmpty();
-    if (!call.hasAskedBrokers
-        && (topic.offset() == 0 || topic.isWrittenByOthers() || mayBeFormerId)) {
+    if (!call.hasAskedBrokers && (takesOver || mayBeFormerId)) {
       call.hasAskedBrokers = true;
       return askBrokers(id, image);
     }

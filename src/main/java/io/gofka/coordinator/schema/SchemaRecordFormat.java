@@ -148,7 +148,8 @@ final class SchemaRecordFormat {
     if (name.startsWith(":.")) {
       return Optional.empty();
     }
-    Optional<String> value = entry.value();
+    // Karapace deletes with an empty value.
+    Optional<String> value = entry.value().filter(json -> !json.isEmpty());
     return switch (text(key, "keytype")) {
       case "SCHEMA" -> {
         var version = new SubjectVersion(text(key, "subject"), number(key, "version"));
@@ -168,6 +169,34 @@ final class SchemaRecordFormat {
               .map(json -> own(name, object(json)));
       default -> Optional.empty();
     };
+  }
+
+  /** That of a version, also if the rest of it can't be read. */
+  static Optional<Integer> id(Entry entry) {
+    try {
+      return entry.value().map(json -> number(object(json), "id"));
+    } catch (IllegalArgumentException none) {
+      return Optional.empty();
+    }
+  }
+
+  /** Whether they differ at most in layout, as when several registries have written one schema. */
+  static boolean isSame(Schema one, Schema other) {
+    return one.equals(other) || withoutLayout(one).equals(withoutLayout(other));
+  }
+
+  private static Schema withoutLayout(Schema schema) {
+    String text = schema.text();
+    try {
+      text =
+          schema.type() == SchemaType.PROTOBUF
+              ? text.strip().replaceAll("\\s+", " ").replaceAll(" ?([{}=;,]) ?", "$1")
+              : sorted(JSON.readTree(text)).toString();
+    } catch (JsonProcessingException malformed) {
+      return schema;
+    }
+    return new Schema(
+        schema.type(), text, schema.references(), schema.metadata(), schema.ruleSet());
   }
 
   private static SchemaRecord own(String name, ObjectNode value) {

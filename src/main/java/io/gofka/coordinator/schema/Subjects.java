@@ -95,7 +95,9 @@ final class Subjects {
 
   private boolean put(Version version) {
     int id = version.id();
-    if (schema(id).filter(schema -> !schema.equals(version.schema())).isPresent()) {
+    if (schema(id)
+        .filter(schema -> !SchemaRecordFormat.isSame(schema, version.schema()))
+        .isPresent()) {
       return false;
     }
     Optional<Version> before = find(name(version));

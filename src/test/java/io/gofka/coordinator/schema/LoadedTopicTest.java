@@ -150,6 +150,70 @@ class LoadedTopicTest {
   }
 
   @Test
+  void brokerThatIgnoresWhatTheHandOverHasKeptLoadsAgain() {
+    othersAppend("a", 1, "x");
+    othersAppend("b", 1, "y");
+    topic.append("{'subject':'a','version':1,'magic':1,'keytype':'SCHEMA'}", null);
+    topic.append("{'keytype':'NOOP','magic':0}", null);
+    topic.read();
+    LoadedTopic ignoresB = topic.loaded;
+    topic.compact();
+    topic.restart();
+    topic.setMode(Mode.READWRITE, true);
+    assertEquals("y", topic.queries().schema(1).text());
+
+    topic.loaded = ignoresB;
+
+    assertEquals(LoadedTopic.Progress.GAP, topic.read());
+  }
+
+  @Test
+  void schemaThatAnotherRegistryHasLaidOutAnewIsNoSecondOne() {
+    othersAppend("a", 1, "{\\'type\\':\\'int\\',\\'doc\\':\\'d\\'}");
+    othersAppend("b", 1, "{\\'doc\\': \\'d\\', \\'type\\': \\'int\\'}");
+    othersAppend("other", 1, "{\\'doc\\':\\'d\\',\\'type\\':\\'long\\'}");
+    othersAppendProtobuf("c", "message M { int32 n = 1; }");
+    othersAppendProtobuf("d", "message M {\\n  int32 n=1;\\n}\\n");
+    othersAppendProtobuf("another", "message M { int32 n = 2; }");
+    topic.read();
+    topic.setMode(Mode.READWRITE, true);
+    topic.compact();
+    topic.restart();
+
+    assertEquals(List.of("a", "b", "c", "d"), topic.queries().subjects("", false));
+  }
+
+  private void othersAppendProtobuf(String subject, String text) {
+    topic.append(
+        "{'keytype':'SCHEMA','subject':'%s','version':1,'magic':1}".formatted(subject),
+        "{'id':2,'schemaType':'PROTOBUF','schema':'%s'}".formatted(text));
+  }
+
+  @Test
+  void emptyValueDeletesAsInKarapace() {
+    othersAppend("a", 1, "x");
+    topic.append("{'keytype':'CONFIG','subject':'a','magic':0}", "{'compatibilityLevel':'NONE'}");
+    topic.append("{'keytype':'SCHEMA','subject':'a','version':1,'magic':1}", "");
+    topic.append("{'keytype':'CONFIG','subject':'a','magic':0}", "");
+    topic.read();
+
+    assertEquals(List.of(), topic.queries().subjects("", true));
+    assertEquals(Optional.empty(), topic.loaded.subjects().config(Optional.of("a")));
+    assertEquals(List.of(), topic.warnings);
+  }
+
+  @Test
+  void idOfAnUnreadableVersionIsNotGivenAgain() {
+    topic.append(
+        "{'keytype':'SCHEMA','subject':'a','version':1,'magic':1}",
+        "{'id':7,'schemaType':'THRIFT','schema':'x'}");
+    topic.read();
+    topic.setMode(Mode.READWRITE, true);
+
+    assertEquals(8, topic.register("b", "y").id());
+  }
+
+  @Test
   void unknownAndUnreadableRecordsAndContextsAreSkipped() {
     topic.append("nonsense", "x");
     topic.append("{'keytype':'CONTEXT','tenant':'default','context':'.c','magic':0}", "{}");

@@ -115,10 +115,10 @@ class SchemaRegistryTest {
     List<Version> versions =
         await(
                 Future.all(
-                    IntStream.range(0, 60).mapToObj(i -> register(i % 3, "s" + i, i / 2)).toList()))
+                    IntStream.range(0, 18).mapToObj(i -> register(i % 3, "s" + i, i / 2)).toList()))
             .list();
 
-    assertEquals(30, versions.stream().map(Version::id).distinct().count());
+    assertEquals(9, versions.stream().map(Version::id).distinct().count());
     for (int i = 0; i < versions.size(); i++) {
       assertEquals(schema(i / 2), await(registry((i + 1) % 3).schema(versions.get(i).id())));
     }

@@ -38,11 +38,11 @@ function hexRows(bytes) {
   return rows.join('\n');
 }
 
-/** All bytes of a key or value, asked for in parts. */
-export async function load(record, of) {
+/** All bytes of a key or value, or of its `json`, asked for in parts. */
+export async function load(record, of, json) {
   const parts = [];
   for (let from = 0, all = 1; from < all;) {
-    const part = await call('record.bytes', { topic: record.topic, partition: record.partition, offset: String(record.offset), isolation: record.isolation, of, from });
+    const part = await call('record.bytes', { topic: record.topic, partition: record.partition, offset: String(record.offset), isolation: record.isolation, of, json, from });
     const bytes = Uint8Array.from(atob(part.base64), one => one.charCodeAt(0));
     parts.push(bytes);
     all = part.size;
@@ -51,6 +51,9 @@ export async function load(record, of) {
   }
   return new Blob(parts);
 }
+
+/** What the schema of a key or value has read. */
+export const jsonOf = async (record, of) => (record[of].json.cut || record[of].json.text === undefined ? (await load(record, of, true)).text() : record[of].json.text);
 
 /** Lets the browser store a blob as a file. */
 export function save(blob, name) {
@@ -61,8 +64,8 @@ export function save(blob, name) {
   setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
 }
 
-const download = (record, of) => load(record, of).then(
-  blob => save(blob, fileName(record.topic, `-${record.partition}-${record.offset}.${record[of].text === undefined ? 'bin' : read(record[of].text) ? 'json' : 'txt'}`)),
+const download = (record, of, json) => load(record, of, json).then(
+  blob => save(blob, fileName(record.topic, `-${record.partition}-${record.offset}.${json ? 'json' : record[of].text === undefined ? 'bin' : read(record[of].text) ? 'json' : 'txt'}`)),
   refused => toast(refused.message));
 
 /** File systems take 255 bytes, and a topic's name can have 249. */
@@ -78,7 +81,9 @@ export const linkTo = ({ topic, partition, offset }, query = {}) => messagesAt(t
 
 
 /** Shows a key or a header: text as it is, bytes as hex. */
-const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.decoded !== undefined ? marked(data.decoded, looked) : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
+const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.json ? plain(data.json, looked) : data.decoded !== undefined ? marked(data.decoded, looked) : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
+
+const schemaFact = (name, { schema } = {}) => (schema ? html`<dt>${name}</dt><dd>${schema.problem ? stateWord('warn', schema.label) : schema.label}${schema.problem ? schema.problem === 'unknown' ? nothing : html`<br><span class="quiet">${schema.problem}</span>` : schema.subject ? html` <span class="quiet">(id ${schema.id}${schema.message ? `, ${schema.message}` : ''})</span>` : nothing}</dd>` : nothing);
 
 /** The panel of a record. Remembers how its value is shown. */
 export class RecordPanel {
@@ -94,7 +99,7 @@ export class RecordPanel {
     const record = { ...found, isolation: query.isolation }, looked = query.q;
     return html`<header><h2>${record.topic}-${record.partition} @ ${count(record.offset)}</h2><button class="btn tiny push" type="button" @click=${() => copy(location.origin + url(linkTo(record, query)))}>Copy link</button></header>
       <div class="pad">
-        <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd><dt>Written</dt><dd>${moment(record.at, true)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
+        <dl class="facts">${record.meaning ? html`<dt>Says</dt><dd>${record.meaning}</dd>` : nothing}<dt>Key</dt><dd>${plain(record.key, looked)}</dd>${schemaFact('Key schema', record.key)}${schemaFact('Schema', record.value)}<dt>Written</dt><dd>${moment(record.at, true)}, ${ago((now() - record.at) / 1000)} ago</dd><dt>Size</dt><dd>${size(record.size)}${record.size < 1000 ? '' : html` <span class="quiet">(${count(record.size)} bytes)</span>`}${this.#batch(record.batch)}</dd>
           ${record.batch ? html`<dt>Producer</dt><dd>${record.batch.producerId < 0 ? 'without an id' : `id ${record.batch.producerId}`}, ${record.batch.transactional ? 'in a transaction' : 'no transaction'}</dd>${this.#transaction(record)}` : nothing}</dl>
         ${this.#value(record, looked)}
         ${this.#fields(record, query, columns ?? [])}
@@ -133,14 +138,15 @@ export class RecordPanel {
   #value(record, looked) {
     const data = record.value;
     if (!data) return html`<div><h3>Value</h3><p class="quiet">None: a tombstone. In a compacted topic, it deletes this key.</p></div>`;
-    const tree = data.text !== undefined && !data.cut && data.text.trim() ? read(data.text) : undefined;
-    const kinds = [data.decoded === undefined ? ['json', 'JSON', Boolean(tree)] : ['decoded', 'Decoded', true], ['text', 'Text', true], ['hex', 'Hex', true]];
-    const as = this.#as && kinds.find(([kind, , fits]) => kind === this.#as && fits) ? this.#as : data.decoded !== undefined ? 'decoded' : tree?.items ? 'json' : data.text === undefined ? 'hex' : 'text';
+    const source = data.json ?? data, tree = source.text !== undefined && !source.cut && source.text.trim() ? read(source.text) : undefined;
+    const kinds = [data.decoded === undefined ? ['json', 'JSON', Boolean(tree || data.json)] : ['decoded', 'Decoded', true], ['text', 'Text', true], ['hex', 'Hex', true]];
+    const as = this.#as && kinds.find(([kind, , fits]) => kind === this.#as && fits) ? this.#as : data.decoded !== undefined ? 'decoded' : tree?.items || data.json ? 'json' : data.text === undefined ? 'hex' : 'text';
+    const json = as === 'json' && Boolean(data.json), shown = json ? source : data;
     const text = () => (data.text === undefined ? new TextDecoder().decode(unhex(data.hex)) : data.text);
     return html`<div><div class="bar between"><h3>Value</h3><span class="seg tinyseg" role="group" aria-label="Show as">${kinds.map(([kind, name, fits]) => html`<button type="button" aria-pressed=${kind === as} ?disabled=${!fits} @click=${() => { this.#as = kind; this.#draw(); }}>${name}</button>`)}</span></div>
-      <pre class="json ${as}" tabindex="0">${as === 'decoded' ? marked(data.decoded, looked) : as === 'json' ? show(tree, part => marked(part, looked)) : as === 'hex' ? hexRows(bytesOf(data)) : data.size ? marked(text(), looked) : html`<span class="quiet">empty</span>`}</pre>
-      ${data.cut ? html`<p class="quiet small">The first 64 KiB of ${size(data.size)}. Copy and download give all of it.</p>` : nothing}
-      <div class="bar take"><button class="btn tiny" type="button" @click=${() => copyAll(record, 'value').catch(refused => toast(refused.message))}>Copy value</button><button class="btn tiny" type="button" @click=${() => download(record, 'value')}>Download</button></div></div>`;
+      <pre class="json ${as}" tabindex="0">${as === 'decoded' ? marked(data.decoded, looked) : as === 'json' ? tree ? show(tree, part => marked(part, looked)) : plain(source, looked) : as === 'hex' ? hexRows(bytesOf(data)) : data.size ? marked(text(), looked) : html`<span class="quiet">empty</span>`}</pre>
+      ${shown.cut ? html`<p class="quiet small">The first 64 KiB of ${size(shown.size)}. Copy and download give all of it.</p>` : nothing}
+      <div class="bar take"><button class="btn tiny" type="button" @click=${() => (json ? jsonOf(record, 'value').then(copy) : copyAll(record, 'value')).catch(refused => toast(refused.message))}>Copy value</button><button class="btn tiny" type="button" @click=${() => download(record, 'value', json)}>Download</button></div></div>`;
   }
 
   #readers(record, readers) {

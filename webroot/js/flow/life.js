@@ -1,6 +1,7 @@
 // The life of one record: written, replicated, read by one group after the other. It is followed until all groups
 // have read it, or for a while; then comes the next one.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
+import { call } from '../feed.js';
 import { count, NB, span } from '../format.js';
 import { css } from '../parts.js';
 
@@ -10,6 +11,9 @@ const MOST_GROUPS = 3;
 const READ_MS = 4_000;
 const FOLLOWED_MS = 30_000;
 
+const MOST_CHARACTERS = 200;
+const excerpt = text => (text.length > MOST_CHARACTERS ? `${text.slice(0, MOST_CHARACTERS)}…` : text);
+
 const time = ms => (ms < 10 ? `${ms.toFixed(1)}${NB}ms` : ms < 1_000 ? `${Math.round(ms)}${NB}ms` : span(ms / 1000));
 
 export class Life {
@@ -17,10 +21,13 @@ export class Life {
   #read = new Map();
   #chosenAt = 0;
   #doneAt;
+  #content;
+  #hasSchemas = true;
 
   /** Another topic or key: begins anew. */
   forget() {
     this.#record = undefined;
+    this.#hasSchemas = true;
   }
 
   /** Chooses a record from the newest `records`, each with `p`, `offset`, `at` and `client`, when the last one is over. */
@@ -32,6 +39,23 @@ export class Life {
     this.#read = new Map();
     this.#chosenAt = now;
     this.#doneAt = undefined;
+  }
+
+  /** Asks once what the record says, until the topic turns out to have no schemas. */
+  describe(topic) {
+    const record = this.#record;
+    if (!record || !this.#hasSchemas || this.#content?.of === record) return;
+    const content = { of: record };
+    this.#content = content;
+    call('record', { topic, partition: record.p, offset: record.offset, isolation: 'read_uncommitted' }).then(found => {
+      content.parts = [['Key', found.key], ['Value', found.value]].filter(([, data]) => data?.schema);
+      if (this.#record === record && found.value) this.#hasSchemas = content.parts.length > 0;
+    }, () => {});
+  }
+
+  #said() {
+    const parts = this.#content?.of === this.#record && this.#content?.parts;
+    return parts?.length ? html`<dl class="facts pad">${parts.map(([name, data]) => html`<dt>${name}</dt><dd><span class="code">${excerpt(data.json?.text ?? `0x${data.hex}`)}</span> <span class="quiet">${data.schema.label}</span></dd>`)}</dl>` : nothing;
   }
 
   /** Looks which groups have read it by now. */
@@ -63,7 +87,7 @@ export class Life {
   panel(scene, key, follow) {
     const lane = this.#record && scene.lanes[this.#record.p], steps = lane ? this.#steps(scene) : [];
     return html`<section class="panel"><header><h2>Life of one record</h2>${lane ? html`<a class="quiet small" href=${`/topics/${encodeURIComponent(scene.topic)}/messages?p=${this.#record.p}&offset=${this.#record.offset}`}>${scene.topic}-${this.#record.p}, offset ${count(this.#record.offset)}${this.#record.client ? `, from ${this.#record.client}` : ''}</a>` : nothing}${follow}</header>
-      ${lane ? html`<ol class="way" data-p=${this.#record.p % 6} ${css({ '--steps': steps.length })}>${steps.map(step => html`<li class=${step.next ? 'next' : ''}><b>${step.what}</b><span>${step.when}</span><span class="small">${step.who}</span></li>`)}</ol>`
+      ${lane ? html`<ol class="way" data-p=${this.#record.p % 6} ${css({ '--steps': steps.length })}>${steps.map(step => html`<li class=${step.next ? 'next' : ''}><b>${step.what}</b><span>${step.when}</span><span class="small">${step.who}</span></li>`)}</ol>${this.#said()}`
       : html`<p class="pad quiet">The next record ${key ? `with the key ${key}` : 'that is written'} is followed here.</p>`}</section>`;
   }
 }

@@ -7,6 +7,7 @@ import { fileName, save } from '../record.js';
 
 /** The browser keeps the file until it is complete. */
 const MOST_BYTES = 200_000_000;
+const NO_SCHEMAS = 'Some records were searched and written as bytes.';
 
 export function open({ topic, query }) {
   let run, closed = false;
@@ -39,6 +40,7 @@ export function open({ topic, query }) {
         run.bytes += pieces.at(-1).size;
         run.records += step.records;
         run.remark += leftOut(step);
+        if (step.registry && !run.remark.includes(NO_SCHEMAS)) run.remark += `${NO_SCHEMAS} ${step.registry} `;
         rest = step.rest;
         draw();
       }

@@ -6,11 +6,12 @@ import { count, size } from '../format.js';
 import { read } from '../json.js';
 import { numberFormats } from '../messages/query.js';
 import { toast } from '../parts.js';
-import { linkTo, load } from '../record.js';
+import { jsonOf, linkTo, load } from '../record.js';
+import { schemaFields, schemaHints, schemaOf } from './schema.js';
 
 /** Hex and JSON's escapes double it, and the node takes messages of 2 MiB. */
 const MOST_EDITED_BYTES = 512 * 1024;
-const formats = ['text', 'json', 'hex', 'base64', ...numberFormats];
+const formats = ['text', 'json', 'schema', 'hex', 'base64', ...numberFormats];
 
 const hexOf = bytes => Array.from(bytes, one => one.toString(16).padStart(2, '0')).join('');
 
@@ -19,6 +20,7 @@ async function editable(record, of, asked, breaks) {
   const data = record[of];
   if (!data) return { format: 'none', text: '' };
   if (data.size > MOST_EDITED_BYTES) return { format: 'long', text: '' };
+  if (data.json && data.json.size <= MOST_EDITED_BYTES) return { format: 'schema', text: await jsonOf(record, of), schema: data.schema };
   if (data.decoded !== undefined) return { format: asked.toLowerCase(), text: data.decoded };
   const bytes = data.cut ? new Uint8Array(await (await load(record, of)).arrayBuffer()) : undefined;
   const text = data.text !== undefined && bytes ? new TextDecoder('utf-8', { ignoreBOM: true }).decode(bytes) : data.text;
@@ -44,13 +46,17 @@ export async function open({ topic, p, offset, isolation, keyFormat, valueFormat
   const kinds = (part, none) => [...(part.format === 'long' ? [['long', 'too long to edit, kept']] : []), ...formats, ['none', none]];
   const hasText = format => format !== 'none' && format !== 'long';
 
+  const hint = schemaHints(() => draw());
+
   const draw = openForm({
     title: 'Send again',
     fields: values => html`
       ${two(field('Topic', html`<input name="topic" autocomplete="off" spellcheck="false" value=${topic}>`), field('Partition', html`<input name="partition" inputmode="numeric" autocomplete="off" placeholder=${keepsPlace(values) ? p : 'by key'}>`))}
       ${two(field('Key as', html`<select name="keyFormat">${options(kinds(key, 'no key'), key.format)}</select>`), field('Value as', html`<select name="format">${options(kinds(value, 'tombstone'), value.format)}</select>`))}
       ${hasText(values.keyFormat ?? key.format) ? field('Key', html`<input name="key" autocomplete="off" spellcheck="false" value=${key.text}>`) : nothing}
+      ${(values.keyFormat ?? key.format) === 'schema' ? schemaFields('key', values.topic ?? topic, key.schema) : nothing}
       ${hasText(values.format ?? value.format) ? field('Value', html`<textarea name="value" rows="7" spellcheck="false" .value=${value.text}></textarea>`, 'tall') : nothing}
+      ${(values.format ?? value.format) === 'schema' ? schemaFields('value', values.topic ?? topic, value.schema) : hint(values.topic, values)}
       <fieldset class="heads"><legend>Headers${headers.length ? '; one without a name is removed' : ''}</legend><ul>${headers.map((header, i) => html`<li class="two">${field('Name', html`<input name=${`name${i}`} autocomplete="off" value=${header.name}>`)}
         ${field('Value', html`<input name=${`header${i}`} autocomplete="off" value=${header.text} placeholder=${header.hint}>`)}</li>`)}</ul>
         <button class="btn tiny" type="button" @click=${() => { headers.push({ name: '', text: '', hint: '' }); draw(); }}>Add header</button></fieldset>`,
@@ -67,8 +73,8 @@ export async function open({ topic, p, offset, isolation, keyFormat, valueFormat
       sent = undefined;
       sent = await call('record.send', {
         topic: values.topic, partition: values.partition || (keepsPlace(values) ? p : undefined), source: topic, sourcePartition: p, sourceOffset: offset, isolation, keep: kept,
-        ...(!kept.includes('key') && hasText(values.keyFormat) && { key: text('key'), keyFormat: values.keyFormat }),
-        ...(!kept.includes('value') && hasText(values.format) && { value: hasCrLf ? text('value').replaceAll('\n', '\r\n') : text('value'), format: values.format }),
+        ...(!kept.includes('key') && hasText(values.keyFormat) && { key: text('key'), keyFormat: values.keyFormat, ...schemaOf('key', values) }),
+        ...(!kept.includes('value') && hasText(values.format) && { value: hasCrLf ? text('value').replaceAll('\n', '\r\n') : text('value'), format: values.format, ...schemaOf('value', values) }),
         ...(!kept.includes('headers') && { headers: editedHeaders() }),
       });
     },
@@ -78,9 +84,13 @@ export async function open({ topic, p, offset, isolation, keyFormat, valueFormat
     return format === part.format && (!hasText(format) || text.replaceAll('\r\n', '\n') === part.text.replaceAll('\r\n', '\n'));
   }
 
+  function hasSameSchema(name, part, values) {
+    return [['Subject', part.schema?.subject], ['Version', part.schema?.version], ['Message', part.schema?.message]].every(([what, stored = '']) => (values[name + what] ?? String(stored)) === String(stored));
+  }
+
   function keep(values) {
     const sameHeaders = headers.every((header, i) => (written(`name${i}`) ?? header.name) === header.name && (written(`header${i}`) ?? header.text) === header.text);
-    return [isSame(key, values.keyFormat, written('key')) && 'key', isSame(value, values.format, written('value')) && 'value', sameHeaders && 'headers'].filter(Boolean);
+    return [isSame(key, values.keyFormat, written('key')) && hasSameSchema('key', key, values) && 'key', isSame(value, values.format, written('value')) && hasSameSchema('value', value, values) && 'value', sameHeaders && 'headers'].filter(Boolean);
   }
 
   function keepsPlace(values) {

@@ -7,6 +7,7 @@ import { read } from '../json.js';
 import { numberFormats } from '../messages/query.js';
 import { partitionOf } from '../murmur.js';
 import { linkTo } from '../record.js';
+import { schemaFields, schemaHints, schemaOf } from './schema.js';
 
 const ROUND_MS = 200;
 const MOST_A_SECOND = 1_000;
@@ -14,17 +15,21 @@ const MOST_AT_ONCE = 100_000;
 
 export function open(query) {
   let headers = 0, names = [], topic, running, sent, asked, failed = '';
+  const hint = schemaHints(() => draw());
 
   const draw = openForm({
     title: 'Send a message',
     fields: values => html`
       ${two(field('Topic', html`<input name="topic" list="topics" autocomplete="off" spellcheck="false" value=${query.topic ?? ''}><datalist id="topics">${names.map(name => html`<option value=${name}></option>`)}</datalist>`),
         field('Key', html`<input name="key" autocomplete="off" spellcheck="false" placeholder="none" value=${query.key ?? ''}>`))}
-      ${choice('format', 'The value is', [['text', 'Text'], ['json', 'JSON'], ['hex', 'Hex'], ['number', 'Number'], ['none', 'Tombstone']], 'text')}
-      ${two(field('Key as', html`<select name="keyFormat">${options(['text', 'hex', ...numberFormats], 'text')}</select>`),
+      ${choice('format', 'The value is', [['text', 'Text'], ['json', 'JSON'], ['schema', 'Schema'], ['hex', 'Hex'], ['number', 'Number'], ['none', 'Tombstone']], 'text')}
+      ${two(field('Key as', html`<select name="keyFormat">${options(['text', 'schema', 'hex', ...numberFormats], 'text')}</select>`),
         field('Partition', html`<select name="partition">${options([['', values.key ? 'by key' : 'any'], ...Array.from({ length: Math.min(topic?.partitions ?? 0, 1000) }, (_, p) => [String(p), String(p)])], '')}</select>`))}
+      ${values.keyFormat === 'schema' ? schemaFields('key', values.topic) : nothing}
+      ${values.format === 'schema' ? schemaFields('value', values.topic) : nothing}
       ${values.format === 'number' ? field('Number as', html`<select name="number">${options(numberFormats, 'int64')}</select>`) : nothing}
-      ${values.format === 'none' ? nothing : field('Value', html`<textarea name="value" rows="5" spellcheck="false"></textarea>`, 'tall')}
+      ${values.format === 'none' ? nothing : field(values.format === 'schema' ? 'Value, as JSON' : 'Value', html`<textarea name="value" rows="5" spellcheck="false"></textarea>`, 'tall')}
+      ${hint(values.topic, values)}
       <fieldset class="heads"><legend>Headers</legend><ul>${Array.from({ length: headers }, (_, i) => html`<li class="two">${field('Name', html`<input name=${`name${i}`} autocomplete="off">`)}${field('Value', html`<input name=${`header${i}`} autocomplete="off">`)}</li>`)}</ul>
         <button class="btn tiny" type="button" @click=${addHeader}>Add header</button></fieldset>
       ${choice('often', 'How often', [['once', 'Once'], ['again', 'Again and again']], 'once')}
@@ -66,8 +71,8 @@ export function open(query) {
 
   function recordOf(values) {
     return {
-      topic: values.topic, ...(values.partition && { partition: values.partition }), ...(values.key && { key: values.key, keyFormat: values.keyFormat }),
-      ...(values.format !== 'none' && { value: values.value ?? '', format: values.format === 'number' ? values.number : values.format }),
+      topic: values.topic, ...(values.partition && { partition: values.partition }), ...(values.key && { key: values.key, keyFormat: values.keyFormat, ...schemaOf('key', values) }),
+      ...(values.format !== 'none' && { value: values.value ?? '', format: values.format === 'number' ? values.number : values.format, ...schemaOf('value', values) }),
       headers: Array.from({ length: headers }, (_, i) => ({ name: values[`name${i}`], value: values[`header${i}`] })).filter(header => header.name),
     };
   }

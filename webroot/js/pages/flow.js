@@ -30,7 +30,7 @@ const END_ROOM = 0.17;
 export function open(main, place) {
   const still = matchMedia('(prefers-reduced-motion: reduce)');
   const replay = new Replay(), life = new Life();
-  let query = place.query, scene, failure = '', stop = () => {}, stopKey = () => {}, found = [], where, drawn = '', closed = false, typing, drawnAt = 0;
+  let query = place.query, scene, failure = '', stop = () => {}, stopKey = () => {}, found = [], where, drawn = '', closed = false, typing, drawnAt = 0, mayRead = true;
   const newest = {};
 
   function begin(next) {
@@ -41,6 +41,7 @@ export function open(main, place) {
       failure = '';
       life.forget();
       stop = watch('flow.keys', { topic: query.topic }, show, () => { // Without the right to see keys, the figures are left.
+        mayRead = false;
         stop = watch('flow', { topic: query.topic }, show, cause => { failure = cause.message; draw(); });
       });
     }
@@ -78,6 +79,7 @@ export function open(main, place) {
       const sampled = Object.entries(scene.samples).flatMap(([p, records]) => Object.entries(records).map(([offset, record]) => ({ p, offset, ...record })));
       life.choose(query.key ? found : sampled, times);
       life.follow(scene, times);
+      if (mayRead) life.describe(scene.topic);
     }
     if (still.matches && times - drawnAt < STILL_MS) return;
     drawnAt = times;

@@ -141,13 +141,13 @@ export function open(main, place) {
       ${found.more && found.state === 'enough' ? html`<div class="pad foot"><button class="btn tiny" type="button" @click=${() => steer({ more: true })}>${oldestFirst() ? 'Newer' : 'Older'} records</button></div>` : nothing}`;
   }
 
-  const cell = data => (data === undefined ? html`<span class="quiet">none</span>` : data.hex === undefined ? marked(data, query.q) : `0x${data.hex}`);
+  const cell = (data, schema) => (data === undefined ? html`<span class="quiet">none</span>` : data.hex === undefined ? marked(data, query.q) : html`${schema ? html`<span class="quiet">${schema}: </span>` : nothing}0x${data.hex}`);
   const columns = () => found.columns ?? [];
   const valueCells = one => (one.marker ? html`<td class="v" colspan=${columns().length || 1}>${one.marker} marker of producer ${one.producerId}</td>`
     : columns().length ? columns().map(column => html`<td class="v">${one.cells?.[column] === undefined ? html`<span class="quiet">–</span>` : cell(one.cells[column])}</td>`)
-    : html`<td class="v">${one.value === undefined ? html`<span class="quiet">tombstone</span>` : cell(one.value)}</td>`);
+    : html`<td class="v" title=${one.valueSchema ?? nothing}>${one.value === undefined ? html`<span class="quiet">tombstone</span>` : cell(one.value, one.valueSchema)}</td>`);
   const row = one => html`<tr data-id=${idOf(one)} class=${one.marker ? 'marker' : nothing} aria-selected=${idOf(one) === chosen} tabindex=${idOf(one) === chosen ? 0 : -1}><td>${listedTime(one.at, true)}</td><td class="num">${partition(one.partition)}</td>
-    <td class="num">${count(one.offset)}</td><td>${one.marker ? '' : cell(one.key)}</td>${valueCells(one)}</tr>`;
+    <td class="num">${count(one.offset)}</td><td title=${one.keySchema ?? nothing}>${one.marker ? '' : cell(one.key, one.keySchema)}</td>${valueCells(one)}</tr>`;
 
   function pick(line) {
     if (!line) return;

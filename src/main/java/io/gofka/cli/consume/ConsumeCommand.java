@@ -1,5 +1,8 @@
 package io.gofka.cli.consume;
 
+import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
@@ -42,6 +45,7 @@ import picocli.CommandLine.Option;
       "",
       "A POSITION is earliest, latest, an offset such as 4711, an age such as 1h, or a",
       "time such as 2026-01-01T09:14. With --json, each record is an object in a line.",
+      "Keys and values that have a schema in a registry are printed as JSON.",
       "",
       "Examples:",
       "  gofka consume orders                          all records",
@@ -63,6 +67,7 @@ public final class ConsumeCommand implements Callable<Integer> {
   @Mixin private FormatOptions formats;
   @Mixin private TopicChoice topics;
   @Mixin private OutputOptions output;
+  @Mixin private RegistryOptions registry;
 
   @Option(
       names = "--from",
@@ -128,6 +133,7 @@ public final class ConsumeCommand implements Callable<Integer> {
               + " when it is new. What is printed is committed.")
   private String group;
 
+  private ClientAdmin admin;
   private RecordPrinter printer;
   private Predicate<KafkaRecord<byte[], byte[]>> wanted;
   private final AtomicLong examined = new AtomicLong();
@@ -137,16 +143,25 @@ public final class ConsumeCommand implements Callable<Integer> {
   public Integer call() {
     topics.check(connection);
     checkCombinations();
-    printer = connection.checked(() -> output.printer(connection, formats));
+    registry.check(connection);
+    var decoder =
+        new RecordDecoder(formats.key(), formats.value())
+            .with(new RecordSchemas(() -> registry.find(connection, admin), Clock.SYSTEM));
+    printer = connection.checked(() -> output.printer(connection, formats, decoder));
     var chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
-    var decoder = new RecordDecoder(formats.key(), formats.value());
-    wanted = record -> !chosen.filters() || count(chosen.matches(decoder.decode(record)));
+    var notes = new SchemaNotes(decoder, !output.namesSchemas(connection), connection.err()::println);
+    wanted =
+        record -> {
+          notes.prepare(record);
+          return !chosen.filters() || count(chosen.matches(decoder.decode(record)));
+        };
     String byDefault = follow && last == null ? "latest" : "earliest";
     Place start = Place.of(connection.position("--from", from == null ? byDefault : from));
     Place stop = Place.of(connection.position("--to", to == null ? "latest" : to));
     return connection.use(
         isolationLevel == null ? Map.of() : Map.of(ISOLATION_LEVEL, isolationLevel),
         kafka -> {
+          admin = ClientAdmin.of(kafka);
           try {
             return read(kafka, start, stop);
           } catch (IOException failure) {

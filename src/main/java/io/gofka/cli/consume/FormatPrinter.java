@@ -33,8 +33,8 @@ final class FormatPrinter implements RecordPrinter {
 
   private RecordPrinter piece(String piece) {
     return switch (piece) {
-      case "%s" -> (record, out) -> text.write(out, text.valueFormat(), record.value());
-      case "%k" -> (record, out) -> text.write(out, text.keyFormat(), record.key());
+      case "%s" -> text::writeValue;
+      case "%k" -> text::writeKey;
       case "%S" -> of(record -> record.value() == null ? -1 : record.value().length);
       case "%K" -> of(record -> record.key() == null ? -1 : record.key().length);
       case "%h" -> of(record -> text.headers(record, ","));

@@ -1,5 +1,7 @@
 package io.gofka.cli.consume;
 
+import io.gofka.client.inspect.SchemaText;
+import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.RecordPrinter;
@@ -27,9 +29,10 @@ final class LossWarning implements RecordPrinter {
     if (hasWarned) {
       return;
     }
-    Optional<String> loss = loss("value", printer.valueFormat(), record.value());
+    RecordDecoder decoder = printer.decoder();
+    Optional<String> loss = loss("value", decoder.valueFormat(), record.value(), decoder.valueSchema(record));
     if (loss.isEmpty() && printer.separator().isPresent()) {
-      loss = loss("key", printer.keyFormat(), record.key());
+      loss = loss("key", decoder.keyFormat(), record.key(), decoder.keySchema(record));
     }
     if (loss.isPresent()) {
       hasWarned = true;
@@ -39,7 +42,10 @@ final class LossWarning implements RecordPrinter {
     }
   }
 
-  private Optional<String> loss(String part, DataFormat format, byte[] data) {
+  private Optional<String> loss(String part, DataFormat format, byte[] data, Optional<SchemaText> schema) {
+    if (schema.flatMap(SchemaText::json).isPresent()) {
+      return Optional.of("has a " + part + " with a schema, which is printed as JSON");
+    }
     if (data == null) {
       return hasNullText
           ? Optional.empty()

@@ -42,9 +42,8 @@ final class OutputOptions {
   /**
    * @throws IllegalArgumentException when the options are wrong, or contradict each other
    */
-  RecordPrinter printer(ClientConnection connection, FormatOptions formats) {
+  RecordPrinter printer(ClientConnection connection, FormatOptions formats, RecordDecoder decoder) {
     checkCombinations(connection.json(), formats);
-    var decoder = new RecordDecoder(formats.key(), formats.value());
     List<Field> fields = columns == null ? List.of() : Field.list(columns);
     if (csv) {
       return new CsvPrinter(decoder, fields);
@@ -56,14 +55,19 @@ final class OutputOptions {
       return ColumnPrinter.withTabs(decoder, fields, formats.nullText().orElse(""));
     }
     String nullText = formats.nullText().orElse(format == null ? "null" : "");
-    var text =
-        new TextPrinter(formats.key(), formats.value(), formats.separator(), details, nullText);
+    boolean forPeople = format == null && (details || StandardStreams.isShown());
+    var text = new TextPrinter(decoder, formats.separator(), details, forPeople, nullText);
     if (format != null) {
       return new FormatPrinter(format, text);
     }
-    return details || StandardStreams.isShown()
+    return forPeople
         ? text
         : new LossWarning(text, formats.nullText().isPresent(), connection.err()::println);
+  }
+
+  /** Whether the output names the schema of each record. */
+  boolean namesSchemas(ClientConnection connection) {
+    return details || (connection.json() && columns == null);
   }
 
   private void checkCombinations(boolean json, FormatOptions formats) {

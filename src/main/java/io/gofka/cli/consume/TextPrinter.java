@@ -1,5 +1,8 @@
 package io.gofka.cli.consume;
 
+import java.util.List;
+import io.gofka.client.inspect.SchemaText;
+import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
@@ -18,14 +21,15 @@ import java.util.stream.Collectors;
  *
  * @param separator between key and value; empty to write only the value
  * @param details whether the line begins with the time and the place of the record, and ends with
- *     its headers
+ *     its headers and schemas
+ * @param labelsUnknown whether data whose schema is unknown has that in front
  * @param nullText what stands for no key or no value
  */
 record TextPrinter(
-    DataFormat keyFormat,
-    DataFormat valueFormat,
+    RecordDecoder decoder,
     Optional<String> separator,
     boolean details,
+    boolean labelsUnknown,
     String nullText)
     implements RecordPrinter {
   private static final String GAP = "  ";
@@ -44,28 +48,43 @@ record TextPrinter(
               + record.offset()
               + GAP);
     }
+    Optional<SchemaText> ofKey = separator.flatMap(printed -> decoder.keySchema(record));
+    Optional<SchemaText> ofValue = decoder.valueSchema(record);
     if (separator.isPresent()) {
-      write(out, keyFormat, record.key());
+      write(out, decoder.keyFormat(), record.key(), ofKey);
       write(out, separator.get());
     }
-    write(out, valueFormat, record.value());
+    write(out, decoder.valueFormat(), record.value(), ofValue);
     if (details && !record.headers().isEmpty()) {
       write(out, GAP + "[" + headers(record, ", ") + "]");
+    }
+    for (Optional<SchemaText> schema : List.of(ofKey, ofValue)) {
+      if (details && schema.flatMap(SchemaText::json).isPresent()) {
+        write(out, GAP + "(" + Printable.of(schema.get().label()) + ")");
+      }
     }
     out.write('\n');
   }
 
-  RecordDecoder decoder() {
-    return new RecordDecoder(keyFormat, valueFormat);
+  void writeKey(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException {
+    write(out, decoder.keyFormat(), record.key(), decoder.keySchema(record));
+  }
+
+  void writeValue(KafkaRecord<byte[], byte[]> record, OutputStream out) throws IOException {
+    write(out, decoder.valueFormat(), record.value(), decoder.valueSchema(record));
   }
 
   String headers(KafkaRecord<byte[], byte[]> record, String between) {
     return record.headers().stream().map(this::text).collect(Collectors.joining(between));
   }
 
-  void write(OutputStream out, DataFormat format, byte[] data) throws IOException {
-    if (data == null) {
-      write(out, nullText);
+  private void write(OutputStream out, DataFormat format, byte[] data, Optional<SchemaText> schema) throws IOException {
+    Optional<String> json = schema.flatMap(SchemaText::json);
+    if (labelsUnknown && schema.isPresent() && json.isEmpty()) {
+      write(out, schema.get().label() + ": ");
+    }
+    if (data == null || json.isPresent()) {
+      write(out, json.orElse(nullText));
     } else if (format.chosenFor(data) == DataFormat.TEXT) {
       out.write(data);
     } else {

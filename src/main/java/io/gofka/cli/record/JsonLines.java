@@ -33,6 +33,7 @@ record JsonLines(
     DataFormat valueFormat,
     boolean keepPartitions,
     Optional<MissingValue> missingValue,
+    LineSchemas schemas,
     Consumer<String> warnings)
     implements LineFormat {
   /** rpk leaves out the value of both. */
@@ -43,8 +44,9 @@ record JsonLines(
 
   private static final Set<String> FIELDS =
       Set.of(
-          "topic partition offset timestamp key keyFormat value valueFormat headers tstype ts broker payload"
+          "topic partition offset timestamp key keyFormat keySchema keyJson value valueFormat valueSchema valueJson headers tstype ts broker payload"
               .split(" ", -1));
+  private static final Set<String> SCHEMA_FIELDS = Set.of("id", "subject", "version", "message", "problem");
   private static final Set<String> HEADER_FIELDS = Set.of("name", "key", "value", "valueFormat");
 
   /** As seconds, these are the years 1973 to 5138; as milliseconds, they end in 1973. */
@@ -75,7 +77,7 @@ record JsonLines(
           "has \\ufffd, which rpk prints in place of bytes that are no text; to copy binary"
               + " records, read them with 'gofka consume --json'");
     }
-    NewRecord record = topic.record(data(json, "key", keyFormat), value(json));
+    NewRecord record = topic.record(part(json, "key", keyFormat), value(json));
     if (has(json, "headers")) {
       record = record.headers(headers(json.get("headers"), ofKcat));
     }
@@ -119,8 +121,8 @@ record JsonLines(
   }
 
   private byte[] value(Map<String, JsonSource> json) throws BadLineException {
-    if (json.containsKey("value")) {
-      return data(json, "value", valueFormat);
+    if (json.containsKey("value") || json.containsKey("valueJson")) {
+      return part(json, "value", valueFormat);
     }
     if (missingValue.isEmpty()) {
       throw new BadLineException(
@@ -128,6 +130,26 @@ record JsonLines(
               + " empty)");
     }
     return missingValue.get() == MissingValue.EMPTY ? new byte[0] : null;
+  }
+
+  /** Without a schema to encode by, the stored bytes count, and not the JSON beside them. */
+  private byte[] part(Map<String, JsonSource> json, String name, DataFormat format)
+      throws BadLineException {
+    JsonSource readable = json.get(name + "Json");
+    if (readable != null && schemas.encodes(name)) {
+      JsonSource about = json.getOrDefault(name + "Schema", JsonSource.NULL);
+      JsonSource message = about.isObject() ? fields(about, SCHEMA_FIELDS, "").get("message") : null;
+      return schemas.encode(
+          name, readable.json(), message == null ? Optional.empty() : Optional.of(message.text()));
+    }
+    if (readable != null && !json.containsKey(name)) {
+      throw new BadLineException("has only %1$sJson: add --%1$s-schema to encode it".formatted(name));
+    }
+    byte[] data = data(json, name, format);
+    if (data != null && schemas.encodes(name)) {
+      return schemas.encode(name, data);
+    }
+    return format == DataFormat.AUTO ? schemas.onPlain(name, data) : data;
   }
 
   /** What isn't a string is sent as JSON; null only where the object itself says that format. */

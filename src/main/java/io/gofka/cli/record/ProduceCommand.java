@@ -1,5 +1,6 @@
 package io.gofka.cli.record;
 
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.CtrlC;
@@ -48,6 +49,7 @@ import picocli.CommandLine.Spec;
       "Examples:",
       "  echo hello | gofka produce greetings",
       "  gofka produce orders orders.txt --key-separator :",
+      "  gofka produce orders orders.jsonl --value-schema",
       "  gofka produce pictures logo.png --whole --key logo",
       "  gofka consume orders --json | gofka produce copy --json"
     })
@@ -60,6 +62,7 @@ public final class ProduceCommand implements Callable<Integer> {
   @Mixin private ClientConnection connection;
   @Mixin private FormatOptions formats;
   @Mixin private RecordOptions all;
+  @Mixin private SchemaOptions schemas;
   @Spec private CommandSpec spec;
 
   private InputReader reader;
@@ -117,6 +120,7 @@ public final class ProduceCommand implements Callable<Integer> {
     if (whole && formats.separator().isPresent()) {
       throw connection.mistake("--whole sends one value: give its key by --key");
     }
+    schemas.check(connection, formats, key != null || readsJson() || formats.separator().isPresent());
     Map<String, Object> properties = new TreeMap<>(compression.property());
     properties.put("delivery.timeout.ms", connection.timeout().toMillis());
     properties.put("max.request.size", MAX_REQUEST_BYTES);
@@ -130,8 +134,9 @@ public final class ProduceCommand implements Callable<Integer> {
   private int produce(Gofka kafka, InputStream in) {
     TopicDescription existing = TopicLookup.find(connection, kafka, topic);
     SendReport report = new SendReport(spec.commandLine(), connection, topic);
-    LineFormat format =
-        all.applyTo(format(why -> report.warn(reader.place(), why)), connection, existing);
+    Consumer<String> warnings = why -> report.warn(reader.place(), why);
+    LineSchemas found = schemas.find(connection, ClientAdmin.of(kafka), topic, warnings);
+    LineFormat format = all.applyTo(format(found, warnings), connection, existing);
     warnOfIdleOptions(report);
     if (file == null && !connection.json() && StandardStreams.isTyped()) {
       String each = whole ? "All that you type is one record" : "Each line is a record";
@@ -191,12 +196,12 @@ public final class ProduceCommand implements Callable<Integer> {
     return Files.newInputStream(file);
   }
 
-  private LineFormat format(Consumer<String> warnings) {
+  private LineFormat format(LineSchemas found, Consumer<String> warnings) {
     Topic<byte[], byte[]> target = Topic.of(topic, Codec.bytes(), Codec.bytes());
     if (readsJson()) {
       Optional<MissingValue> missing = Optional.ofNullable(missingValue);
       return new JsonLines(
-          target, formats.key(), formats.value(), keepPartitions, missing, warnings);
+          target, formats.key(), formats.value(), keepPartitions, missing, found, warnings);
     }
     TextLines lines =
         new TextLines(
@@ -206,6 +211,7 @@ public final class ProduceCommand implements Callable<Integer> {
             formats.key(),
             formats.value(),
             formats.nullText(),
+ found,
             warnings);
     if (!whole) {
       return lines;

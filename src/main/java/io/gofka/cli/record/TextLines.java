@@ -1,5 +1,6 @@
 package io.gofka.cli.record;
 
+import java.nio.charset.StandardCharsets;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.inspect.BadDataException;
@@ -22,6 +23,7 @@ record TextLines(
     DataFormat keyFormat,
     DataFormat valueFormat,
     Optional<String> nullText,
+    LineSchemas schemas,
     Consumer<String> warnings)
     implements LineFormat {
   @Override
@@ -41,7 +43,12 @@ record TextLines(
 
   /** A record whose value isn't a line, and may be binary. */
   NewRecord readWhole(byte[] input) throws BadLineException {
-    return topic.record(givenKey(), LineFormat.read(valueFormat, input));
+    byte[] value =
+        schemas.encodes("value")
+            ? schemas.encode("value", input)
+            : LineFormat.read(valueFormat, input);
+    return topic.record(
+        givenKey(), valueFormat == DataFormat.AUTO ? schemas.onPlain("value", value) : value);
   }
 
   private byte[] givenKey() throws BadLineException {
@@ -53,8 +60,12 @@ record TextLines(
     if (nullText.isPresent() && nullText.get().equals(text)) {
       return null;
     }
+    if (schemas.encodes(what)) {
+      return schemas.encode(what, text.getBytes(StandardCharsets.UTF_8));
+    }
     if (format == DataFormat.AUTO) {
       LineWarnings.of(what, text).ifPresent(warnings);
+      return schemas.onPlain(what, text.getBytes(StandardCharsets.UTF_8));
     }
     try {
       return format.read(text);

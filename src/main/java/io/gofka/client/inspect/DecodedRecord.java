@@ -1,5 +1,6 @@
 package io.gofka.client.inspect;
 
+import java.util.Optional;
 import io.gofka.client.KafkaRecord;
 
 /**
@@ -10,4 +11,4 @@ import io.gofka.client.KafkaRecord;
  * @param value {@code null} for a tombstone
  */
 @SuppressWarnings("ArrayRecordComponent") // Passed on, not compared.
-public record DecodedRecord(KafkaRecord<byte[], byte[]> stored, byte[] key, byte[] value) {}
+public record DecodedRecord(KafkaRecord<byte[], byte[]> stored, byte[] key, byte[] value, Optional<SchemaText> keySchema, Optional<SchemaText> valueSchema) {}

@@ -1,5 +1,6 @@
 package io.gofka.client.inspect;
 
+import java.util.Optional;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
@@ -9,7 +10,7 @@ import java.io.OutputStream;
 /**
  * Writes each record as a JSON object in one line, from which {@code gofka produce --json} makes
  * the same record again. A key or value that isn't text has its format beside it, as in {@code
- * "value":"AAE=","valueFormat":"base64"}.
+ * "value":"AAE=","valueFormat":"base64"}. One with a schema also has {@code valueSchema}, and what it says in {@code valueJson}.
  */
 public record JsonPrinter(RecordDecoder decoder) implements RecordPrinter {
   @Override
@@ -21,7 +22,9 @@ public record JsonPrinter(RecordDecoder decoder) implements RecordPrinter {
       json.writeNumberField("offset", record.offset());
       json.writeStringField("timestamp", record.timestamp().toString());
       write(json, "key", record.key(), decoder.keyFormat());
+      write(json, "key", decoder.keySchema(record));
       write(json, "value", record.value(), decoder.valueFormat());
+      write(json, "value", decoder.valueSchema(record));
       json.writeArrayFieldStart("headers");
       for (Header header : record.headers()) {
         json.writeStartObject();
@@ -33,6 +36,19 @@ public record JsonPrinter(RecordDecoder decoder) implements RecordPrinter {
       json.writeEndObject();
     }
     out.write('\n');
+  }
+
+  private static void write(JsonGenerator json, String name, Optional<SchemaText> schema)
+      throws IOException {
+    if (schema.isEmpty()) {
+      return;
+    }
+    json.writeFieldName(name + "Schema");
+    json.writeRawValue(schema.get().about().encode());
+    if (schema.get().json().isPresent()) {
+      json.writeFieldName(name + "Json");
+      json.writeRawValue(schema.get().json().get());
+    }
   }
 
   private static void write(JsonGenerator json, String name, byte[] data, DataFormat wanted)

@@ -1,5 +1,6 @@
 package io.gofka.client.inspect;
 
+import java.nio.charset.StandardCharsets;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParseException;
@@ -24,6 +25,19 @@ final class JsonText {
 
   static String quoted(String text) {
     return '"' + new String(JsonStringEncoder.getInstance().quoteAsString(text)) + '"';
+  }
+
+  /** What a string stands for, or else the JSON itself; in UTF-8. */
+  static byte[] unquoted(String json) {
+    if (json.startsWith("\"")) {
+      try (JsonParser parser = FACTORY.createParser(json)) {
+        parser.nextToken();
+        return parser.getText().getBytes(StandardCharsets.UTF_8);
+      } catch (IOException tooLong) {
+        // It keeps its quotes.
+      }
+    }
+    return json.getBytes(StandardCharsets.UTF_8);
   }
 
   /** The one value that these bytes hold, without white space. */

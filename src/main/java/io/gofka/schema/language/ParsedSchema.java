@@ -37,6 +37,11 @@ public interface ParsedSchema {
    */
   byte[] toJson(byte[] bytes, int payloadOffset);
 
+  /** The full name of the Protobuf message in a payload that {@link #toJson} has read. */
+  default Optional<String> messageIn(byte[] bytes, int payloadOffset) {
+    return Optional.empty();
+  }
+
   /**
    * The payload for JSON as {@link #toJson} writes it, or as people do.
    *

@@ -108,6 +108,11 @@ public final class ProtobufSchema implements ParsedSchema {
   }
 
   @Override
+  public Optional<String> messageIn(byte[] bytes, int payloadOffset) {
+    return Optional.of(MessageIndexes.read(file, bytes, payloadOffset).type().getFullName());
+  }
+
+  @Override
   public byte[] fromJson(byte[] json, Optional<String> message) {
     Descriptor type = message(message.or(this::name).orElse(""));
     return ByteString.copyFrom(MessageIndexes.of(type))

@@ -42,7 +42,7 @@ class PrintersTest {
 
   private static TextPrinter printer(
       Optional<String> separator, DataFormat value, boolean details) {
-    return new TextPrinter(DataFormat.AUTO, value, separator, details, "null");
+    return new TextPrinter(new RecordDecoder(DataFormat.AUTO, value), separator, details, details, "null");
   }
 
   @Test

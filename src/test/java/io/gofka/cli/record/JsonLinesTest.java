@@ -27,7 +27,7 @@ class JsonLinesTest {
 
   private static JsonLines lines(boolean keepPartitions) {
     return new JsonLines(
-        TOPIC, DataFormat.AUTO, DataFormat.AUTO, keepPartitions, Optional.empty(), warning -> {});
+        TOPIC, DataFormat.AUTO, DataFormat.AUTO, keepPartitions, Optional.empty(), LineSchemas.NONE, warning -> {});
   }
 
   private static EncodedRecord read(String line) throws BadLineException {

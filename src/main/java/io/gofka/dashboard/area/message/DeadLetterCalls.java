@@ -109,8 +109,8 @@ final class DeadLetterCalls {
             this::send));
   }
 
-  private static Selection selection(Arguments asked) {
-    Selection selection = Selection.of(ResultSteps.query(asked));
+  private Selection selection(Arguments asked) {
+    Selection selection = steps.selection(asked);
     if (selection.uncommitted()) {
       throw Refused.badRequest("Only committed dead letters are sent back. Leave out isolation.");
     }
@@ -150,10 +150,11 @@ final class DeadLetterCalls {
     List<KafkaRecord<byte[], byte[]>> records = new ArrayList<>();
     AtomicLong bytes = new AtomicLong();
     long latestStartMs = Clock.SYSTEM.nowMs() + CallsShell.TIMEOUT_MS / 2;
+    Selection selection = selection(asked);
     Future<JsonObject> step =
         steps.step(
             asked,
-            selection(asked),
+            selection,
             record ->
                 records.add(record)
                     && bytes.addAndGet(RecordRow.size(record)) < MAX_SENT_BYTES
@@ -162,6 +163,10 @@ final class DeadLetterCalls {
         .compose(read -> client.apply(asked.caller()))
         .compose(
             gofka -> {
+              if (selection.filters() && step.result().containsKey("registry")) {
+                throw Refused.unavailable(
+                    "The search needs schemas. " + step.result().getString("registry"));
+              }
               if (Clock.SYSTEM.nowMs() > latestStartMs) {
                 throw Refused.unavailable(
                     "Reading the letters took too long, so these were not sent.");

@@ -42,7 +42,7 @@ final class ExportCall {
   }
 
   private static Future<JsonObject> export(ResultSteps steps, Arguments asked) {
-    Selection selection = Selection.of(ResultSteps.query(asked));
+    Selection selection = steps.selection(asked);
     RecordPrinter printer =
         switch (asked.text("format")) {
           case "jsonl" -> new JsonPrinter(selection.decoder());

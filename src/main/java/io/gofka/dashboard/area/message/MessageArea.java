@@ -31,12 +31,14 @@ public final class MessageArea implements Area {
 
   private final DashboardContext context;
   private final ClientAnswers client;
+  private final TopicSchemas schemas;
   private final ReadBudget budget = new ReadBudget();
   private final Map<String, SearchView> searches = new HashMap<>();
 
   public MessageArea(DashboardContext context) {
     this.context = context;
     this.client = new ClientAnswers(context.client());
+    this.schemas = new TopicSchemas(context);
     context.cluster().eachSecond(() -> budget.onTraffic(producedBytesPerSecond()));
   }
 
@@ -64,12 +66,12 @@ public final class MessageArea implements Area {
 
   /** {@code id} tells apart the same search of several viewers, so that each can stop its own. */
   private View search(Query query) {
-    Selection selection = Selection.of(query);
+    Selection selection = Selection.of(query, schemas);
     return open(query, selection, client -> new SearchVerticle(client, selection, budget));
   }
 
   private View tail(Query query) {
-    Selection selection = Selection.of(query);
+    Selection selection = Selection.of(query, schemas);
     return open(query, selection, client -> new TailVerticle(client, selection, budget));
   }
 
@@ -103,15 +105,15 @@ public final class MessageArea implements Area {
                 Field.optional("paused", Field.Type.TRUTH, "Whether it pauses."),
                 Field.optional("more", Field.Type.TRUTH, "Whether more rows are wanted.")),
             this::steer);
-    RecordQuestions questions = new RecordQuestions(context.vertx(), client, batches);
+    RecordQuestions questions = new RecordQuestions(context.vertx(), client, batches, schemas);
     WriteChecks checks =
         new WriteChecks(
             context.cluster(), new Standards(context.cluster(), client, context.logins().rule()));
     ResultSteps steps = new ResultSteps(context, budget);
     return Stream.of(
-            List.of(steer, batches, facts.markersCall(), ExportCall.of(steps)),
+            List.of(steer, batches, facts.markersCall(), ExportCall.of(steps), schemas.call()),
             questions.calls(),
-            new RecordCommands(client, checks, questions).calls(),
+            new RecordCommands(client, checks, questions, schemas).calls(),
             new DeadLetterCalls(context.client(), steps, checks).calls())
         .flatMap(List::stream)
         .toList();

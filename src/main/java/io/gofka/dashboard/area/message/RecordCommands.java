@@ -1,5 +1,7 @@
 package io.gofka.dashboard.area.message;
 
+import io.gofka.client.inspect.SchemaEncoder;
+import java.util.stream.LongStream;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
@@ -32,8 +34,10 @@ final class RecordCommands {
   private final ClientAnswers client;
   private final WriteChecks checks;
   private final RecordQuestions stored;
+  private final TopicSchemas schemas;
 
-  RecordCommands(ClientAnswers client, WriteChecks checks, RecordQuestions stored) {
+  RecordCommands(ClientAnswers client, WriteChecks checks, RecordQuestions stored, TopicSchemas schemas) {
+    this.schemas = schemas;
     this.client = client;
     this.checks = checks;
     this.stored = stored;
@@ -53,7 +57,7 @@ final class RecordCommands {
                         Permission.on(Operation.READ, ResourceType.TOPIC, "source"),
                         Permission.NONE)),
             "Sends a record, or several alike. Answers when all in-sync replicas have them.",
-            List.of(
+            TopicSchemas.withFields(
                 Field.required("topic", Field.Type.TEXT, "Name of the topic."),
                 Field.optional(
                     "partition", Field.Type.WHOLE, "Partition; the key decides if missing."),
@@ -65,7 +69,7 @@ final class RecordCommands {
                 Field.optional(
                     "format",
                     Field.Type.TEXT,
-                    "What the value is: text, json, hex, base64, or a number such as int64."),
+                    "What the value is: text, json, hex, base64, a number such as int64, or schema for JSON that a schema encodes."),
                 Field.optional("keyFormat", Field.Type.TEXT, "What the key is; see format."),
                 Field.optional(
                     "source",
@@ -91,10 +95,12 @@ final class RecordCommands {
 
   private Future<JsonObject> send(Arguments wanted) {
     checks.ofTopic(wanted.caller(), wanted.text("topic")).ifPresent(RecordCommands::refuse);
-    return checks
-        .prepare()
+    Future<Optional<SchemaEncoder>> ofKey = schemas.encoder(wanted, "key", "keyFormat");
+    Future<Optional<SchemaEncoder>> ofValue = schemas.encoder(wanted, "value", "format");
+    return Future.all(checks.prepare(), ofKey, ofValue)
         .compose(prepared -> source(wanted))
-        .compose(source -> send(wanted, new WrittenRecord(wanted, source)));
+        .map(source -> new WrittenRecord(wanted, source, ofKey.result(), ofValue.result()))
+        .compose(written -> send(wanted, written));
   }
 
   private static void refuse(String why) {
@@ -124,10 +130,15 @@ final class RecordCommands {
     checks
         .ofPartition(wanted.text("topic"), wanted.optionalWhole("partition"), written.key(first))
         .ifPresent(RecordCommands::refuse);
-    List<NewRecord> records = new ArrayList<>();
-    for (long number = first; number < first + times; number++) {
-      records.add(written.numbered(number));
-    }
+    return schemas
+        .context()
+        .vertx()
+        .executeBlocking(
+            () -> LongStream.range(first, first + times).mapToObj(written::numbered).toList(), false)
+        .compose(records -> send(wanted, records));
+  }
+
+  private Future<JsonObject> send(Arguments wanted, List<NewRecord> records) {
     long begunAtMs = Clock.SYSTEM.timestampMs();
     return client
         .ask(wanted.caller(), UNDONE, gofka -> sendAll(gofka, records))
@@ -137,7 +148,7 @@ final class RecordCommands {
                     .put("topic", last.topic())
                     .put("partition", last.partition())
                     .put("offset", last.offset())
-                    .put("sent", times)
+                    .put("sent", records.size())
                     .put("ms", Clock.SYSTEM.timestampMs() - begunAtMs));
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.area.message;
 
+import java.util.Optional;
+import io.gofka.client.inspect.SchemaText;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.DecodedRecord;
@@ -15,7 +17,7 @@ import java.util.HexFormat;
  * headers: [{name, value}]}}. Keys and values are {@code {size, text}}, or {@code {size, hex}} when
  * they are no text, and missing when the record has none. Of long ones there is only the begin;
  * their {@code cut} is true. Records about groups also have a {@code meaning}, dead letters an
- * {@code origin}. What a format such as int64 has read is in {@code decoded}; {@code fields} names
+ * {@code origin}. What a format such as int64 has read is in {@code decoded}, and what a {@code schema} has read in {@code json}; {@code fields} names
  * those of a JSON value.
  */
 final class RecordData {
@@ -46,14 +48,18 @@ final class RecordData {
     RecordRow.meaning(record)
         .ifPresent(text -> shown.put("meaning", text.about() + ": " + text.said()));
     LetterOrigin.of(record.headers()).ifPresent(origin -> shown.put("origin", origin.topic()));
-    put(shown, "key", record.key(), decoded.key());
-    put(shown, "value", record.value(), decoded.value());
+    put(shown, "key", record.key(), decoded.key(), decoded.keySchema());
+    put(shown, "value", record.value(), decoded.value(), decoded.valueSchema());
     return shown.put("fields", new JsonArray(Field.namesIn(decoded)));
   }
 
-  private static void put(JsonObject shown, String name, byte[] stored, byte[] decoded) {
+  private static void put(JsonObject shown, String name, byte[] stored, byte[] decoded, Optional<SchemaText> schema) {
     put(shown, name, stored);
-    if (!Arrays.equals(stored, decoded) && stored.length <= MAX_SHOWN_BYTES) {
+    if (schema.isPresent()) {
+      JsonObject data = shown.getJsonObject(name);
+      data.put("schema", schema.get().about().put("label", schema.get().label()));
+      schema.get().json().ifPresent(json -> data.put("json", data(json.getBytes(StandardCharsets.UTF_8))));
+    } else if (!Arrays.equals(stored, decoded) && stored.length <= MAX_SHOWN_BYTES) {
       shown.getJsonObject(name).put("decoded", new String(decoded, StandardCharsets.UTF_8));
     }
   }

@@ -1,5 +1,9 @@
 package io.gofka.dashboard.area.message;
 
+import io.vertx.core.Context;
+import java.nio.charset.StandardCharsets;
+import io.gofka.client.inspect.SchemaText;
+import io.gofka.client.inspect.DecodedRecord;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.dashboard.area.message.Lane.Window;
@@ -43,6 +47,7 @@ final class RecordQuestions {
   private final Vertx vertx;
   private final ClientAnswers client;
   private final Call batches;
+  private final TopicSchemas schemas;
 
   /** A long value is asked for in parts; it isn't read again for each of them. */
   private KafkaRecord<byte[], byte[]> last;
@@ -50,7 +55,8 @@ final class RecordQuestions {
   private boolean lastIsUncommitted;
   private long forget = -1;
 
-  RecordQuestions(Vertx vertx, ClientAnswers client, Call batches) {
+  RecordQuestions(Vertx vertx, ClientAnswers client, Call batches, TopicSchemas schemas) {
+    this.schemas = schemas;
     this.vertx = vertx;
     this.batches = batches;
     this.client = client;
@@ -84,30 +90,61 @@ final class RecordQuestions {
                     PLACE.stream(),
                     Stream.of(
                         Field.optional("of", Field.Type.TEXT, "key or value; value if missing."),
+                        Field.optional("json", Field.Type.TRUTH, "Those of the JSON that its schema reads."),
                         Field.optional("from", Field.Type.WHOLE, "First byte; 0 if missing.")))
                 .toList(),
-            asked -> find(asked).map(record -> part(record, asked))));
+            asked -> bytes(asked).map(bytes -> part(bytes, asked))));
   }
 
   private Future<JsonObject> show(Arguments asked) {
-    RecordDecoder decoder = Selection.decoder(asked::optionalText);
+    RecordDecoder decoder = schemas.add(Selection.decoder(asked::optionalText), asked.caller());
     return batches
         .answer()
         .apply(asked)
         .transform(
             facts -> {
               if (facts.failed()) {
-                return find(asked).map(decoder::decode).map(RecordData::of);
+                return decoded(asked, decoder).map(RecordData::of);
               }
               Optional<String> hidden = whyHidden(facts.result(), asked.whole("offset"));
               boolean isWanted = isUncommitted(asked) && !facts.result().containsKey("marker");
               return hidden.isPresent() && !isWanted
                   ? Future.failedFuture(Refused.notFound(hidden.get()))
-                  : find(asked)
-                      .map(
-                          record ->
-                              RecordData.of(decoder.decode(record)).put("batch", facts.result()));
-            });
+                  : decoded(asked, decoder)
+                      .map(record -> RecordData.of(record).put("batch", facts.result()));
+            })
+        .map(shown -> TopicSchemas.withTrouble(shown, decoder));
+  }
+
+  private Future<DecodedRecord> decoded(Arguments asked, RecordDecoder decoder) {
+    Context loop = vertx.getOrCreateContext();
+    return find(asked)
+        .compose(
+            record ->
+                decoder.isReady(record)
+                    ? Future.succeededFuture(decoder.decode(record))
+                    : decoder
+                        .fetch(record)
+                        .compose(ready -> loop.executeBlocking(() -> decoder.decode(record), false)));
+  }
+
+  /** The part of a record, or with {@code json} what its schema has read of it. */
+  private Future<byte[]> bytes(Arguments asked) {
+    String of = asked.optionalText("of").orElse("value");
+    if (!of.equals("key") && !of.equals("value")) {
+      throw new Refused("There are only bytes of the key and the value, not of " + of + ".");
+    }
+    if (!asked.truth("json", false)) {
+      return find(asked).map(record -> of.equals("key") ? record.key() : record.value());
+    }
+    return decoded(asked, schemas.add(RecordDecoder.AUTO, asked.caller()))
+        .map(record -> of.equals("key") ? record.keySchema() : record.valueSchema())
+        .map(
+            schema ->
+                schema
+                    .flatMap(SchemaText::json)
+                    .orElseThrow(() -> new Refused("No schema reads the " + of + " of this record."))
+                    .getBytes(StandardCharsets.UTF_8));
   }
 
   /** Why a consumer of committed records gets nothing at an offset of this batch. */
@@ -196,14 +233,9 @@ final class RecordQuestions {
     forget = vertx.setTimer(KEPT_MS, due -> last = null);
   }
 
-  private static JsonObject part(KafkaRecord<byte[], byte[]> record, Arguments asked) {
-    String of = asked.optionalText("of").orElse("value");
-    if (!of.equals("key") && !of.equals("value")) {
-      throw new Refused("There are only bytes of the key and the value, not of " + of + ".");
-    }
-    byte[] bytes = of.equals("key") ? record.key() : record.value();
+  private static JsonObject part(byte[] bytes, Arguments asked) {
     if (bytes == null) {
-      throw new Refused("This record has no " + of + ".");
+      throw new Refused("This record has no " + asked.optionalText("of").orElse("value") + ".");
     }
     int from = (int) Math.min(bytes.length, Math.max(0, asked.optionalWhole("from").orElse(0)));
     int to = Math.min(bytes.length, from + MAX_PART_BYTES);

@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param shown {@code {at, partition, offset, key, value, size, cells, origin}}; key and value are
  *     texts, or {@code {hex}} when they are none, and missing when the record has none. {@code
  *     cells} has the columns that the record has; {@code origin} is the topic that a dead letter
- *     came from
+ *     came from; {@code keySchema} and {@code valueSchema} name their schemas
  */
 record RecordRow(long atMs, int partition, long offset, JsonObject shown) {
   private static final int KEY_BYTES = 80;
@@ -40,6 +40,8 @@ record RecordRow(long atMs, int partition, long offset, JsonObject shown) {
             .put("size", size(record));
     put(shown, "key", decoded.key(), selection.filter(), KEY_BYTES);
     put(shown, "value", decoded.value(), selection.filter(), VALUE_BYTES);
+    decoded.keySchema().ifPresent(schema -> shown.put("keySchema", schema.label()));
+    decoded.valueSchema().ifPresent(schema -> shown.put("valueSchema", schema.label()));
     if (!selection.columns().isEmpty()) {
       shown.put("cells", cells(decoded, selection));
     }

@@ -60,11 +60,11 @@ final class ResultSteps {
     this.budget = budget;
   }
 
-  static Query query(Arguments asked) {
+  Selection selection(Arguments asked) {
     SortedMap<String, String> values =
         new TreeMap<>(Query.parse(asked.optionalText("query").orElse("")).values());
     values.put("topic", asked.text("topic"));
-    return new Query(values, asked.caller());
+    return Selection.of(new Query(values, asked.caller()), new TopicSchemas(context));
   }
 
   /**
@@ -96,6 +96,7 @@ final class ResultSteps {
                     .vertx()
                     .timer(Math.max(1, budget.spend(step.bytes, Clock.SYSTEM.timestampMs()))))
         .map(paid -> answer.put("read", text(step.read)).put("rest", text(step.rest)))
+        .map(told -> TopicSchemas.withTrouble(told, selection.decoder()))
         .recover(
             cause ->
                 Future.failedFuture(ClientAnswers.refusal("The records can't be read.", cause)));
@@ -145,7 +146,7 @@ final class ResultSteps {
     private final Selection selection;
     private final List<Integer> offline;
     private final Predicate<KafkaRecord<byte[], byte[]>> taker;
-    private final long endMs = Clock.SYSTEM.nowMs() + MAX_STEP_MS;
+    private long endMs = Clock.SYSTEM.nowMs() + MAX_STEP_MS;
     private final Deque<Window> rest = new ArrayDeque<>();
     private final List<Window> read = new ArrayList<>();
     private long bytes;
@@ -174,7 +175,7 @@ final class ResultSteps {
       }
       return Gofka.toFuture(
               reads
-                  .read(window)
+                  .read(window, selection.decoder())
                   .select()
                   .first(this::onRecord)
                   .collect()
@@ -197,7 +198,10 @@ final class ResultSteps {
     }
 
     private boolean onRecord(KafkaRecord<byte[], byte[]> record) {
-      bytes += RecordRow.size(record);
+      if (bytes == 0 && read.isEmpty()) { // The wait for a registry would leave no time to read.
+        endMs = Clock.SYSTEM.nowMs() + MAX_STEP_MS;
+      }
+      bytes += Math.max(1, RecordRow.size(record));
       boolean hasRoom =
           !selection.matches(selection.decoder().decode(record)) || taker.test(record);
       if (!hasRoom || bytes >= MAX_READ_BYTES || Clock.SYSTEM.nowMs() > endMs) {

@@ -54,7 +54,11 @@ record Selection(
    *
    * @throws IllegalArgumentException when one of them makes no sense
    */
-  static Selection of(Query query) {
+  static Selection of(Query query, TopicSchemas schemas) {
+    return of(query, schemas.add(decoder(query::text), query.caller()));
+  }
+
+  static Selection of(Query query, RecordDecoder decoder) {
     Optional<String> partition = query.text("p");
     Optional<String> offset = query.text("offset");
     if (offset.isPresent() && query.text("from").isPresent()) {
@@ -75,7 +79,7 @@ record Selection(
         query.text("until").map(text -> time("until", text)).orElse(Position.latest()),
         order.equals("newest"),
         isUncommitted(query.text("isolation")),
-        decoder(query::text),
+        decoder,
         query.text("key"),
         RecordFilter.of(query.text("q").orElse(""), query.text("filter").orElse(""), zone(query)),
         Field.list(query.text("columns").orElse("")));

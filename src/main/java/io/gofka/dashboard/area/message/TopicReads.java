@@ -1,5 +1,8 @@
 package io.gofka.dashboard.area.message;
 
+import io.smallrye.mutiny.Uni;
+import java.util.concurrent.atomic.AtomicReference;
+import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
@@ -40,6 +43,35 @@ final class TopicReads {
     this.topic = topic;
     this.all = committed.uncommitted();
     this.reader = uncommitted ? all : committed;
+  }
+
+  /**
+   * Records that are ready to be decoded. At one whose schema is missing, reading stops, and begins
+   * there again when the registry has answered; so nothing waits in memory.
+   */
+  Multi<KafkaRecord<byte[], byte[]>> read(Window window, RecordDecoder decoder) {
+    var next = new AtomicReference<Uni<Window>>(Uni.createFrom().item(window));
+    return Multi.createBy()
+        .repeating()
+        .uni(() -> next.getAndSet(Uni.createFrom().item(new Window(window.partition(), 0, 0))))
+        .until(rest -> rest.until() == 0)
+        .onItem()
+        .transformToMultiAndConcatenate(
+            rest ->
+                read(rest)
+                    .select()
+                    .first(
+                        record -> {
+                          boolean wasFetched = rest != window && record.offset() == rest.from();
+                          if (wasFetched || decoder.isReady(record)) {
+                            return true;
+                          }
+                          Window then = new Window(rest.partition(), record.offset(), rest.until());
+                          next.set(
+                              Uni.createFrom()
+                                  .completionStage(decoder.fetch(record).map(then).toCompletionStage()));
+                          return false;
+                        }));
   }
 
   Multi<KafkaRecord<byte[], byte[]>> read(Window window) {

@@ -52,7 +52,7 @@ final class WindowReaderShell implements Flow.Subscriber<KafkaRecord<byte[], byt
 
   /** Completes with the time of the oldest record, or of the newest when these come last. */
   Future<Optional<Long>> read(TopicReads reads) {
-    reads.read(window).subscribe().withSubscriber(this);
+    reads.read(window, selection.decoder()).subscribe().withSubscriber(this);
     return over.future();
   }
 

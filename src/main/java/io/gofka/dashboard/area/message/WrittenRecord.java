@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.message;
 
+import io.gofka.client.inspect.SchemaEncoder;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -33,13 +34,17 @@ final class WrittenRecord {
 
   private final Arguments wanted;
   private final Optional<KafkaRecord<byte[], byte[]>> source;
+  private final Optional<SchemaEncoder> keySchema;
+  private final Optional<SchemaEncoder> valueSchema;
   private final List<Header> headers = new ArrayList<>();
 
   /**
    * @param source whose parts in the field {@code keep} are taken byte by byte
    * @throws Refused when a field makes no sense
    */
-  WrittenRecord(Arguments wanted, Optional<KafkaRecord<byte[], byte[]>> source) {
+  WrittenRecord(Arguments wanted, Optional<KafkaRecord<byte[], byte[]>> source, Optional<SchemaEncoder> keySchema, Optional<SchemaEncoder> valueSchema) {
+    this.keySchema = keySchema;
+    this.valueSchema = valueSchema;
     this.wanted = wanted;
     this.source = source;
     for (Object part : wanted.list("keep")) {
@@ -103,12 +108,17 @@ final class WrittenRecord {
 
   private byte[] bytes(String part, String formatField, long number) {
     try {
-      DataFormat format = Selection.format(wanted::optionalText, formatField);
+      Optional<SchemaEncoder> schema = part.equals("key") ? keySchema : valueSchema;
+      DataFormat format =
+          schema.isPresent() ? DataFormat.JSON : Selection.format(wanted::optionalText, formatField);
       String text = wanted.optionalText(part).orElse(null);
       if (text == null) {
         return null;
       }
       text = source.isPresent() ? text : text.replace(NUMBER, Long.toString(number));
+      if (schema.isPresent()) {
+        return schema.get().encode(text.getBytes(StandardCharsets.UTF_8));
+      }
       if (format == DataFormat.JSON) {
         checkJson(part, text);
         return text.getBytes(StandardCharsets.UTF_8);

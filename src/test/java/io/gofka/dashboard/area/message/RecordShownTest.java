@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 /** What of a record is searched, and how its bytes are shown. */
 class RecordShownTest {
   private static Selection selection(String query) {
-    return Selection.of(Query.parse("topic=orders&" + query));
+    Query asked = Query.parse("topic=orders&" + query);
+    return Selection.of(asked, Selection.decoder(asked::text));
   }
 
   private static boolean matches(String query, KafkaRecord<byte[], byte[]> record) {

@@ -20,7 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class SelectionTest {
   private static Selection of(String query) {
-    return Selection.of(Query.parse("topic=orders&" + query));
+    Query asked = Query.parse("topic=orders&" + query);
+    return Selection.of(asked, Selection.decoder(asked::text));
   }
 
   @Test

@@ -1,0 +1,65 @@
+package io.gofka.cli.consume;
+
+import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.cli.text.Printable;
+import io.gofka.client.KafkaRecord;
+import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.client.inspect.RecordSchemas;
+import io.gofka.client.inspect.SchemaText;
+import io.gofka.schema.WireFormat;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** Waits for the schemas of each record, and tells once of each schema and of an absent registry. */
+final class SchemaNotes {
+  private static final int MAX_NOTES = 20;
+
+  private final RecordDecoder decoder;
+  private final boolean namesSchemas;
+  private final Consumer<String> notes;
+  private final Set<String> told = new HashSet<>();
+  private boolean hasToldTrouble;
+
+  /**
+   * @param namesSchemas false where the output has their names
+   */
+  SchemaNotes(RecordDecoder decoder, boolean namesSchemas, Consumer<String> notes) {
+    this.decoder = decoder;
+    this.namesSchemas = namesSchemas;
+    this.notes = notes;
+  }
+
+  void prepare(KafkaRecord<byte[], byte[]> record) {
+    if (decoder.isReady(record)) {
+      return;
+    }
+    RegistryOptions.await(decoder.fetch(record));
+    Optional<Throwable> trouble = decoder.schemas().flatMap(RecordSchemas::trouble);
+    if (trouble.isPresent() && !hasToldTrouble) {
+      hasToldTrouble = true;
+      notes.accept(
+          Printable.of(RegistryOptions.explain(trouble.get()))
+              + " Records whose schema is missing are printed and searched as bytes.");
+    }
+    if (namesSchemas) {
+      tell(record, "key", record.key(), () -> decoder.keySchema(record));
+      tell(record, "value", record.value(), () -> decoder.valueSchema(record));
+    }
+  }
+
+  private void tell(
+      KafkaRecord<?, ?> record, String part, byte[] data, Supplier<Optional<SchemaText>> schema) {
+    Optional<SchemaText> found = told.size() < MAX_NOTES ? schema.get() : Optional.empty();
+    if (found.isPresent() && told.add(part + WireFormat.id(data))) {
+      String why = found.get().misfit().map(text -> " (" + text + ")").orElse("");
+      notes.accept(
+          Printable.of(
+              "The %s at %s@%s: %s%s"
+                  .formatted(
+                      part, RecordSource.partitionOf(record), record.offset(), found.get().label(), why)));
+    }
+  }
+}

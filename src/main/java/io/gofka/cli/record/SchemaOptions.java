@@ -1,0 +1,118 @@
+package io.gofka.cli.record;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.schema.RegistryOptions;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.SchemaEncoder;
+import io.gofka.schema.Version;
+import io.vertx.core.Future;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The options of {@code produce} that encode JSON by a schema. */
+@SuppressWarnings("unused") // The values are read by their names.
+final class SchemaOptions {
+  private static final long MAX_HINT_WAIT_MS = 2_000;
+
+  @Mixin private RegistryOptions registry;
+
+  @Option(
+      names = "--value-schema",
+      description = "Values are JSON, and are encoded by the latest schema of TOPIC-value.")
+  private boolean value;
+
+  @Option(names = "--value-subject", paramLabel = "SUBJECT", description = "By this subject.")
+  private String valueSubject;
+
+  @Option(names = "--value-version", paramLabel = "N", description = "By this version.")
+  private Integer valueVersion;
+
+  @Option(names = "--value-message", paramLabel = "NAME", description = "As this Protobuf message.")
+  private String valueMessage;
+
+  @Option(names = "--key-schema", description = "The same for keys, by TOPIC-key.")
+  private boolean key;
+
+  @Option(names = "--key-subject", paramLabel = "SUBJECT", description = "By this subject.")
+  private String keySubject;
+
+  @Option(names = "--key-version", paramLabel = "N", description = "By this version.")
+  private Integer keyVersion;
+
+  @Option(names = "--key-message", paramLabel = "NAME", description = "As this Protobuf message.")
+  private String keyMessage;
+
+  /**
+   * @param hasKeys whether the input or an option gives keys
+   */
+  void check(ClientConnection connection, FormatOptions formats, boolean hasKeys) {
+    registry.check(connection);
+    check(connection, "key", formats.key());
+    check(connection, "value", formats.value());
+    if (isAsked(connection, "key") && !hasKeys) {
+      throw connection.mistake("There are no keys to encode: give --key or --key-separator");
+    }
+  }
+
+  private static void check(ClientConnection connection, String part, DataFormat format) {
+    if (isAsked(connection, part) && format != DataFormat.AUTO && format != DataFormat.JSON) {
+      throw connection.mistake("A schema encodes JSON: leave out --" + part + "-format");
+    }
+    if (version(connection, part).orElse(1) < 1) {
+      throw connection.mistake("--" + part + "-version takes a number from 1");
+    }
+  }
+
+  private static Optional<Integer> version(ClientConnection connection, String part) {
+    return connection.option("--" + part + "-version").map(Integer::valueOf);
+  }
+
+  private static boolean isAsked(ClientConnection connection, String part) {
+    return Stream.of("schema", "subject", "version", "message")
+        .anyMatch(name -> connection.option("--" + part + "-" + name).isPresent());
+  }
+
+  /** Waits for the registry, if a schema is asked for. */
+  LineSchemas find(
+      ClientConnection connection, ClientAdmin admin, String topic, Consumer<String> warnings) {
+    return new LineSchemas(
+        encoder(connection, admin, topic, "key"),
+        encoder(connection, admin, topic, "value"),
+        () -> RegistryOptions.await(hint(connection, admin, topic + "-value")).ifPresent(warnings));
+  }
+
+  private Optional<SchemaEncoder> encoder(
+      ClientConnection connection, ClientAdmin admin, String topic, String part) {
+    if (!isAsked(connection, part)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        RegistryOptions.await(
+            SchemaEncoder.of(
+                RegistryOptions.await(registry.find(connection, admin)),
+                connection.option("--" + part + "-subject").orElse(topic + "-" + part),
+                version(connection, part).orElse(Version.LATEST),
+                connection.option("--" + part + "-message"))));
+  }
+
+  private Future<Optional<String>> hint(
+      ClientConnection connection, ClientAdmin admin, String subject) {
+    String hint =
+        "the value is sent as plain JSON, but there is a subject %s: add --value-schema to encode it, or --value-format json to send it as it is"
+            .formatted(subject);
+    return registry
+        .find(connection, admin, true)
+        .compose(
+            found ->
+                found
+                    .map(schemas -> schemas.registry().versions(subject, false).map(Optional.of(hint)))
+                    .orElse(Future.succeededFuture(Optional.empty())))
+        .timeout(MAX_HINT_WAIT_MS, TimeUnit.MILLISECONDS)
+        .otherwise(Optional.empty());
+  }
+}

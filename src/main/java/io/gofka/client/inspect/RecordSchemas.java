@@ -1,0 +1,218 @@
+package io.gofka.client.inspect;
+
+import io.gofka.schema.language.ParsedSchema;
+import io.gofka.common.Clock;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.SchemaCache;
+import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.WireFormat;
+import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * The schemas that one reader of records has met. Thread-safe.
+ *
+ * <p>Other data begins with a zero byte too. So eight bytes, which may be an int64, are only read
+ * with a schema of the subject TOPIC-key or TOPIC-value. They, and data with a very large id, are
+ * doubtful: few such ids are looked up in vain, and none is called unknown.
+ */
+public final class RecordSchemas {
+  static final int MAX_MISSES = 100;
+  static final int MAX_DOUBTFUL_MISSES = 10;
+
+  /** Misses are counted and remembered for this long. */
+  static final long MISSES_MS = 30_000;
+
+  static final long MIN_PAUSE_MS = 2_000;
+
+  /** The pause after a failure is so many times the wait for it. */
+  private static final int PAUSE_FACTOR = 10;
+
+  private static final long MAX_WAIT_MS = 10_000;
+  private static final int MAX_USUAL_ID = 1 << 24;
+  private static final int MAX_IDS = 10_000;
+
+  /**
+   * A key or value that begins as the wire format does.
+   *
+   * @param part key or value
+   */
+  @SuppressWarnings("ArrayRecordComponent") // Not compared.
+  record Candidate(String topic, String part, int id, byte[] data) {
+    static Optional<Candidate> of(String topic, String part, byte[] data) {
+      int id = WireFormat.id(data);
+      return id <= 0 || topic.startsWith("__")
+          ? Optional.empty()
+          : Optional.of(new Candidate(topic, part, id, data));
+    }
+
+    boolean mayBeNumber() {
+      return data.length == Long.BYTES;
+    }
+
+    boolean isDoubtful() {
+      return mayBeNumber() || id >= MAX_USUAL_ID;
+    }
+
+    /** Of its own subject if that has the id, and there the last version. */
+    Optional<SubjectVersion> nameAmong(List<SubjectVersion> uses) {
+      String own = topic + "-" + part;
+      return uses.stream()
+          .filter(use -> use.subject().equals(own))
+          .reduce((first, later) -> later)
+          .or(() -> mayBeNumber() ? Optional.empty() : uses.stream().findFirst());
+    }
+  }
+
+  private record Kind(String part, boolean isDoubtful) {}
+
+  private final Supplier<Future<SchemaCache>> source;
+  private final Clock clock;
+  private final Map<Integer, List<SubjectVersion>> uses = new HashMap<>();
+  private final Map<Kind, Set<Integer>> misses = new HashMap<>();
+  private long missesSinceMs;
+  private long pausedUntilMs = Long.MIN_VALUE;
+  private volatile Future<SchemaCache> cache;
+  private volatile Optional<Throwable> trouble = Optional.empty();
+
+  /**
+   * @param source asked when the first schema is needed, and again after it has failed
+   */
+  public RecordSchemas(Supplier<Future<SchemaCache>> source, Clock clock) {
+    this.source = source;
+    this.clock = clock;
+  }
+
+  /** The last reason why a schema could not be fetched, other than that there is none. */
+  public Optional<Throwable> trouble() {
+    return trouble;
+  }
+
+  /** Whether {@link #fetch} would make no difference. */
+  synchronized boolean isReady(Candidate data) {
+    if (entry(data).isPresent() || clock.nowMs() < pausedUntilMs) {
+      return true;
+    }
+    Set<Integer> missed = missed(data);
+    return missed.contains(data.id())
+        || missed.size() >= (data.isDoubtful() ? MAX_DOUBTFUL_MISSES : MAX_MISSES);
+  }
+
+  private Set<Integer> missed(Candidate data) {
+    if (misses.isEmpty() || clock.nowMs() - missesSinceMs >= MISSES_MS) {
+      misses.clear();
+      missesSinceMs = clock.nowMs();
+    }
+    return misses.computeIfAbsent(new Kind(data.part(), data.isDoubtful()), no -> new HashSet<>());
+  }
+
+  private synchronized Optional<SchemaCache.Entry> entry(Candidate data) {
+    List<SubjectVersion> known = uses.get(data.id());
+    return known == null || (data.mayBeNumber() && data.nameAmong(known).isEmpty())
+        ? Optional.empty()
+        : cache.result().known(data.id());
+  }
+
+  /** Never fails. */
+  Future<Void> fetch(Candidate data) {
+    if (isReady(data)) {
+      return Future.succeededFuture();
+    }
+    long begunMs = clock.nowMs();
+    return cache()
+        .compose(schemas -> lookUp(schemas, data))
+        .timeout(MAX_WAIT_MS, TimeUnit.MILLISECONDS)
+        .andThen(done -> onAnswer(data, done.result(), done.cause(), begunMs))
+        .<Void>mapEmpty()
+        .otherwiseEmpty();
+  }
+
+  private synchronized Future<SchemaCache> cache() {
+    if (cache == null || cache.failed()) {
+      cache = Future.succeededFuture().compose(start -> source.get());
+    }
+    return cache;
+  }
+
+  /** Not every registry tells the subjects of an id. */
+  private static Future<List<SubjectVersion>> lookUp(SchemaCache schemas, Candidate data) {
+    return schemas
+        .usesOf(data.id())
+        .recover(cause -> isMissing(cause) ? Future.succeededFuture(List.of()) : Future.failedFuture(cause))
+        .compose(
+            names ->
+                data.mayBeNumber() && data.nameAmong(names).isEmpty()
+                    ? Future.succeededFuture(names)
+                    : schemas.byId(data.id()).map(names));
+  }
+
+  private static boolean isMissing(Throwable cause) {
+    return cause instanceof RegistryException e && (e.status() == 404 || e.status() == 405);
+  }
+
+  private synchronized void onAnswer(
+      Candidate data, List<SubjectVersion> names, Throwable failure, long begunMs) {
+    if (failure == null) {
+      if (uses.size() >= MAX_IDS) {
+        uses.clear();
+      }
+      uses.put(data.id(), names);
+    } else if (!isMissing(failure) && !data.isDoubtful()) {
+      trouble = Optional.of(failure instanceof TimeoutException ? late() : failure);
+    }
+    boolean isAboutThisId =
+        failure == null
+            || isMissing(failure)
+            || (failure instanceof RegistryException e && (e.status() == 403 || e.status() == 422));
+    if (!isAboutThisId) {
+      long nowMs = clock.nowMs();
+      pausedUntilMs = nowMs + Math.max(MIN_PAUSE_MS, PAUSE_FACTOR * (nowMs - begunMs));
+    }
+    if (entry(data).isEmpty() && (isAboutThisId || data.isDoubtful())) {
+      missed(data).add(data.id());
+    }
+  }
+
+  private static RegistryException late() {
+    return new RegistryException(
+        RegistryException.UNREACHABLE,
+        "The schema registry has not answered within " + MAX_WAIT_MS / 1_000 + " s.");
+  }
+
+  /** Empty for what is probably other data. */
+  Optional<SchemaText> read(Candidate data) {
+    Optional<SchemaCache.Entry> entry;
+    Optional<SubjectVersion> name;
+    synchronized (this) {
+      entry = entry(data);
+      name = entry.flatMap(known -> data.nameAmong(uses.get(data.id())));
+    }
+    Optional<String> misfit = Optional.empty();
+    try {
+      if (entry.isPresent()) {
+        ParsedSchema schema = entry.get().parsed();
+        String json = line(schema.toJson(data.data(), WireFormat.PAYLOAD_OFFSET));
+        Optional<String> message = schema.messageIn(data.data(), WireFormat.PAYLOAD_OFFSET);
+        return Optional.of(new SchemaText(data.id(), name, Optional.of(json), message, misfit));
+      }
+    } catch (IllegalArgumentException | BadDataException other) {
+      misfit = Optional.of(String.valueOf(other.getMessage()));
+    }
+    return Optional.of(new SchemaText(data.id(), name, Optional.empty(), Optional.empty(), misfit))
+        .filter(unread -> !data.isDoubtful());
+  }
+
+  private static String line(byte[] json) throws BadDataException {
+    String text = new String(json, StandardCharsets.UTF_8);
+    return text.indexOf('\n') < 0 && text.indexOf('\r') < 0 ? text : JsonText.compact(json);
+  }
+}

@@ -1,0 +1,121 @@
+package io.gofka.client.inspect;
+
+import static io.gofka.client.inspect.Samples.record;
+import static io.gofka.client.inspect.Samples.utf8;
+import static io.gofka.schema.SchemaType.AVRO;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Codec;
+import io.gofka.common.ManualClock;
+import io.gofka.schema.RegistryException;
+import io.gofka.schema.SchemaCache;
+import io.gofka.schema.SchemasInMemory;
+import io.gofka.schema.Version;
+import io.gofka.schema.WireFormat;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+
+class RecordSchemasTest {
+  private static final Vertx VERTX = Vertx.vertx();
+  private static final String ORDER =
+      "{\"type\":\"record\",\"name\":\"Order\",\"fields\":[{\"name\":\"amount\",\"type\":\"int\"}]}";
+
+  private final SchemasInMemory stored = new SchemasInMemory();
+  private final ManualClock clock = new ManualClock();
+  private final SchemaCache cache = new SchemaCache(VERTX, stored.registry(), clock);
+  private final RecordSchemas schemas = new RecordSchemas(() -> Future.succeededFuture(cache), clock);
+  private final RecordDecoder decoder = RecordDecoder.AUTO.with(schemas);
+
+  @AfterAll
+  static void close() {
+    VERTX.close().await();
+  }
+
+  private DecodedRecord read(byte[] key, byte[] value) {
+    decoder.fetch(record(key, value)).await();
+    return decoder.decode(record(key, value));
+  }
+
+  private String label(byte[] value) {
+    return read(null, value).valueSchema().map(SchemaText::label).orElse("");
+  }
+
+  private byte[] encode(String subject, String json) throws BadDataException {
+    return SchemaEncoder.of(cache, subject, Version.LATEST, Optional.empty()).await().encode(utf8(json));
+  }
+
+  @Test
+  void filterSeesTheJsonAndAStringKeyWithoutQuotes() throws BadDataException {
+    stored.add("orders-key", AVRO, "\"string\"");
+    stored.add("orders-value", AVRO, ORDER);
+
+    DecodedRecord order = read(encode("orders-key", "42"), encode("orders-value", "{\"amount\":7}"));
+
+    assertArrayEquals(utf8("42"), order.key());
+    assertTrue(RecordFilter.of("", "value.amount = 7", ZoneOffset.UTC).matches(order));
+    assertEquals("orders-value, version 1", order.valueSchema().orElseThrow().label());
+    var misfit = assertThrows(BadDataException.class, () -> encode("orders-value", "{\"amount\":[]}"));
+    assertTrue(misfit.getMessage().contains("field amount"), misfit.getMessage());
+  }
+
+  @Test
+  void int64IsNotReadWithTheSchemaOfAnotherSubject() {
+    int id = stored.add("orders-value", AVRO, "\"string\"");
+    byte[] number = WireFormat.write(id, new byte[] {4, 'o', 'k'});
+
+    DecodedRecord both = read(number, number);
+
+    assertEquals(Optional.empty(), both.keySchema());
+    assertArrayEquals(number, both.key());
+    assertArrayEquals(utf8("ok"), both.value());
+  }
+
+  @Test
+  void numbersNeitherFloodTheRegistryNorHideRealSchemas() {
+    int id = stored.add("orders-value", AVRO, ORDER);
+    for (long number = 0; number < 1_000; number++) {
+      assertEquals("", label(Codec.int64().encode(1_767_258_840_000L + (number << 24))));
+    }
+
+    assertEquals(RecordSchemas.MAX_DOUBTFUL_MISSES, stored.calls.size());
+    assertEquals("orders-value, version 1", label(WireFormat.write(id, new byte[] {2})));
+  }
+
+  @Test
+  void unknownIdAndMisfitKeepTheirBytesAndTheIdIsAskedForAgainLater() {
+    byte[] data = WireFormat.write(1, new byte[] {2});
+    assertEquals("schema 1, unknown", label(data));
+    assertArrayEquals(data, read(null, data).value());
+
+    stored.add("orders-value", AVRO, ORDER);
+    clock.advance(RecordSchemas.MISSES_MS);
+
+    assertEquals("orders-value, version 1", label(data));
+    assertEquals("schema 1, doesn't fit", label(WireFormat.write(1, new byte[] {2, 2})));
+    assertEquals(Optional.empty(), schemas.trouble());
+  }
+
+  @Test
+  void absentRegistryIsAskedOnceInAPause() {
+    stored.add("orders-value", AVRO, ORDER);
+    stored.gate = Future.failedFuture(new RegistryException(RegistryException.UNREACHABLE, "Away."));
+    for (int id = 1; id < 5; id++) {
+      assertEquals("schema " + id + ", unknown", label(WireFormat.write(id, new byte[] {2})));
+    }
+    assertEquals(List.of("usesOf 1"), stored.calls);
+    assertEquals(Optional.of("Away."), schemas.trouble().map(Throwable::getMessage));
+
+    stored.gate = Future.succeededFuture();
+    clock.advance(RecordSchemas.MIN_PAUSE_MS);
+
+    assertEquals("orders-value, version 1", label(WireFormat.write(1, new byte[] {2})));
+  }
+}

@@ -49,6 +49,7 @@ public record CommandError(String code, String message) {
           case RegistryException.NOT_LOGGED_IN, 40101 ->
               " Give --registry-user, or --registry-login to send it the cluster's login, which"
                   + " needs HTTPS unless it is on this machine.";
+          case RegistryException.SUBJECT_NOT_FOUND -> " 'gofka schemas' lists the subjects.";
           default -> "";
         };
     return new CommandError("REGISTRY_" + refusal.code(), refusal.getMessage() + remedy);

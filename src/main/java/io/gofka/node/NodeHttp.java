@@ -2,7 +2,7 @@ package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerAclKeys.SUPER_USERS;
 
-import io.gofka.broker.network.NetworkAddresses;
+import io.gofka.broker.api.cluster.HttpAddresses;
 import io.gofka.chaos.ChaosExtension;
 import io.gofka.chaos.demo.Processes;
 import io.gofka.cluster.rpc.RpcSettings;
@@ -234,10 +234,10 @@ final class NodeHttp {
   }
 
   private Future<Void> tellRegistry(int port) {
-    Function<NetworkAddresses.AskRegistry, Future<URI>> url =
+    Function<HttpAddresses.AskRegistry, Future<URI>> url =
         asked -> Future.succeededFuture(uri(http.address(), port).resolve("registry"));
     return config.server().isBroker()
-        ? stages.loops().callOnControlLoop(() -> bus.serve(NetworkAddresses.REGISTRY, url))
+        ? stages.loops().callOnControlLoop(() -> bus.serve(HttpAddresses.REGISTRY, url))
         : Future.succeededFuture();
   }
 

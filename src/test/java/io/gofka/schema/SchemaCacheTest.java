@@ -30,7 +30,10 @@ class SchemaCacheTest {
   private int addRecord(String name, String... uses) {
     String fields =
         String.join(
-            ",", List.of(uses).stream().map("{\"name\":\"f%1$s\",\"type\":\"%1$s\"}"::formatted).toList());
+            ",",
+            List.of(uses).stream()
+                .map("{\"name\":\"f%1$s\",\"type\":\"%1$s\"}"::formatted)
+                .toList());
     return stored.add(
         name,
         AVRO,
@@ -91,7 +94,8 @@ class SchemaCacheTest {
     }
 
     assertEquals(
-        List.of(1, 3), List.of(1, 2, 3).stream().flatMap(key -> lookups.known(key).stream()).toList());
+        List.of(1, 3),
+        List.of(1, 2, 3).stream().flatMap(key -> lookups.known(key).stream()).toList());
     assertTrue(lookups.get(10, () -> Future.succeededFuture(10)).succeeded());
   }
 }

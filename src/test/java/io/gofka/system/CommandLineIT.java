@@ -77,6 +77,29 @@ class CommandLineIT {
   }
 
   @Test
+  void jsonIsEncodedByASchemaOfTheBrokersRegistryAndCopiedByteForByte() throws Exception {
+    String from = topic("refunds");
+    String to = topic("refunds-copy");
+    String schema = "syntax='proto3'; message Payment {} message Refund { string why = 1; }";
+    RegistryCalls.register(FIXTURE.broker(), from + "-value", "PROTOBUF", schema);
+
+    var run =
+        shell.run(
+            """
+            printf '{"why":"late"}\\n{"how":1}\\n' | gofka produce %1$s --value-message Refund
+            gofka consume %1$s --filter 'value.why = late' --json | tee lines | gofka produce %2$s --json
+            tail -1 lines
+            """
+                .formatted(from, to));
+
+    assertTrue(run.err().matches("Line 2: .*how.*\\s+"), run.err());
+    JsonObject line = new JsonObject(run.out().lines().toList().get(2));
+    assertEquals(JsonObject.of("why", "late"), line.getJsonObject("valueJson"));
+    assertEquals(from + "-value", line.getJsonObject("valueSchema").getString("subject"));
+    assertArrayEquals(all(from).get(0).value(), all(to).get(0).value());
+  }
+
+  @Test
   void everyByteSurvivesAPipeFromTopicToTopic() throws Exception {
     String from = topic("from");
     String to = topic("to");

@@ -3,7 +3,6 @@ package io.gofka.broker.network;
 import io.gofka.broker.api.TopicTraffic;
 import io.gofka.platform.bus.Address;
 import io.vertx.core.buffer.Buffer;
-import java.net.URI;
 
 /** The addresses of the Kafka listeners. */
 public final class NetworkAddresses {
@@ -28,16 +27,7 @@ public final class NetworkAddresses {
    */
   public static final Address<Buffer, Buffer> RELAYED_REQUEST = new Address<>("network.relayed");
 
-  /**
-   * The schema registry, at the address to which the HTTP server is bound. Answered by NodeHttp
-   * while that serves.
-   */
-  public static final Address<AskRegistry, URI> REGISTRY = new Address<>("network.registry");
-
   private NetworkAddresses() {}
-
-  /** Request for {@link #REGISTRY}. */
-  public record AskRegistry() {}
 
   /** Request for {@link #TOPIC_TRAFFIC}. */
   public record CountTopics() {}

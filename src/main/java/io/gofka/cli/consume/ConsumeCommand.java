@@ -1,21 +1,21 @@
 package io.gofka.cli.consume;
 
-import io.gofka.cli.schema.RegistryOptions;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.StandardStreams;
 import io.gofka.cli.record.FormatOptions;
+import io.gofka.cli.schema.RegistryOptions;
 import io.gofka.cli.text.Counts;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.RecordFilter;
 import io.gofka.client.inspect.RecordPrinter;
+import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.client.value.Place;
 import io.gofka.common.Clock;
 import io.gofka.common.HeapShare;
@@ -149,7 +149,8 @@ public final class ConsumeCommand implements Callable<Integer> {
             .with(new RecordSchemas(() -> registry.find(connection, admin), Clock.SYSTEM));
     printer = connection.checked(() -> output.printer(connection, formats, decoder));
     var chosen = connection.checked(() -> RecordFilter.of(search, filter, ZoneId.systemDefault()));
-    var notes = new SchemaNotes(decoder, !output.namesSchemas(connection), connection.err()::println);
+    var notes =
+        new SchemaNotes(decoder, !output.namesSchemas(connection), connection.err()::println);
     wanted =
         record -> {
           notes.prepare(record);

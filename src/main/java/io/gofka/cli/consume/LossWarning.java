@@ -1,10 +1,10 @@
 package io.gofka.cli.consume;
 
-import io.gofka.client.inspect.SchemaText;
-import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.RecordPrinter;
+import io.gofka.client.inspect.SchemaText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.Optional;
@@ -30,7 +30,8 @@ final class LossWarning implements RecordPrinter {
       return;
     }
     RecordDecoder decoder = printer.decoder();
-    Optional<String> loss = loss("value", decoder.valueFormat(), record.value(), decoder.valueSchema(record));
+    Optional<String> loss =
+        loss("value", decoder.valueFormat(), record.value(), decoder.valueSchema(record));
     if (loss.isEmpty() && printer.separator().isPresent()) {
       loss = loss("key", decoder.keyFormat(), record.key(), decoder.keySchema(record));
     }
@@ -42,7 +43,8 @@ final class LossWarning implements RecordPrinter {
     }
   }
 
-  private Optional<String> loss(String part, DataFormat format, byte[] data, Optional<SchemaText> schema) {
+  private Optional<String> loss(
+      String part, DataFormat format, byte[] data, Optional<SchemaText> schema) {
     if (schema.flatMap(SchemaText::json).isPresent()) {
       return Optional.of("has a " + part + " with a schema, which is printed as JSON");
     }

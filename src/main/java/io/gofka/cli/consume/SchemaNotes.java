@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Waits for the schemas of each record, and tells once of each schema and of an absent registry. */
+/**
+ * Waits for the schemas of each record, and tells once of each schema and of an absent registry.
+ */
 final class SchemaNotes {
   private static final int MAX_NOTES = 20;
 
@@ -59,7 +61,11 @@ final class SchemaNotes {
           Printable.of(
               "The %s at %s@%s: %s%s"
                   .formatted(
-                      part, RecordSource.partitionOf(record), record.offset(), found.get().label(), why)));
+                      part,
+                      RecordSource.partitionOf(record),
+                      record.offset(),
+                      found.get().label(),
+                      why)));
     }
   }
 }

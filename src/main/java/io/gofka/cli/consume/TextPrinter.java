@@ -1,7 +1,5 @@
 package io.gofka.cli.consume;
 
-import java.util.List;
-import io.gofka.client.inspect.SchemaText;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.Times;
 import io.gofka.client.Header;
@@ -9,10 +7,12 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.DataFormat;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.RecordPrinter;
+import io.gofka.client.inspect.SchemaText;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -78,7 +78,8 @@ record TextPrinter(
     return record.headers().stream().map(this::text).collect(Collectors.joining(between));
   }
 
-  private void write(OutputStream out, DataFormat format, byte[] data, Optional<SchemaText> schema) throws IOException {
+  private void write(OutputStream out, DataFormat format, byte[] data, Optional<SchemaText> schema)
+      throws IOException {
     Optional<String> json = schema.flatMap(SchemaText::json);
     if (labelsUnknown && schema.isPresent() && json.isEmpty()) {
       write(out, schema.get().label() + ": ");

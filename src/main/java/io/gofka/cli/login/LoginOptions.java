@@ -111,7 +111,7 @@ public final class LoginOptions {
     public static Given forNewProfile(
         Function<String, Optional<String>> options, Map<String, String> environment) {
       Map<String, String> variables = new HashMap<>(environment);
-      variables.keySet().removeIf(name -> name.startsWith(variableOf(RegistryLogin.URL)));
+      variables.remove(variableOf(RegistryLogin.URL));
       variables.remove(variableOf(PAGE));
       return new Given(options, variables, Optional.empty());
     }

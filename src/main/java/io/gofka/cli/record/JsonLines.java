@@ -46,7 +46,8 @@ record JsonLines(
       Set.of(
           "topic partition offset timestamp key keyFormat keySchema keyJson value valueFormat valueSchema valueJson headers tstype ts broker payload"
               .split(" ", -1));
-  private static final Set<String> SCHEMA_FIELDS = Set.of("id", "subject", "version", "message", "problem");
+  private static final Set<String> SCHEMA_FIELDS =
+      Set.of("id", "subject", "version", "message", "problem");
   private static final Set<String> HEADER_FIELDS = Set.of("name", "key", "value", "valueFormat");
 
   /** As seconds, these are the years 1973 to 5138; as milliseconds, they end in 1973. */
@@ -138,12 +139,14 @@ record JsonLines(
     JsonSource readable = json.get(name + "Json");
     if (readable != null && schemas.encodes(name)) {
       JsonSource about = json.getOrDefault(name + "Schema", JsonSource.NULL);
-      JsonSource message = about.isObject() ? fields(about, SCHEMA_FIELDS, "").get("message") : null;
+      JsonSource message =
+          about.isObject() ? fields(about, SCHEMA_FIELDS, "").get("message") : null;
       return schemas.encode(
           name, readable.json(), message == null ? Optional.empty() : Optional.of(message.text()));
     }
     if (readable != null && !json.containsKey(name)) {
-      throw new BadLineException("has only %1$sJson: add --%1$s-schema to encode it".formatted(name));
+      throw new BadLineException(
+          "has only %1$sJson: add --%1$s-schema to encode it".formatted(name));
     }
     byte[] data = data(json, name, format);
     if (data != null && schemas.encodes(name)) {

@@ -1,6 +1,5 @@
 package io.gofka.cli.record;
 
-import io.gofka.client.admin.ClientAdmin;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.CommandError;
 import io.gofka.cli.CtrlC;
@@ -11,6 +10,7 @@ import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.inspect.DataFormat;
 import java.io.IOException;
 import java.io.InputStream;
@@ -120,7 +120,8 @@ public final class ProduceCommand implements Callable<Integer> {
     if (whole && formats.separator().isPresent()) {
       throw connection.mistake("--whole sends one value: give its key by --key");
     }
-    schemas.check(connection, formats, key != null || readsJson() || formats.separator().isPresent());
+    schemas.check(
+        connection, formats, key != null || readsJson() || formats.separator().isPresent());
     Map<String, Object> properties = new TreeMap<>(compression.property());
     properties.put("delivery.timeout.ms", connection.timeout().toMillis());
     properties.put("max.request.size", MAX_REQUEST_BYTES);
@@ -211,7 +212,7 @@ public final class ProduceCommand implements Callable<Integer> {
             formats.key(),
             formats.value(),
             formats.nullText(),
- found,
+            found,
             warnings);
     if (!whole) {
       return lines;

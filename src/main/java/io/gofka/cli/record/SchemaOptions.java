@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 /** The options of {@code produce} that encode JSON by a schema. */
 @SuppressWarnings("unused") // The values are read by their names.
 final class SchemaOptions {
-  private static final long MAX_HINT_WAIT_MS = 2_000;
+  private static final long MAX_HINT_WAIT_MS = 10_000;
 
   @Mixin private RegistryOptions registry;
 
@@ -110,7 +110,9 @@ final class SchemaOptions {
         .compose(
             found ->
                 found
-                    .map(schemas -> schemas.registry().versions(subject, false).map(Optional.of(hint)))
+                    .map(
+                        schemas ->
+                            schemas.registry().versions(subject, false).map(Optional.of(hint)))
                     .orElse(Future.succeededFuture(Optional.empty())))
         .timeout(MAX_HINT_WAIT_MS, TimeUnit.MILLISECONDS)
         .otherwise(Optional.empty());

@@ -1,10 +1,10 @@
 package io.gofka.cli.record;
 
-import java.nio.charset.StandardCharsets;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.inspect.BadDataException;
 import io.gofka.client.inspect.DataFormat;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 

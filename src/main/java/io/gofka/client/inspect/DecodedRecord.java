@@ -1,7 +1,7 @@
 package io.gofka.client.inspect;
 
-import java.util.Optional;
 import io.gofka.client.KafkaRecord;
+import java.util.Optional;
 
 /**
  * A record with its key and value as UTF-8. Data that its format can't read is unchanged, so that a
@@ -11,4 +11,9 @@ import io.gofka.client.KafkaRecord;
  * @param value {@code null} for a tombstone
  */
 @SuppressWarnings("ArrayRecordComponent") // Passed on, not compared.
-public record DecodedRecord(KafkaRecord<byte[], byte[]> stored, byte[] key, byte[] value, Optional<SchemaText> keySchema, Optional<SchemaText> valueSchema) {}
+public record DecodedRecord(
+    KafkaRecord<byte[], byte[]> stored,
+    byte[] key,
+    byte[] value,
+    Optional<SchemaText> keySchema,
+    Optional<SchemaText> valueSchema) {}

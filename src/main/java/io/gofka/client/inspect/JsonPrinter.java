@@ -1,16 +1,17 @@
 package io.gofka.client.inspect;
 
-import java.util.Optional;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 
 /**
  * Writes each record as a JSON object in one line, from which {@code gofka produce --json} makes
  * the same record again. A key or value that isn't text has its format beside it, as in {@code
- * "value":"AAE=","valueFormat":"base64"}. One with a schema also has {@code valueSchema}, and what it says in {@code valueJson}.
+ * "value":"AAE=","valueFormat":"base64"}. One with a schema also has {@code valueSchema}, and what
+ * it says in {@code valueJson}.
  */
 public record JsonPrinter(RecordDecoder decoder) implements RecordPrinter {
   @Override

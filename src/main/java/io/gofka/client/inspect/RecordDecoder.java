@@ -6,9 +6,9 @@ import io.vertx.core.Future;
 import java.util.Optional;
 
 /**
- * The one step that turns the bytes of keys and values into text. In the formats auto and json, data
- * with a schema becomes JSON; for that, a reader calls {@link #fetch} for each record that is not
- * {@link #isReady}.
+ * The one step that turns the bytes of keys and values into text. In the formats auto and json,
+ * data with a schema becomes JSON; for that, a reader calls {@link #fetch} for each record that is
+ * not {@link #isReady}.
  */
 public record RecordDecoder(
     DataFormat keyFormat, DataFormat valueFormat, Optional<RecordSchemas> schemas) {
@@ -60,7 +60,10 @@ public record RecordDecoder(
 
   /** A string loses its quotes, so that a key is found as one without a schema is. */
   private static byte[] text(Optional<SchemaText> schema, DataFormat format, byte[] data) {
-    return schema.flatMap(SchemaText::json).map(JsonText::unquoted).orElseGet(() -> format.decode(data));
+    return schema
+        .flatMap(SchemaText::json)
+        .map(JsonText::unquoted)
+        .orElseGet(() -> format.decode(data));
   }
 
   private Optional<Candidate> key(KafkaRecord<byte[], byte[]> record) {

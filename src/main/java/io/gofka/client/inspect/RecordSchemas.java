@@ -1,11 +1,11 @@
 package io.gofka.client.inspect;
 
-import io.gofka.schema.language.ParsedSchema;
 import io.gofka.common.Clock;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.WireFormat;
+import io.gofka.schema.language.ParsedSchema;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -147,7 +147,9 @@ public final class RecordSchemas {
   private static Future<List<SubjectVersion>> lookUp(SchemaCache schemas, Candidate data) {
     return schemas
         .usesOf(data.id())
-        .recover(cause -> isMissing(cause) ? Future.succeededFuture(List.of()) : Future.failedFuture(cause))
+        .recover(
+            cause ->
+                isMissing(cause) ? Future.succeededFuture(List.of()) : Future.failedFuture(cause))
         .compose(
             names ->
                 data.mayBeNumber() && data.nameAmong(names).isEmpty()

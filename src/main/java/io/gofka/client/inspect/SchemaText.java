@@ -13,7 +13,11 @@ import java.util.Optional;
  * @param misfit why the data doesn't fit
  */
 public record SchemaText(
-    int id, Optional<SubjectVersion> name, Optional<String> json, Optional<String> message, Optional<String> misfit) {
+    int id,
+    Optional<SubjectVersion> name,
+    Optional<String> json,
+    Optional<String> message,
+    Optional<String> misfit) {
   static String label(SubjectVersion name) {
     return name.subject() + ", version " + name.version();
   }

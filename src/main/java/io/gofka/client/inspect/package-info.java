@@ -1,6 +1,7 @@
 /**
  * Search, filter, columns and export of records, for the Messages page and {@code gofka consume}.
- * Not public API. Everything here is immutable and does no I/O of its own, but {@link io.gofka.client.inspect.RecordSchemas}, which asks a schema registry.
+ * Not public API. Everything here is immutable and does no I/O of its own, but {@link
+ * io.gofka.client.inspect.RecordSchemas}, which asks a schema registry.
  *
  * <pre>{@code
  * var decoder = new RecordDecoder(DataFormat.INT64, DataFormat.AUTO);
@@ -17,7 +18,8 @@
  * io.gofka.client.inspect.RecordFilter} joins a {@link io.gofka.client.inspect.TextSearch} and the
  * condition that {@link io.gofka.client.inspect.FilterParser} reads. A mistake in a search, a
  * filter or a column is an {@code IllegalArgumentException} with a message for the user. {@link
- * io.gofka.client.inspect.DataFormat} also turns text into bytes, for sending, as {@link io.gofka.client.inspect.SchemaEncoder} does with JSON. Exports are {@link
+ * io.gofka.client.inspect.DataFormat} also turns text into bytes, for sending, as {@link
+ * io.gofka.client.inspect.SchemaEncoder} does with JSON. Exports are {@link
  * io.gofka.client.inspect.JsonPrinter} and {@link io.gofka.client.inspect.CsvPrinter}.
  */
 package io.gofka.client.inspect;

@@ -42,7 +42,8 @@ class PrintersTest {
 
   private static TextPrinter printer(
       Optional<String> separator, DataFormat value, boolean details) {
-    return new TextPrinter(new RecordDecoder(DataFormat.AUTO, value), separator, details, details, "null");
+    return new TextPrinter(
+        new RecordDecoder(DataFormat.AUTO, value), separator, details, details, "null");
   }
 
   @Test

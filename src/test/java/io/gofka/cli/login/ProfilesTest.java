@@ -1,5 +1,6 @@
 package io.gofka.cli.login;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,6 +65,40 @@ class ProfilesTest {
   private static void assertRefused(String why, Executable call) {
     String message = assertThrows(IllegalArgumentException.class, call).getMessage();
     assertTrue(message.contains(why), message);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          ''                                                                  | ''
+          --registry=https://other                                            | ''
+          --registry-login=true                                               | ann
+          --registry=https://other --registry-login=true                      | ann
+          --registry=http://other --registry-login=true                       | ''
+          --registry=http://127.0.0.1:1 --registry-login=true                 | ann
+          --profile=paged                                                     | ann
+          --profile=paged --registry=https://other                            | ''
+          --profile=own                                                       | bob
+          --profile=own --registry=https://other                              | ''
+          GOFKA_REGISTRY_USER=eve GOFKA_REGISTRY_PASSWORD=x                   | eve
+          """)
+  void passwordGoesOnlyToARegistryThatItIsMeantFor(String words, String user) {
+    String login = "--bootstrap=prod:1 --user=ann ";
+    Map<String, String> secret = environment("GOFKA_PASSWORD=x");
+    profiles.add(
+        "paged", Given.forNewProfile(options(login + "--page=a:1"), secret).asProperties());
+    secret.put("GOFKA_REGISTRY_PASSWORD", "y");
+    String own = login + "--registry=https://own --registry-user=bob";
+    profiles.add("own", Given.forNewProfile(options(own), secret).asProperties());
+
+    Given given = given(words);
+    RegistryLogin.Given registry = given.registry();
+    var address = registry.address(registry.url().orElse("https://broker"), given::security);
+
+    String sent = address.servers().get(0).authorization().orElse("Basic ").substring(6);
+    assertEquals(user, new String(Base64.getDecoder().decode(sent), UTF_8).split(":", -1)[0]);
   }
 
   @ParameterizedTest

@@ -30,7 +30,8 @@ class ExactInputTest {
   private final List<String> warnings = new ArrayList<>();
 
   private JsonLines lines(DataFormat value, Optional<MissingValue> missing) {
-    return new JsonLines(TOPIC, DataFormat.AUTO, value, false, missing, LineSchemas.NONE, warnings::add);
+    return new JsonLines(
+        TOPIC, DataFormat.AUTO, value, false, missing, LineSchemas.NONE, warnings::add);
   }
 
   private EncodedRecord read(byte[] line) throws BadLineException {

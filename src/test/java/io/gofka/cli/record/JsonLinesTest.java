@@ -27,7 +27,13 @@ class JsonLinesTest {
 
   private static JsonLines lines(boolean keepPartitions) {
     return new JsonLines(
-        TOPIC, DataFormat.AUTO, DataFormat.AUTO, keepPartitions, Optional.empty(), LineSchemas.NONE, warning -> {});
+        TOPIC,
+        DataFormat.AUTO,
+        DataFormat.AUTO,
+        keepPartitions,
+        Optional.empty(),
+        LineSchemas.NONE,
+        warning -> {});
   }
 
   private static EncodedRecord read(String line) throws BadLineException {

@@ -17,7 +17,14 @@ class TextLinesTest {
 
   private static TextLines lines(Optional<String> separator, DataFormat key, DataFormat value) {
     return new TextLines(
-        TOPIC, separator, Optional.empty(), key, value, Optional.of("NULL"), LineSchemas.NONE, warning -> {});
+        TOPIC,
+        separator,
+        Optional.empty(),
+        key,
+        value,
+        Optional.of("NULL"),
+        LineSchemas.NONE,
+        warning -> {});
   }
 
   private static String mistake(TextLines lines, String line) {

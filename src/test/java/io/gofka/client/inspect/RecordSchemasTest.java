@@ -31,7 +31,8 @@ class RecordSchemasTest {
   private final SchemasInMemory stored = new SchemasInMemory();
   private final ManualClock clock = new ManualClock();
   private final SchemaCache cache = new SchemaCache(VERTX, stored.registry(), clock);
-  private final RecordSchemas schemas = new RecordSchemas(() -> Future.succeededFuture(cache), clock);
+  private final RecordSchemas schemas =
+      new RecordSchemas(() -> Future.succeededFuture(cache), clock);
   private final RecordDecoder decoder = RecordDecoder.AUTO.with(schemas);
 
   @AfterAll
@@ -49,7 +50,9 @@ class RecordSchemasTest {
   }
 
   private byte[] encode(String subject, String json) throws BadDataException {
-    return SchemaEncoder.of(cache, subject, Version.LATEST, Optional.empty()).await().encode(utf8(json));
+    return SchemaEncoder.of(cache, subject, Version.LATEST, Optional.empty())
+        .await()
+        .encode(utf8(json));
   }
 
   @Test
@@ -57,12 +60,14 @@ class RecordSchemasTest {
     stored.add("orders-key", AVRO, "\"string\"");
     stored.add("orders-value", AVRO, ORDER);
 
-    DecodedRecord order = read(encode("orders-key", "42"), encode("orders-value", "{\"amount\":7}"));
+    DecodedRecord order =
+        read(encode("orders-key", "42"), encode("orders-value", "{\"amount\":7}"));
 
     assertArrayEquals(utf8("42"), order.key());
     assertTrue(RecordFilter.of("", "value.amount = 7", ZoneOffset.UTC).matches(order));
     assertEquals("orders-value, version 1", order.valueSchema().orElseThrow().label());
-    var misfit = assertThrows(BadDataException.class, () -> encode("orders-value", "{\"amount\":[]}"));
+    var misfit =
+        assertThrows(BadDataException.class, () -> encode("orders-value", "{\"amount\":[]}"));
     assertTrue(misfit.getMessage().contains("field amount"), misfit.getMessage());
   }
 
@@ -106,7 +111,8 @@ class RecordSchemasTest {
   @Test
   void absentRegistryIsAskedOnceInAPause() {
     stored.add("orders-value", AVRO, ORDER);
-    stored.gate = Future.failedFuture(new RegistryException(RegistryException.UNREACHABLE, "Away."));
+    stored.gate =
+        Future.failedFuture(new RegistryException(RegistryException.UNREACHABLE, "Away."));
     for (int id = 1; id < 5; id++) {
       assertEquals("schema " + id + ", unknown", label(WireFormat.write(id, new byte[] {2})));
     }

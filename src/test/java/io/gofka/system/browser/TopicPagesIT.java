@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.system.RegistryCalls;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -68,6 +69,7 @@ class TopicPagesIT {
     BROWSER.type("Type its name", "invoices");
     BROWSER.click(Kind.BUTTON, "Delete invoices");
     BROWSER.see("No topic yet.");
+    recordWithASchemaIsSentFoundAndEdited();
   }
 
   private static void recordIsEditedSentAgainAndFoundByAField() {
@@ -84,6 +86,32 @@ class TopicPagesIT {
     BROWSER.click(Kind.BUTTON, "Search");
     BROWSER.see("1 record found");
     assertTrue(BROWSER.url().contains("columns=value.city"), BROWSER.url());
+  }
+
+  private static void recordWithASchemaIsSentFoundAndEdited() {
+    BROWSER.click(Kind.BUTTON, "Create topic");
+    BROWSER.type("Name", "invoices");
+    BROWSER.click(Kind.BUTTON, "Create invoices");
+    BROWSER.see("Send a first record.");
+    String schema = "syntax='proto3'; message Invoice {} message Credit { string reason = 1; }";
+    RegistryCalls.register(NODE.broker(), "invoices-value", "PROTOBUF", schema);
+    BROWSER.click(Kind.BUTTON, "Send message");
+    BROWSER.type("Value", "{\"reason\": \"damaged\"}");
+    BROWSER.see("The subject invoices-value has a schema");
+    BROWSER.run("document.querySelector('[name=format][value=schema]').click()");
+    BROWSER.type("Protobuf message", "Credit");
+    BROWSER.click(Kind.BUTTON, "Send to invoices");
+    BROWSER.click(Kind.LINK, "invoices-");
+    BROWSER.see("invoices-value, version 1 (id 1, Credit)");
+
+    BROWSER.click(Kind.BUTTON, "Send again");
+    BROWSER.see("Nothing is edited.");
+    BROWSER.type("Value", "{\"reason\": \"lost\"}");
+    BROWSER.click(Kind.BUTTON, "Send it");
+    BROWSER.see("Written after");
+    BROWSER.open(
+        Browser.pageOf(NODE.broker()) + "/topics/invoices/messages?filter=value.reason+exists");
+    BROWSER.see("2 records found");
   }
 
   private static void recordsOfAnOpenTransactionAreOffered() {

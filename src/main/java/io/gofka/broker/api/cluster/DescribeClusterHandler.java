@@ -5,7 +5,6 @@ import io.gofka.broker.api.AuthorizedOperations;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
-import io.gofka.broker.network.NetworkAddresses;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
@@ -79,7 +78,7 @@ public final class DescribeClusterHandler implements ApiHandler<DescribeClusterR
     String ofCluster = "/of/" + URLEncoder.encode(response.clusterId(), StandardCharsets.UTF_8);
     return broker
         .bus()
-        .request(NetworkAddresses.REGISTRY, new NetworkAddresses.AskRegistry())
+        .request(HttpAddresses.REGISTRY, new HttpAddresses.AskRegistry())
         .map(bound -> urlForClient(bound, response, context).map(url -> url + ofCluster))
         .otherwise(Optional.empty())
         .map(

@@ -1,11 +1,10 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.client.inspect.SchemaEncoder;
-import java.util.stream.LongStream;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
+import io.gofka.client.inspect.SchemaEncoder;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
@@ -20,10 +19,10 @@ import io.smallrye.mutiny.Multi;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /** Sends records that were written in a form, and stored ones again. */
 final class RecordCommands {
@@ -36,7 +35,8 @@ final class RecordCommands {
   private final RecordQuestions stored;
   private final TopicSchemas schemas;
 
-  RecordCommands(ClientAnswers client, WriteChecks checks, RecordQuestions stored, TopicSchemas schemas) {
+  RecordCommands(
+      ClientAnswers client, WriteChecks checks, RecordQuestions stored, TopicSchemas schemas) {
     this.schemas = schemas;
     this.client = client;
     this.checks = checks;
@@ -134,7 +134,8 @@ final class RecordCommands {
         .context()
         .vertx()
         .executeBlocking(
-            () -> LongStream.range(first, first + times).mapToObj(written::numbered).toList(), false)
+            () -> LongStream.range(first, first + times).mapToObj(written::numbered).toList(),
+            false)
         .compose(records -> send(wanted, records));
   }
 

@@ -1,24 +1,24 @@
 package io.gofka.dashboard.area.message;
 
-import java.util.Optional;
-import io.gofka.client.inspect.SchemaText;
 import io.gofka.client.Header;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.DecodedRecord;
 import io.gofka.client.inspect.Field;
+import io.gofka.client.inspect.SchemaText;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.Optional;
 
 /**
  * A record with all that is known of it: {@code {topic, partition, offset, at, size, key, value,
  * headers: [{name, value}]}}. Keys and values are {@code {size, text}}, or {@code {size, hex}} when
  * they are no text, and missing when the record has none. Of long ones there is only the begin;
  * their {@code cut} is true. Records about groups also have a {@code meaning}, dead letters an
- * {@code origin}. What a format such as int64 has read is in {@code decoded}, and what a {@code schema} has read in {@code json}; {@code fields} names
- * those of a JSON value.
+ * {@code origin}. What a format such as int64 has read is in {@code decoded}, and what a {@code
+ * schema} has read in {@code json}; {@code fields} names those of a JSON value.
  */
 final class RecordData {
   static final int MAX_SHOWN_BYTES = 64 * 1024;
@@ -53,12 +53,16 @@ final class RecordData {
     return shown.put("fields", new JsonArray(Field.namesIn(decoded)));
   }
 
-  private static void put(JsonObject shown, String name, byte[] stored, byte[] decoded, Optional<SchemaText> schema) {
+  private static void put(
+      JsonObject shown, String name, byte[] stored, byte[] decoded, Optional<SchemaText> schema) {
     put(shown, name, stored);
     if (schema.isPresent()) {
       JsonObject data = shown.getJsonObject(name);
       data.put("schema", schema.get().about().put("label", schema.get().label()));
-      schema.get().json().ifPresent(json -> data.put("json", data(json.getBytes(StandardCharsets.UTF_8))));
+      schema
+          .get()
+          .json()
+          .ifPresent(json -> data.put("json", data(json.getBytes(StandardCharsets.UTF_8))));
     } else if (!Arrays.equals(stored, decoded) && stored.length <= MAX_SHOWN_BYTES) {
       shown.getJsonObject(name).put("decoded", new String(decoded, StandardCharsets.UTF_8));
     }

@@ -1,11 +1,9 @@
 package io.gofka.dashboard.area.message;
 
-import io.vertx.core.Context;
-import java.nio.charset.StandardCharsets;
-import io.gofka.client.inspect.SchemaText;
-import io.gofka.client.inspect.DecodedRecord;
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.inspect.DecodedRecord;
 import io.gofka.client.inspect.RecordDecoder;
+import io.gofka.client.inspect.SchemaText;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
@@ -15,9 +13,11 @@ import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
 import io.gofka.platform.security.Operation;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
@@ -90,7 +90,8 @@ final class RecordQuestions {
                     PLACE.stream(),
                     Stream.of(
                         Field.optional("of", Field.Type.TEXT, "key or value; value if missing."),
-                        Field.optional("json", Field.Type.TRUTH, "Those of the JSON that its schema reads."),
+                        Field.optional(
+                            "json", Field.Type.TRUTH, "Those of the JSON that its schema reads."),
                         Field.optional("from", Field.Type.WHOLE, "First byte; 0 if missing.")))
                 .toList(),
             asked -> bytes(asked).map(bytes -> part(bytes, asked))));
@@ -125,7 +126,8 @@ final class RecordQuestions {
                     ? Future.succeededFuture(decoder.decode(record))
                     : decoder
                         .fetch(record)
-                        .compose(ready -> loop.executeBlocking(() -> decoder.decode(record), false)));
+                        .compose(
+                            ready -> loop.executeBlocking(() -> decoder.decode(record), false)));
   }
 
   /** The part of a record, or with {@code json} what its schema has read of it. */
@@ -143,7 +145,8 @@ final class RecordQuestions {
             schema ->
                 schema
                     .flatMap(SchemaText::json)
-                    .orElseThrow(() -> new Refused("No schema reads the " + of + " of this record."))
+                    .orElseThrow(
+                        () -> new Refused("No schema reads the " + of + " of this record."))
                     .getBytes(StandardCharsets.UTF_8));
   }
 

@@ -22,8 +22,8 @@ import java.util.function.Function;
 /**
  * Shows a search or a tail, which runs as long as somebody looks. See {@link Search#shown} and
  * {@link Tail#shown} for the state. It also has the names of the {@code columns}, the {@code
- * offline} partitions, which are left out, why the {@code registry} has not given a schema, and the {@code transactions} of {@link
- * HoldingTransactions}.
+ * offline} partitions, which are left out, why the {@code registry} has not given a schema, and the
+ * {@code transactions} of {@link HoldingTransactions}.
  */
 final class SearchView implements View {
   private final Vertx vertx;
@@ -90,7 +90,8 @@ final class SearchView implements View {
       online = partitions.online();
       search.onPartitions(online);
     }
-    return TopicSchemas.withTrouble(new JsonObject(new LinkedHashMap<>(search.shown().getMap())), selection.decoder())
+    return TopicSchemas.withTrouble(
+            new JsonObject(new LinkedHashMap<>(search.shown().getMap())), selection.decoder())
         .put("columns", new JsonArray(selection.columns().stream().map(Field::name).toList()))
         .put("offline", new JsonArray(partitions.offline()))
         .put("transactions", HoldingTransactions.shown(cluster, selection, caller));

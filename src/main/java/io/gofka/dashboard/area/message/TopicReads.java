@@ -1,8 +1,7 @@
 package io.gofka.dashboard.area.message;
 
-import io.smallrye.mutiny.Uni;
-import java.util.concurrent.atomic.AtomicReference;
-import io.gofka.client.inspect.RecordDecoder;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
@@ -10,12 +9,14 @@ import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.Reader;
+import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.common.TopicPartition;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.area.message.Search.Range;
 import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Reads some partitions of a topic with a caller's client, whatever the state of the others is. */
 final class TopicReads {
@@ -33,6 +35,8 @@ final class TopicReads {
    * @param firstOffsets that the partitions still have
    */
   record Extent(SortedMap<Integer, Range> ranges, long heldBack, Map<Integer, Long> firstOffsets) {}
+
+  private static final Window NO_REST = new Window(-1, 0, 0);
 
   private final String topic;
   private final Reader all;
@@ -51,27 +55,24 @@ final class TopicReads {
    */
   Multi<KafkaRecord<byte[], byte[]>> read(Window window, RecordDecoder decoder) {
     var next = new AtomicReference<Uni<Window>>(Uni.createFrom().item(window));
+    var fetchedOffset = new AtomicLong(-1);
+    Predicate<KafkaRecord<byte[], byte[]>> isReady =
+        record -> {
+          if (record.offset() == fetchedOffset.get() || decoder.isReady(record)) {
+            return true;
+          }
+          fetchedOffset.set(record.offset());
+          Window rest = new Window(window.partition(), record.offset(), window.until());
+          next.set(
+              Uni.createFrom().completionStage(decoder.fetch(record).map(rest).toCompletionStage()));
+          return false;
+        };
     return Multi.createBy()
         .repeating()
-        .uni(() -> next.getAndSet(Uni.createFrom().item(new Window(window.partition(), 0, 0))))
-        .until(rest -> rest.until() == 0)
+        .uni(() -> next.getAndSet(Uni.createFrom().item(NO_REST)))
+        .until(NO_REST::equals)
         .onItem()
-        .transformToMultiAndConcatenate(
-            rest ->
-                read(rest)
-                    .select()
-                    .first(
-                        record -> {
-                          boolean wasFetched = rest != window && record.offset() == rest.from();
-                          if (wasFetched || decoder.isReady(record)) {
-                            return true;
-                          }
-                          Window then = new Window(rest.partition(), record.offset(), rest.until());
-                          next.set(
-                              Uni.createFrom()
-                                  .completionStage(decoder.fetch(record).map(then).toCompletionStage()));
-                          return false;
-                        }));
+        .transformToMultiAndConcatenate(rest -> read(rest).select().first(isReady));
   }
 
   Multi<KafkaRecord<byte[], byte[]>> read(Window window) {

@@ -1,7 +1,5 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.platform.security.Operation;
-import io.gofka.schema.RegistryException;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.RecordSchemas;
 import io.gofka.client.inspect.SchemaEncoder;
@@ -14,6 +12,8 @@ import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.platform.security.Operation;
+import io.gofka.schema.RegistryException;
 import io.gofka.schema.SchemaCache;
 import io.gofka.schema.Version;
 import io.vertx.core.Future;
@@ -32,13 +32,17 @@ record TopicSchemas(DashboardContext context) {
 
   /** These fields of a call, and those that choose schemas. */
   static List<Field> withFields(Field... others) {
-    return Stream.of(Stream.of(others), fields("key"), fields("value")).flatMap(all -> all).toList();
+    return Stream.of(Stream.of(others), fields("key"), fields("value"))
+        .flatMap(all -> all)
+        .toList();
   }
 
   private static Stream<Field> fields(String part) {
     return Stream.of(
         Field.optional(
-            part + "Subject", Field.Type.TEXT, "For the format schema; TOPIC-" + part + " if missing."),
+            part + "Subject",
+            Field.Type.TEXT,
+            "For the format schema; TOPIC-" + part + " if missing."),
         Field.optional(part + "Version", Field.Type.WHOLE, "Its version; the latest if missing."),
         Field.optional(
             part + "Message", Field.Type.TEXT, "Its Protobuf message; the first if missing."));
@@ -49,7 +53,8 @@ record TopicSchemas(DashboardContext context) {
   }
 
   RecordDecoder add(RecordDecoder decoder, Caller caller) {
-    return decoder.with(new RecordSchemas(() -> Future.succeededFuture(cache(caller)), Clock.SYSTEM));
+    return decoder.with(
+        new RecordSchemas(() -> Future.succeededFuture(cache(caller)), Clock.SYSTEM));
   }
 
   /** Adds {@code registry}: why schemas are missing. */

@@ -1,6 +1,5 @@
 package io.gofka.dashboard.area.message;
 
-import io.gofka.client.inspect.SchemaEncoder;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonParser;
@@ -12,6 +11,7 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.inspect.BadDataException;
 import io.gofka.client.inspect.DataFormat;
+import io.gofka.client.inspect.SchemaEncoder;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Refused;
 import io.vertx.core.json.JsonObject;
@@ -42,7 +42,11 @@ final class WrittenRecord {
    * @param source whose parts in the field {@code keep} are taken byte by byte
    * @throws Refused when a field makes no sense
    */
-  WrittenRecord(Arguments wanted, Optional<KafkaRecord<byte[], byte[]>> source, Optional<SchemaEncoder> keySchema, Optional<SchemaEncoder> valueSchema) {
+  WrittenRecord(
+      Arguments wanted,
+      Optional<KafkaRecord<byte[], byte[]>> source,
+      Optional<SchemaEncoder> keySchema,
+      Optional<SchemaEncoder> valueSchema) {
     this.keySchema = keySchema;
     this.valueSchema = valueSchema;
     this.wanted = wanted;
@@ -110,7 +114,9 @@ final class WrittenRecord {
     try {
       Optional<SchemaEncoder> schema = part.equals("key") ? keySchema : valueSchema;
       DataFormat format =
-          schema.isPresent() ? DataFormat.JSON : Selection.format(wanted::optionalText, formatField);
+          schema.isPresent()
+              ? DataFormat.JSON
+              : Selection.format(wanted::optionalText, formatField);
       String text = wanted.optionalText(part).orElse(null);
       if (text == null) {
         return null;

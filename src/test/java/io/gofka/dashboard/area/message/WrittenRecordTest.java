@@ -28,7 +28,9 @@ class WrittenRecordTest {
     var call = new RecordCommands(null, null, null, null).calls().get(0);
     return new WrittenRecord(
         Arguments.of(call.fields(), fields.put("topic", "orders")),
-        Optional.of(STORED).filter(stored -> fields.containsKey("source")), Optional.empty(), Optional.empty());
+        Optional.of(STORED).filter(stored -> fields.containsKey("source")),
+        Optional.empty(),
+        Optional.empty());
   }
 
   private static byte[] value(String format, String text) {

@@ -1,7 +1,5 @@
 package io.gofka.dashboard.area.message;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Predicate;
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
@@ -24,7 +22,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /** Reads some partitions of a topic with a caller's client, whatever the state of the others is. */
 final class TopicReads {
@@ -64,7 +64,8 @@ final class TopicReads {
           fetchedOffset.set(record.offset());
           Window rest = new Window(window.partition(), record.offset(), window.until());
           next.set(
-              Uni.createFrom().completionStage(decoder.fetch(record).map(rest).toCompletionStage()));
+              Uni.createFrom()
+                  .completionStage(decoder.fetch(record).map(rest).toCompletionStage()));
           return false;
         };
     return Multi.createBy()

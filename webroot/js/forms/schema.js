@@ -7,7 +7,7 @@ const input = (name, hint, value) => html`<input name=${name} autocomplete="off"
 
 /** `stored` is the schema of a record that is sent again. */
 export const schemaFields = (part, topic, stored = {}) => html`${field(`Subject of the ${part}`, input(`${part}Subject`, `${topic || 'TOPIC'}-${part}`, stored.subject))}
-  ${two(field('Version', input(`${part}Version`, 'latest', stored.version)), field('Protobuf message', input(`${part}Message`, 'the first', stored.message)))}`;
+  ${two(field('Version', input(`${part}Version`, 'latest', stored.version)), field('Message', input(`${part}Message`, 'for Protobuf', stored.message)))}`;
 
 /** What `record.send` is told of these fields. */
 export const schemaOf = (part, values) => Object.fromEntries(['Subject', 'Version', 'Message'].map(name => [part + name, values[part + name]]).filter(([, value]) => value));

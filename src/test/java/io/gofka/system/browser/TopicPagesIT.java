@@ -17,11 +17,15 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A topic and its records, from creating to deleting it, as somebody does it on the pages. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TopicPagesIT {
   @RegisterExtension
   static final BrokerFixture NODE = new BrokerFixture(BrokerSettings.named("topic-pages"));
@@ -29,6 +33,7 @@ class TopicPagesIT {
   @RegisterExtension static final Browser BROWSER = new Browser();
 
   @Test
+  @Order(1) // While there is no topic.
   void topicIsCreatedFilledSearchedAndDeleted() {
     BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics");
     BROWSER.see("No topic yet.");
@@ -69,7 +74,6 @@ class TopicPagesIT {
     BROWSER.type("Type its name", "invoices");
     BROWSER.click(Kind.BUTTON, "Delete invoices");
     BROWSER.see("No topic yet.");
-    recordWithASchemaIsSentFoundAndEdited();
   }
 
   private static void recordIsEditedSentAgainAndFoundByAField() {
@@ -89,6 +93,7 @@ class TopicPagesIT {
   }
 
   private static void recordWithASchemaIsSentFoundAndEdited() {
+    BROWSER.open(Browser.pageOf(NODE.broker()) + "/topics");
     BROWSER.click(Kind.BUTTON, "Create topic");
     BROWSER.type("Name", "invoices");
     BROWSER.click(Kind.BUTTON, "Create invoices");
@@ -99,10 +104,11 @@ class TopicPagesIT {
     BROWSER.type("Value", "{\"reason\": \"damaged\"}");
     BROWSER.see("The subject invoices-value has a schema");
     BROWSER.run("document.querySelector('[name=format][value=schema]').click()");
-    BROWSER.type("Protobuf message", "Credit");
+    BROWSER.type("Message", "Credit");
     BROWSER.click(Kind.BUTTON, "Send to invoices");
     BROWSER.click(Kind.LINK, "invoices-");
-    BROWSER.see("invoices-value, version 1 (id 1, Credit)");
+    BROWSER.see("invoices-value, version 1");
+    BROWSER.see("Credit)");
 
     BROWSER.click(Kind.BUTTON, "Send again");
     BROWSER.see("Nothing is edited.");
@@ -170,6 +176,7 @@ class TopicPagesIT {
     assertEquals("orders-value\n", schemas(0, "--names"));
     schemas(0, "delete orders-value --permanent --yes");
     schemas(1, "show orders-value 2");
+    recordWithASchemaIsSentFoundAndEdited();
     schemas(0, "set --mode import");
     assertTrue(schemas(0, "register copy " + file + " --id 70 --json").contains("\"id\" : 70"));
   }

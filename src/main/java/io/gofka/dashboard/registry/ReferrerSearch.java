@@ -1,15 +1,20 @@
 package io.gofka.dashboard.registry;
 
+import io.gofka.schema.Reference;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.SubjectVersion;
+import io.gofka.schema.Version;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -28,6 +33,7 @@ final class ReferrerSearch {
   private final Deque<Integer> ids = new ArrayDeque<>();
   private final Set<Integer> seen = new HashSet<>();
   private final Promise<Boolean> found = Promise.promise();
+  private List<SubjectVersion> first = List.of();
   private int questions;
 
   /**
@@ -41,6 +47,7 @@ final class ReferrerSearch {
 
   /** Also true when the caller sees one of these itself. To be called once, on the loop. */
   Future<Boolean> reaches(List<SubjectVersion> used) {
+    first = used;
     onUses(used);
     return found.future();
   }
@@ -55,8 +62,10 @@ final class ReferrerSearch {
   }
 
   private void next() {
-    if (++questions > MAX_QUESTIONS || (ids.isEmpty() && versions.isEmpty())) {
+    if (++questions > MAX_QUESTIONS) {
       found.complete(false);
+    } else if (ids.isEmpty() && versions.isEmpty()) {
+      then(registry.all("", true, false), all -> found.complete(reachesAmong(all)));
     } else if (!ids.isEmpty()) {
       then(registry.usesOf(ids.remove(), true), this::onUses);
     } else {
@@ -68,6 +77,27 @@ final class ReferrerSearch {
             next();
           });
     }
+  }
+
+  /** Records keep the id of a softly deleted schema, which {@code referencedBy} leaves out. */
+  private boolean reachesAmong(List<Version> all) {
+    Map<SubjectVersion, List<SubjectVersion>> referrers = new HashMap<>();
+    for (Version version : all) {
+      for (Reference each : version.schema().references()) {
+        referrers
+            .computeIfAbsent(
+                new SubjectVersion(each.subject(), each.version()), target -> new ArrayList<>())
+            .add(new SubjectVersion(version.subject(), version.version()));
+      }
+    }
+    Set<SubjectVersion> reached = new HashSet<>(first);
+    Deque<SubjectVersion> open = new ArrayDeque<>(first);
+    while (!open.isEmpty()) {
+      referrers.getOrDefault(open.remove(), List.of()).stream()
+          .filter(reached::add)
+          .forEach(open::add);
+    }
+    return reached.stream().anyMatch(use -> sees.test(use.subject()));
   }
 
   /** A refusal is an empty answer: the caller must not learn whether a version exists. */

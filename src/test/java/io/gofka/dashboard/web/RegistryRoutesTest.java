@@ -313,6 +313,11 @@ class RegistryRoutesTest {
     assertEquals(200, code("admin", "POST", "/subjects/bills-value/versions", bill));
     assertEquals(200, code("ann", "GET", "/subjects/cities-value/versions/1", ""));
     assertEquals(40301, code("ann", "GET", "/subjects/cities-value/versions", ""));
+
+    assertEquals(200, code("admin", "DELETE", "/subjects/bills-value", ""));
+    assertEquals(200, code("ann", "GET", "/subjects/cities-value/versions/1", ""));
+    assertEquals(200, code("admin", "DELETE", "/subjects/bills-value?permanent=true", ""));
+    assertEquals(40301, code("ann", "GET", "/subjects/cities-value/versions/1", ""));
   }
 
   @Test

@@ -30,7 +30,7 @@ class DemoPagesIT {
           "/", "Every broker answers.",
           "/flow", "records a second.",
           "/events", "Drag the line back",
-          "/topics", "10 topics take",
+          "/topics", "11 topics take",
           "/topics/orders", "Configuration",
           "/topics/orders/messages", "newest first",
           "/groups", "partition by partition",

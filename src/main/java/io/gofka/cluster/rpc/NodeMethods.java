@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.MessageLite;
 import com.google.protobuf.Parser;
-import com.google.protobuf.UnknownFieldSet;
 import com.google.protobuf.UnsafeByteOperations;
 import io.gofka.cluster.rpc.proto.ClaimsReply;
 import io.gofka.cluster.rpc.proto.ClaimsRequest;
@@ -32,6 +31,10 @@ import io.gofka.cluster.rpc.proto.ProofRequest;
 import io.gofka.cluster.rpc.proto.RaftEnvelope;
 import io.gofka.cluster.rpc.proto.Report;
 import io.gofka.cluster.rpc.proto.ReportRequest;
+import io.gofka.cluster.rpc.proto.SchemaIdsReply;
+import io.gofka.cluster.rpc.proto.SchemaIdsRequest;
+import io.gofka.cluster.rpc.proto.SchemasReply;
+import io.gofka.cluster.rpc.proto.SchemasRequest;
 import io.gofka.cluster.rpc.proto.ShareStateReply;
 import io.gofka.cluster.rpc.proto.ShareStateRequest;
 import io.gofka.cluster.rpc.proto.TransactionPartitionsReply;
@@ -111,16 +114,10 @@ public final class NodeMethods {
       method("EndOffsets", EndOffsetsRequest.parser(), EndOffsetsReply.parser());
   static final Method<DeadLettersRequest, DeadLettersReply> DEAD_LETTERS =
       method("DeadLetters", DeadLettersRequest.parser(), DeadLettersReply.parser());
-  static final Method<UnknownFieldSet, UnknownFieldSet> SCHEMAS =
-      method(
-          "Schemas",
-          UnknownFieldSet.getDefaultInstance().getParserForType(),
-          UnknownFieldSet.getDefaultInstance().getParserForType());
-  static final Method<UnknownFieldSet, UnknownFieldSet> SCHEMA_IDS =
-      method(
-          "SchemaIds",
-          UnknownFieldSet.getDefaultInstance().getParserForType(),
-          UnknownFieldSet.getDefaultInstance().getParserForType());
+  static final Method<SchemasRequest, SchemasReply> SCHEMAS =
+      method("Schemas", SchemasRequest.parser(), SchemasReply.parser());
+  static final Method<SchemaIdsRequest, SchemaIdsReply> SCHEMA_IDS =
+      method("SchemaIds", SchemaIdsRequest.parser(), SchemaIdsReply.parser());
   static final Method<PromiseRequest, PromiseReply> PROMISE =
       method("Promise", PromiseRequest.parser(), PromiseReply.parser());
 

@@ -177,6 +177,7 @@ class TopicPagesIT {
     schemas(0, "delete orders-value --permanent --yes");
     schemas(1, "show orders-value 2");
     recordWithASchemaIsSentFoundAndEdited();
+    schemas(0, "delete invoices-value --permanent --yes");
     schemas(0, "set --mode import");
     assertTrue(schemas(0, "register copy " + file + " --id 70 --json").contains("\"id\" : 70"));
   }

@@ -794,6 +794,13 @@
                     <exclude>META-INF/vertx/web/**</exclude>
                   </excludes>
                 </filter>
+                <!-- For Wire's linker; only its parser is used. -->
+                <filter>
+                  <artifact>com.squareup.wire:wire-schema-jvm</artifact>
+                  <excludes>
+                    <exclude>**/*.proto</exclude>
+                  </excludes>
+                </filter>
                 <!-- Messages are in English. -->
                 <filter>
                   <artifact>com.networknt:json-schema-validator</artifact>

@@ -132,6 +132,7 @@ class RequiredPermissionsTest {
         topic.older FIGURES: DESCRIBE TOPIC t
         topic.partitions COMMAND: ALTER TOPIC t
         topic.settings FIGURES: DESCRIBE_CONFIGS TOPIC t
+        topic.subjects FIGURES: DESCRIBE TOPIC t
         topics FIGURES: nothing
         traffic.group.add COMMAND: DESCRIBE all, READ TOPIC *, WRITE TOPIC *, READ GROUP *
         traffic.group.remove COMMAND: DESCRIBE all, READ TOPIC *, WRITE TOPIC *, READ GROUP *

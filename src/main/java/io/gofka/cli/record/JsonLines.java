@@ -148,6 +148,11 @@ record JsonLines(
       throw new BadLineException(
           "has only %1$sJson: add --%1$s-schema to encode it".formatted(name));
     }
+    if (readable != null) {
+      warnings.accept(
+          "the bytes in %1$s are sent, and %1$sJson is not; if you have edited it, or this cluster has other schema ids, add --%1$s-schema"
+              .formatted(name));
+    }
     byte[] data = data(json, name, format);
     if (data != null && schemas.encodes(name)) {
       return schemas.encode(name, data);

@@ -74,6 +74,8 @@ class SchemaRegistryTest {
             "20ms",
             "http.port",
             "-1",
+            "kafka.transaction.state.log.num.partitions",
+            "1",
             "kafka.listeners",
             "PLAINTEXT://127.0.0.1:" + Ports.free()));
     Machine machine = Machine.inMemory(new MovableClock(), 1, 200 << 20);
@@ -146,34 +148,67 @@ class SchemaRegistryTest {
   @Test
   void topicOfKafkaClientsIsReadAndThenHandedOver() throws Exception {
     createCompacted(1);
+    assertTrue(refusal(register(1, "a", 200)).getMessage().contains("hand the topic over"));
     try (var producer =
         new KafkaProducer<>(bootstrap(), new StringSerializer(), new StringSerializer())) {
       for (int id = 1_001; id <= 1_003; id++) {
-        String key = "{\"keytype\":\"SCHEMA\",\"subject\":\"s%d\",\"version\":1,\"magic\":1}";
-        String value = "{\"id\":%d,\"schema\":\"\\\"int\\\"\"}";
-        producer.send(new ProducerRecord<>(TOPIC, key.formatted(id), value.formatted(id))).get();
+        producer.send(versionOfOthers(id)).get();
         assertEquals("\"int\"", await(registry(0).schema(id)).text());
       }
     }
     assertTrue(refusal(register(1, "a", 200)).getMessage().contains("hand the topic over"));
 
-    await(registry(2).setMode(Optional.empty(), Mode.READWRITE, true));
+    await(handOver(2));
 
     assertEquals(1_004, await(register(1, "a", 200)).id());
+  }
+
+  @Test
+  void onlyCommittedTransactionsOfAMirrorCount() throws Exception {
+    createCompacted(1);
+    Map<String, Object> settings = new HashMap<>(bootstrap());
+    settings.putAll(Map.of("transactional.id", "mirror", "retry.backoff.ms", 10));
+    try (var mirror =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      mirror.initTransactions();
+      mirror.beginTransaction();
+      mirror.send(versionOfOthers(901)).get();
+      assertEquals(List.of(), await(registry(0).subjects("", true)));
+      mirror.abortTransaction();
+      mirror.beginTransaction();
+      mirror.send(versionOfOthers(902));
+      mirror.commitTransaction();
+    }
+
+    Await.until(
+        "the commit is read",
+        Duration.ofSeconds(30),
+        () -> await(registry(0).subjects("", true)).contains("s902"));
+    assertEquals(List.of("s902"), await(registry(0).subjects("", true)));
   }
 
   @Test
   void topicThatDeletesOldRecordsGetsNoSchemas() throws Exception {
     admin.createTopics(List.of(new NewTopic(TOPIC, 1, (short) 3))).all().get();
 
-    assertTrue(refusal(register(0, "a", 300)).getMessage().contains("cleanup.policy"));
+    assertTrue(refusal(handOver(0)).getMessage().contains("cleanup.policy"));
   }
 
   @Test
   void topicWhoseOtherPartitionsMayHaveIdsGetsNoSchemas() throws Exception {
     createCompacted(2);
 
-    assertTrue(refusal(register(0, "a", 400)).getMessage().contains("2 partitions"));
+    assertTrue(refusal(handOver(0)).getMessage().contains("2 partitions"));
+  }
+
+  private static ProducerRecord<String, String> versionOfOthers(int id) {
+    String key = "{\"keytype\":\"SCHEMA\",\"subject\":\"s%d\",\"version\":1,\"magic\":1}";
+    String value = "{\"id\":%d,\"schema\":\"\\\"int\\\"\"}";
+    return new ProducerRecord<>(TOPIC, key.formatted(id), value.formatted(id));
+  }
+
+  private static Future<Void> handOver(int broker) {
+    return registry(broker).setMode(Optional.empty(), Mode.READWRITE, true);
   }
 
   private static void createCompacted(int numPartitions) throws Exception {

@@ -203,8 +203,7 @@ final class SchemaWorkload extends ReplicationWorkload {
                     deleted.add(version);
                     expectDeleted(version);
                   },
-                  // Compaction may remove the proof of a deletion before its broker reads that.
-                  refusal -> {});
+                  this::expectNotPermitted);
             });
   }
 

@@ -110,11 +110,11 @@ final class Changes {
     for (Version version : versions) {
       for (Version referrer : subjects.referrers(version).toList()) {
         if ((permanent || !referrer.deleted()) && !together.contains(Subjects.name(referrer))) {
+          // By its id, because the caller may have no right to see its subject.
           throw refusal(
               REFERENCED,
-              "Version %d of '%s' refers to version %d of '%s'. Delete it%s first.",
-              referrer.version(),
-              referrer.subject(),
+              "The schema with the id %d refers to version %d of '%s'. Delete it%s first; GET /schemas/ids/%1$d/versions?deleted=true lists its versions.",
+              referrer.id(),
               version.version(),
               subject,
               permanent ? " permanently" : "");
@@ -123,10 +123,11 @@ final class Changes {
     }
   }
 
-  private static List<SchemaRecord> removal(List<Version> versions) {
+  private List<SchemaRecord> removal(List<Version> versions) {
     List<SchemaRecord> records = new ArrayList<>();
     for (Version version : versions) {
-      records.add(new IdRetired(version.id(), KnownIds.fingerprint(version.schema())));
+      long fingerprint = KnownIds.fingerprint(version.schema());
+      records.add(new IdRetired(version.id(), subjects.withTargets(fingerprint, version.schema())));
       records.add(new VersionRemoved(Subjects.name(version)));
     }
     return records;
@@ -220,7 +221,7 @@ final class Changes {
     if (topic.isWrittenByOthers()) {
       throw refusal(
           NOT_PERMITTED,
-          "Somebody else writes to the topic _schemas, so this registry only reads it. %s",
+          "Somebody else has created the topic _schemas or writes to it, so this registry only reads it. %s",
           LoadedTopic.HAND_OVER);
     }
   }

@@ -28,15 +28,16 @@ import java.util.function.Consumer;
 /**
  * One {@code _schemas} as far as this broker has read it. For one thread at a time.
  *
- * <p>Gofka may write to a log that is empty or ends with its own record {@link Written}. Any other
- * record at the end shows that somebody else writes, even after compaction has removed it.
+ * <p>Gofka may write to an empty topic that it has created, and to a log that ends with its own
+ * record {@link Written}. Any other record at the end shows that somebody else writes, even after
+ * compaction has removed it.
  */
 final class LoadedTopic {
   /** In place of the id of a topic that doesn't exist. */
   static final UUID NO_TOPIC = new UUID(0, 0);
 
   static final String HAND_OVER =
-      "Stop the other registry, mirror or producer, then hand the topic over:"
+      "Stop any other registry, mirror or producer, then hand the topic over:"
           + " 'gofka schemas take-over', or PUT /mode?force=true with {\"mode\":\"READWRITE\"}.";
 
   private static final int MAX_WARNINGS = 20;
@@ -82,6 +83,11 @@ final class LoadedTopic {
     this.subjects = new Subjects(known);
     this.maxBytes = maxBytes;
     this.warnings = warnings;
+  }
+
+  /** Before the first read. Its creator may not have written to it yet. */
+  void onCreatedByOthers() {
+    ownEndOffset = -1;
   }
 
   UUID topicId() {

@@ -27,7 +27,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -173,17 +172,15 @@ final class Registrations {
       throw refusal(INVALID_SCHEMA, "An id is a number from 0, not %d.", id);
     }
     Schema canonical = withText(given, text(parsed()));
-    OptionalLong meaning = subjects.known().of(id);
-    boolean wasCanonical = meaning.equals(OptionalLong.of(KnownIds.fingerprint(canonical)));
     Schema schema =
         subjects
             .schema(id)
             .filter(held -> isSame(id))
-            .orElse(normalize || wasCanonical ? canonical : given);
-    if (meaning.isPresent() && meaning.getAsLong() != KnownIds.fingerprint(schema)) {
+            .orElse(normalize || subjects.hasMeant(id, canonical) ? canonical : given);
+    if (subjects.known().of(id).isPresent() && !subjects.hasMeant(id, schema)) {
       throw refusal(
           NOT_PERMITTED,
-          "The id %d has been given to another schema, and records may have it. Choose another id.",
+          "The id %d has been given to another schema, or to one whose references had other ids, and records may have it. Choose another id.",
           id);
     }
     if (subjects

@@ -161,13 +161,7 @@ public final class RegistryVerticle extends VerticleBase {
   private boolean isOver(Call<?> call) {
     if (clock.nowMs() >= call.deadlineMs && (trouble.isPresent() || call.tries > 0)) {
       String why = trouble.orElse("other changes keep overtaking this one");
-      call.answer.tryFail(
-          call.tries == 0
-              ? unavailable(why)
-              : Queries.refusal(
-                  RegistryException.TIMED_OUT,
-                  "It is unknown whether the change was written to _schemas: %s. Try again.",
-                  why));
+      call.answer.tryFail(call.tries == 0 ? unavailable(why) : unknownOutcome(why));
     }
     return call.answer.future().isComplete();
   }
@@ -202,14 +196,28 @@ public final class RegistryVerticle extends VerticleBase {
         why);
   }
 
+  private static RegistryException unknownOutcome(String why) {
+    return Queries.refusal(
+        RegistryException.TIMED_OUT,
+        "It is unknown whether the change was written to _schemas: %s. Check that before you try again.",
+        why);
+  }
+
   private <T> Future<?> step(Call<T> call, ClusterImage image) {
     UUID topicId = image.topic(TopicImage.SCHEMAS).map(TopicImage::id).orElse(LoadedTopic.NO_TOPIC);
     if (loaded.filter(topic -> topic.topicId().equals(topicId)).isEmpty()) {
       long maxBytes = HeapShare.SCHEMAS.of(HeapShare.HEAP_BYTES);
       loaded = Optional.of(new LoadedTopic(topicId, known, maxBytes, LOG::warn));
+      if (!topicId.equals(LoadedTopic.NO_TOPIC) && !InternalTopics.hasOwnSchemasTopic(image)) {
+        loaded.get().onCreatedByOthers();
+      }
       lastComplete = 0;
     }
     LoadedTopic topic = loaded.orElseThrow();
+    if (call.tries > 0 && call.proposal.orElseThrow().topic != topic) {
+      // The change may be in the log. Decided again, "the latest version" would be another one.
+      throw unknownOutcome("the topic was compacted or replaced meanwhile");
+    }
     if (call.proposal
         .filter(sent -> sent.topic == topic && sent.offset == topic.offset())
         .isPresent()) {

@@ -54,8 +54,9 @@ public final class SchemaAddresses {
       UUID topicId, long offset, int lastEpoch, int leaderEpoch, List<Entry> entries, int tries) {}
 
   /**
-   * @param batches committed ones, on the heap; the last may be incomplete
-   * @param endOffset of all that is committed
+   * @param batches committed ones, on the heap; the last may be incomplete. Those of aborted
+   *     transactions have the control flag, since a missing batch would mean compaction.
+   * @param endOffset the last stable offset
    */
   public record Excerpt(ByteBuf batches, long startOffset, long endOffset, int leaderEpoch) {}
 }

@@ -8,6 +8,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.runtime.CoordinatorSettings;
 import io.gofka.coordinator.runtime.CoordinatorVerticle;
+import io.gofka.coordinator.runtime.LogBatch;
 import io.gofka.coordinator.runtime.RecordCodec;
 import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
@@ -21,6 +22,7 @@ import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
+import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.compression.Codec;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -103,7 +105,7 @@ public final class SchemaWriterVerticle extends CoordinatorVerticle<Entry, Schem
                 0,
                 MAX_READ_BYTES,
                 0,
-                IsolationLevel.READ_UNCOMMITTED,
+                IsolationLevel.READ_COMMITTED,
                 ReadRecords.Form.BUFFER))
         .map(results -> excerpt(read, results.get(0)));
   }
@@ -111,11 +113,13 @@ public final class SchemaWriterVerticle extends CoordinatorVerticle<Entry, Schem
   private static Excerpt excerpt(PartitionRead read, ReadResult result) {
     try {
       check(result.divergingEpoch().isPresent() ? ErrorCode.OFFSET_OUT_OF_RANGE : result.error());
+      ByteBuf bytes =
+          Unpooled.wrappedBuffer(ByteBufUtil.getBytes((ByteBuf) result.records().part()));
+      LogBatch.scan(bytes, result.abortedTransactions()).stream()
+          .filter(batch -> !batch.deliverable())
+          .forEach(batch -> new RecordBatch(bytes, batch.position()).markAsControl());
       return new Excerpt(
-          Unpooled.wrappedBuffer(ByteBufUtil.getBytes((ByteBuf) result.records().part())),
-          read.fetchOffset(),
-          result.highWatermark(),
-          read.currentLeaderEpoch());
+          bytes, read.fetchOffset(), result.lastStableOffset(), read.currentLeaderEpoch());
     } finally {
       result.records().release();
     }

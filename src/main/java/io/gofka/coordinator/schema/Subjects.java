@@ -117,13 +117,36 @@ final class Subjects {
 
   private Held hold(int id, Schema schema) {
     long fingerprint = KnownIds.fingerprint(schema);
-    known.add(id, fingerprint);
+    known.add(id, withTargets(fingerprint, schema));
     byFingerprint.merge(fingerprint, id, Math::min);
     for (Reference each : schema.references()) {
       referrers.computeIfAbsent(name(each), target -> new TreeSet<>()).add(id);
     }
     heapBytes += bytes(schema);
     return new Held(schema, fingerprint, new HashSet<>(2), new HashMap<>(2));
+  }
+
+  /**
+   * A schema's fingerprint with the ids that its references lead to, since a version's number can
+   * be given again. Unchanged if one is missing, as during a load. It is stored, too.
+   */
+  long withTargets(long fingerprint, Schema schema) {
+    long all = fingerprint;
+    for (Reference each : schema.references()) {
+      Optional<Version> target = find(name(each));
+      if (target.isEmpty()) {
+        return fingerprint;
+      }
+      all = all * 0x9E3779B97F4A7C15L + target.get().id();
+    }
+    return all;
+  }
+
+  /** Whether an id is known to have or to have had this schema. */
+  boolean hasMeant(int id, Schema schema) {
+    long fingerprint = KnownIds.fingerprint(schema);
+    return known.of(id).stream()
+        .anyMatch(meant -> meant == fingerprint || meant == withTargets(fingerprint, schema));
   }
 
   private void remove(Version version) {

@@ -235,6 +235,12 @@ public final class RecordBatch {
     updateCrc();
   }
 
+  /** Sets the control flag, so that readers skip the records, and updates the CRC. */
+  public void markAsControl() {
+    bytes.setShort(start + ATTRIBUTES_AT, attributes() | CONTROL_BIT);
+    updateCrc();
+  }
+
   void updateCrc() {
     bytes.setInt(start + CRC_AT, (int) computedCrc());
   }

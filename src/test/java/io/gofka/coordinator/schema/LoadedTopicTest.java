@@ -60,6 +60,10 @@ class LoadedTopicTest {
   void storedFingerprintsStayValid() {
     assertEquals(
         -2592343640123882729L, KnownIds.fingerprint(Words.schema("x", new Reference("n", "a", 1))));
+    topic.register("a", "x");
+    assertEquals(
+        -7046029254386353130L,
+        topic.loaded.subjects().withTargets(1, Words.schema("y", new Reference("n", "a", 1))));
   }
 
   @Test
@@ -73,6 +77,50 @@ class LoadedTopicTest {
     topic.setMode(Mode.IMPORT, true);
     refused(NOT_PERMITTED, () -> topic.imported("b", "z", 1, 1));
     assertEquals(1, topic.imported("b", "x", 1, 1).id());
+  }
+
+  @Test
+  void deletedIdIsImportedOnlyIfItsReferencesLeadToTheSameSchemas() {
+    var reference = new Reference("n", "a", 1);
+    topic.register("a", "x");
+    topic.register("b", "y", reference);
+    topic.purge("b");
+    topic.purge("a");
+    topic.register("a", "another");
+    topic.setMode(Mode.IMPORT, true);
+    topic.compact();
+    topic.restart();
+
+    refused(NOT_PERMITTED, () -> topic.imported("b", "y", 2, 1, reference));
+    topic.purge("a");
+    topic.imported("a", "x", 1, 1);
+    assertEquals(2, topic.imported("b", "y", 2, 1, reference).id());
+  }
+
+  @Test
+  void idThatIsLoadedBeforeWhatItRefersToCanBeImportedIntoAnotherSubject() {
+    var reference = new Reference("n", "a", 1);
+    topic.register("a", "x");
+    topic.register("b", "y", reference);
+    topic.commit(topic.changes().deleteSubject("b", false));
+    topic.commit(topic.changes().deleteVersion("a", 1, false));
+    topic.setMode(Mode.IMPORT, true);
+    topic.compact();
+    topic.restart();
+
+    assertEquals(2, topic.imported("c", "y", 2, 1, reference).id());
+  }
+
+  @Test
+  void versionsThatAnotherRegistryHasClearedStayAwayAfterCompaction() {
+    othersAppend("a", 1, "x");
+    topic.append("{'keytype':'DELETE_SUBJECT','subject':'a','magic':0}", "{'version':1}");
+    topic.append("{'keytype':'CLEAR_SUBJECT','subject':'a','magic':0}", "{}");
+    topic.append("{'keytype':'CLEAR_SUBJECT','subject':'a','magic':0}", "{}");
+    topic.compact();
+    topic.restart();
+
+    assertEquals(List.of(), topic.queries().subjects("", true));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.coordinator.schema.SchemaAddresses.Entry;
 import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
+import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.gofka.schema.Compatibility;
@@ -57,8 +58,20 @@ final class MemoryTopic {
   }
 
   LoadedTopic.Progress read() {
+    return loaded.read(excerpt(loaded.offset()));
+  }
+
+  /** As the leader. */
+  Excerpt answer(Exchange asked) {
+    if (asked.offset() == endOffset) {
+      asked.entries().forEach(entry -> log.put(endOffset++, entry));
+    }
+    return excerpt(asked.offset());
+  }
+
+  private Excerpt excerpt(long from) {
     ByteBuf batches = Unpooled.buffer();
-    log.tailMap(loaded.offset())
+    log.tailMap(from)
         .forEach(
             (offset, entry) -> {
               ByteBuf batch =
@@ -70,7 +83,7 @@ final class MemoryTopic {
               batches.writeBytes(batch);
               batch.release();
             });
-    return loaded.read(new Excerpt(batches, loaded.offset(), endOffset, 0));
+    return new Excerpt(batches, from, endOffset, 0);
   }
 
   private static ByteBuf bytes(String text) {
@@ -114,9 +127,9 @@ final class MemoryTopic {
     return register(subject, Words.schema(text, references));
   }
 
-  Version imported(String subject, String text, int id, int version) {
+  Version imported(String subject, String text, int id, int version, Reference... references) {
     return commit(
-        about(subject, Words.schema(text), false)
+        about(subject, Words.schema(text, references), false)
             .register(OptionalInt.of(id), OptionalInt.of(version)));
   }
 

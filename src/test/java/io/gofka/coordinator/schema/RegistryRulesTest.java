@@ -171,7 +171,8 @@ class RegistryRulesTest {
 
     assertEquals(List.of(new Reference("x", "a", 1)), user.schema().references());
     assertEquals(List.of(user.id()), topic.queries().referencedBy("a", 1));
-    refused(REFERENCED, () -> topic.changes().deleteSubject("a", false));
+    String refusal = refused(REFERENCED, () -> topic.changes().deleteSubject("a", false));
+    assertTrue(refusal.contains("id 2") && !refusal.contains("'b'"), refusal);
     topic.commit(topic.changes().deleteSubject("b", false));
     topic.commit(topic.changes().deleteVersion("a", 1, false));
     refused(INVALID_SCHEMA, () -> topic.register("c", "z", new Reference("x", "a", 1)));

@@ -1,5 +1,6 @@
 package io.gofka.coordinator.share.partition;
 
+import io.gofka.coordinator.runtime.LogBatch;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.gofka.coordinator.share.partition.message.AcquireRecords.Range;
 import io.gofka.coordinator.share.state.DeliveryState;

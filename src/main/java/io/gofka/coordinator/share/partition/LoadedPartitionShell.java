@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.coordinator.runtime.LogBatch;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
 import io.gofka.log.message.ReadRecords.IsolationLevel;

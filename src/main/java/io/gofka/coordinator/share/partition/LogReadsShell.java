@@ -1,6 +1,7 @@
 package io.gofka.coordinator.share.partition;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.coordinator.runtime.LogBatch;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.IsolationLevel;

@@ -2,6 +2,7 @@ package io.gofka.coordinator.share.partition;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.coordinator.runtime.LogBatch;
 import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
 import io.gofka.coordinator.share.partition.message.MeasureShares.Event;
 import io.gofka.coordinator.share.state.DeliveryState;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.coordinator.runtime.LogBatch;
 import io.gofka.coordinator.share.partition.message.AcknowledgeRecords;
 import io.gofka.coordinator.share.partition.message.AcquireRecords;
 import io.gofka.coordinator.share.partition.message.AcquireRecords.Limits;

@@ -1,4 +1,4 @@
-package io.gofka.coordinator.share.partition;
+package io.gofka.coordinator.runtime;
 
 import io.gofka.log.message.ReadResult;
 import io.gofka.protocol.record.RecordBatch;
@@ -11,13 +11,13 @@ import java.util.PriorityQueue;
 import java.util.Set;
 
 /**
- * What a share partition needs to know of a record batch that was read from the log.
+ * What a reader needs to know of a record batch that was read from the log.
  *
  * @param endOffset the first offset after the batch
  * @param position of the batch in the bytes that were read
  * @param deliverable false for control batches, empty ones, and those of aborted transactions
  */
-record LogBatch(
+public record LogBatch(
     long firstOffset, long endOffset, int position, int sizeInBytes, boolean deliverable) {
 
   /**
@@ -25,7 +25,7 @@ record LogBatch(
    *
    * @param aborted the transactions whose records are not to be delivered
    */
-  static List<LogBatch> scan(ByteBuf bytes, List<ReadResult.AbortedTransaction> aborted) {
+  public static List<LogBatch> scan(ByteBuf bytes, List<ReadResult.AbortedTransaction> aborted) {
     PriorityQueue<ReadResult.AbortedTransaction> ahead =
         new PriorityQueue<>(Comparator.comparingLong(ReadResult.AbortedTransaction::firstOffset));
     ahead.addAll(aborted);
@@ -49,7 +49,7 @@ record LogBatch(
     return batches;
   }
 
-  int endPosition() {
+  public int endPosition() {
     return position + sizeInBytes;
   }
 }

@@ -6,6 +6,7 @@ import { ago, count, moment, plural, size } from './format.js';
 import { read, show } from './json.js';
 import { looks, messagesAt } from './messages/query.js';
 import { copy, note, sentences, state as stateWord, toast } from './parts.js';
+import { addressOfSubject } from './schemas.js';
 import { withQuery } from './topic.js';
 
 const HEX_ROW = 8; // As much as the panel has room for.
@@ -83,7 +84,8 @@ export const linkTo = ({ topic, partition, offset }, query = {}) => messagesAt(t
 /** Shows a key or a header: text as it is, bytes as hex. */
 const plain = (data, looked) => (data === undefined ? html`<span class="quiet">none</span>` : data.json ? plain(data.json, looked) : data.decoded !== undefined ? marked(data.decoded, looked) : data.text === undefined ? html`<span class="code">0x${data.hex}${data.cut ? '…' : ''}</span>` : data.text === '' ? html`<span class="quiet">empty text</span>` : html`${marked(data.text, looked)}${data.cut ? '…' : ''}`);
 
-const schemaFact = (name, { schema } = {}) => (schema ? html`<dt>${name}</dt><dd>${schema.problem ? stateWord('warn', schema.label) : schema.label}${schema.problem ? schema.problem === 'unknown' ? nothing : html`<br><span class="quiet">${schema.problem}</span>` : schema.subject ? html` <span class="quiet">(id ${schema.id}${schema.message ? `, ${schema.message}` : ''})</span>` : nothing}</dd>` : nothing);
+const schemaName = ({ subject, version, label }) => (subject ? html`<a href=${addressOfSubject(subject, { version })}>${label}</a>` : label);
+const schemaFact = (name, { schema } = {}) => (schema ? html`<dt>${name}</dt><dd>${schema.problem ? stateWord('warn', schema.label) : schemaName(schema)}${schema.problem ? schema.problem === 'unknown' ? nothing : html`<br><span class="quiet">${schema.problem}</span>` : schema.subject ? html` <span class="quiet">(id ${schema.id}${schema.message ? `, ${schema.message}` : ''})</span>` : nothing}</dd>` : nothing);
 
 /** The panel of a record. Remembers how its value is shown. */
 export class RecordPanel {

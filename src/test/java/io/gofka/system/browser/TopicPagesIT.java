@@ -118,6 +118,8 @@ class TopicPagesIT {
     BROWSER.open(
         Browser.pageOf(NODE.broker()) + "/topics/invoices/messages?filter=value.reason+exists");
     BROWSER.see("2 records found");
+    BROWSER.click(Kind.LINK, "invoices-value, version 1");
+    BROWSER.see("Version 1 is Protobuf");
   }
 
   private static void recordsOfAnOpenTransactionAreOffered() {

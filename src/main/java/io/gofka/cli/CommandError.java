@@ -45,7 +45,8 @@ public record CommandError(String code, String message) {
   private static CommandError ofRegistry(RegistryException refusal) {
     String remedy =
         switch (refusal.code()) {
-          case RegistryException.UNREACHABLE -> " Name the registry with --registry.";
+          case RegistryException.UNREACHABLE ->
+              " Check that it runs, or give its URL with --registry.";
           case RegistryException.NOT_LOGGED_IN, 40101 ->
               " Give --registry-user, or --registry-login to send it the cluster's login, which"
                   + " needs HTTPS unless it is on this machine.";

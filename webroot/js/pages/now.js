@@ -41,7 +41,7 @@ export function open(main, { query }) {
     draw();
   }
 
-  const anyTopic = () => Object.values(view.brokers).flatMap(broker => Object.keys(broker.topics))[0];
+  const anyTopic = () => Object.values(view.brokers).flatMap(broker => Object.keys(broker.topics)).find(name => name !== '_schemas');
 
   function draw() {
     if (!view) return;

@@ -86,7 +86,8 @@ final class FlowView implements View {
     String busiest = null;
     double most = -1;
     for (TopicImage topic : cluster.image().topicsByName().values()) {
-      double rate = topic.internal() ? -1 : rate(topic, leaders);
+      boolean skipped = topic.internal() || topic.name().equals(TopicImage.SCHEMAS);
+      double rate = skipped ? -1 : rate(topic, leaders);
       if (rate > most) {
         most = rate;
         busiest = topic.name();

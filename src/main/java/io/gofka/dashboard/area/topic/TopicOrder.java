@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.topic;
 
 import io.gofka.dashboard.feed.Query;
+import io.gofka.metadata.image.TopicImage;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,9 @@ import java.util.Map;
 record TopicOrder(String filter, boolean own, Comparator<TopicRow> order, int page) {
   static final int PAGE_ROWS = 50;
 
-  private static final Comparator<TopicRow> BY_NAME = Comparator.comparing(TopicRow::name);
+  private static final Comparator<TopicRow> BY_NAME =
+      Comparator.comparing((TopicRow row) -> row.name().equals(TopicImage.SCHEMAS))
+          .thenComparing(TopicRow::name);
 
   /** The first click on a column gives the direction that is more useful there. */
   private static final Map<String, Comparator<TopicRow>> ORDERS =

@@ -32,6 +32,13 @@ class FlowViewTest {
   }
 
   @Test
+  void topicOfTheSchemaRegistryIsShownOnlyByChoice() {
+    world.topic("_schemas", 1);
+    assertEquals("clicks", view(null).show().getString("topic"));
+    assertEquals("_schemas", view("_schemas").show().getString("topic"));
+  }
+
+  @Test
   void ofManyPartitionsTheSixWorstAreShownAndStay() {
     world.rate(10);
     for (int partition = 0; partition < 100; partition++) {

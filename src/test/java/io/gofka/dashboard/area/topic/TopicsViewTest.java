@@ -81,6 +81,13 @@ class TopicsViewTest {
   }
 
   @Test
+  void topicOfTheSchemaRegistryComesLast() {
+    topic("_schemas", 0);
+    topic("orders", 0);
+    assertEquals(List.of("orders", "_schemas"), order(shown("")));
+  }
+
+  @Test
   void sentenceNamesTheBusiestTopicAndASkewedPartition() {
     topic("clicks", 800);
     topic("orders", 20, 20, 140, 20);

@@ -7,7 +7,7 @@ import { read } from '../json.js';
 import { numberFormats } from '../messages/query.js';
 import { toast } from '../parts.js';
 import { jsonOf, linkTo, load } from '../record.js';
-import { schemaFields, schemaHints, schemaOf } from './schema.js';
+import { schemaFields, schemaHints, schemaOf } from '../encoding.js';
 
 /** Hex and JSON's escapes double it, and the node takes messages of 2 MiB. */
 const MOST_EDITED_BYTES = 512 * 1024;

@@ -7,7 +7,7 @@ import { read } from '../json.js';
 import { numberFormats } from '../messages/query.js';
 import { partitionOf } from '../murmur.js';
 import { linkTo } from '../record.js';
-import { schemaFields, schemaHints, schemaOf } from './schema.js';
+import { schemaFields, schemaHints, schemaOf } from '../encoding.js';
 
 const ROUND_MS = 200;
 const MOST_A_SECOND = 1_000;

@@ -1,7 +1,7 @@
 // The fields of the send forms that choose a schema, and their hint. A part is “key” or “value”.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
-import { call } from '../feed.js';
-import { field, two } from '../form.js';
+import { call } from './feed.js';
+import { field, two } from './form.js';
 
 const input = (name, hint, value) => html`<input name=${name} autocomplete="off" spellcheck="false" placeholder=${hint} value=${value ?? ''}>`;
 

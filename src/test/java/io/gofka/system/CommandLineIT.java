@@ -117,7 +117,8 @@ class CommandLineIT {
       }
     }
 
-    var none = shell.run("gofka consume " + from + " --value-format hex --filter 'value.misspelt exists'");
+    var none =
+        shell.run("gofka consume " + from + " --value-format hex --filter 'value.misspelt exists'");
     assertEquals(
         List.of("", "No match among 300 records."), List.of(none.out(), none.err().strip()));
     String told =

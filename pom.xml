@@ -49,6 +49,8 @@
     <snappy.version>1.1.10.8</snappy.version>
     <zstd.version>1.6.0-2</zstd.version>
     <rocksdb.version>10.1.3</rocksdb.version>
+    <micrometer.version>1.16.0</micrometer.version>
+    <opentelemetry.version>1.55.0</opentelemetry.version>
     <errorprone.version>2.42.0</errorprone.version>
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->
@@ -317,6 +319,19 @@
       <version>${rocksdb.version}</version>
       <scope>provided</scope>
     </dependency>
+    <!-- For the client's metrics and spans. Who wants them adds them; they are in none of our jars. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <version>${micrometer.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-api</artifactId>
+      <version>${opentelemetry.version}</version>
+      <scope>provided</scope>
+    </dependency>
     <!-- For the extension in io.gofka.testing: a test that uses it has JUnit. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -340,6 +355,18 @@
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <version>${junit.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <version>${micrometer.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.opentelemetry</groupId>
+      <artifactId>opentelemetry-sdk-testing</artifactId>
+      <version>${opentelemetry.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Drives a browser. -->

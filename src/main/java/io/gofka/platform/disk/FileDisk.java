@@ -205,6 +205,10 @@ public final class FileDisk implements Disk {
   }
 
   private void forceFolder(Path folder) throws IOException {
+    if (FileDisks.WINDOWS) {
+      // Java can't open a folder there. NTFS writes changes of names to its journal, in order.
+      return;
+    }
     try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
       force(channel);
     }

@@ -1,6 +1,7 @@
 package io.gofka.platform.disk;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -20,6 +21,8 @@ import java.util.function.Function;
 public final class FileDisks implements Disks {
   /** There is only one. */
   public static final FileDisks LOCAL = new FileDisks();
+
+  static final boolean WINDOWS = File.separatorChar == '\\';
 
   private static final String LOCK_FILE = ".lock";
   private static final int MAX_PID_LENGTH = 20;
@@ -86,7 +89,9 @@ public final class FileDisks implements Disks {
   private static void take(FileChannel file) throws IOException {
     FileLock lock;
     try {
-      lock = file.tryLock();
+      // On Windows, other processes can't read locked bytes, so the process id is left out.
+      long from = WINDOWS ? MAX_PID_LENGTH : 0;
+      lock = file.tryLock(from, Long.MAX_VALUE - from, false);
     } catch (OverlappingFileLockException sameProcess) {
       throw LockedException.byThisProcess();
     }

@@ -1,16 +1,20 @@
 package io.gofka.testing;
 
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /** Collects what a user orders, and refuses what can't be. */
 final class ClusterBuilder implements GofkaCluster.Builder {
   /** Each node has threads and buffers of its own. */
   private static final int MOST_NODES = 9;
+
+  private static final int LAST_PORT = 65_535;
 
   /** These are the cluster's own. */
   private static final Set<String> OWN =
@@ -30,6 +34,9 @@ final class ClusterBuilder implements GofkaCluster.Builder {
   private final Map<String, Integer> topics = new LinkedHashMap<>();
   private final Map<String, String> settings = new LinkedHashMap<>();
   private Optional<Path> folder = Optional.empty();
+  private OptionalInt port = OptionalInt.empty();
+  private boolean tls;
+  private final Map<String, String> users = new LinkedHashMap<>();
 
   @Override
   public GofkaCluster.Builder nodes(int count) {
@@ -77,8 +84,47 @@ final class ClusterBuilder implements GofkaCluster.Builder {
   }
 
   @Override
+  public GofkaCluster.Builder port(int first) {
+    port = OptionalInt.of(first);
+    return this;
+  }
+
+  @Override
+  public GofkaCluster.Builder tls() {
+    tls = true;
+    return this;
+  }
+
+  @Override
+  public GofkaCluster.Builder user(String name, String password) {
+    if (name.isEmpty() || password.isEmpty() || name.equals(ClusterSecurity.OWN_USER)) {
+      throw new IllegalArgumentException(
+          "a user needs a password, and another name than "
+              + ClusterSecurity.OWN_USER
+              + ": "
+              + name);
+    }
+    if (users.putIfAbsent(name, password) != null) {
+      throw new IllegalArgumentException(name + " is there twice");
+    }
+    return this;
+  }
+
+  @Override
   public GofkaCluster start() {
+    int highest = LAST_PORT - nodes + 1;
+    if (port.orElse(1) < 1 || port.orElse(1) > highest) {
+      throw new IllegalArgumentException(
+          "the port must be from 1 to " + highest + ": " + port.getAsInt());
+    }
     return LocalCluster.start(
-        new ClusterPlan(nodes, Map.copyOf(topics), Map.copyOf(settings), folder));
+        new ClusterPlan(
+            nodes,
+            Map.copyOf(topics),
+            Map.copyOf(settings),
+            folder,
+            port,
+            tls,
+            Collections.unmodifiableMap(new LinkedHashMap<>(users))));
   }
 }

@@ -59,9 +59,9 @@ final class ClusterClient implements AutoCloseable {
   /**
    * @param running the nodes that are not killed
    */
-  ClusterClient(String bootstrap, Supplier<List<Integer>> running) {
+  ClusterClient(ClientBuilder client, Supplier<List<Integer>> running) {
     this.running = running;
-    this.kafka = new ClientBuilder(bootstrap).closeWithin(CLOSE_LIMIT).vertx(vertx).connect();
+    this.kafka = client.closeWithin(CLOSE_LIMIT).vertx(vertx).connect();
   }
 
   /** The names of all topics. */
@@ -95,9 +95,11 @@ final class ClusterClient implements AutoCloseable {
     await(kafka.admin().ensureTopic(topic), () -> "The topic " + name + " can't be used yet");
   }
 
-  void send(String topic, String key, String value) {
+  void send(String topic, byte[] key, byte[] value, Map<String, byte[]> headers) {
+    List<Header> all = new ArrayList<>();
+    headers.forEach((name, bytes) -> all.add(new Header(name, bytes)));
     await(
-        kafka.send(Topic.ofStrings(topic).record(key, value)),
+        kafka.send(ofBytes(topic).record(key, value).headers(all)),
         () -> "The record wasn't stored in " + topic);
   }
 

@@ -1,5 +1,8 @@
 package io.gofka.testing;
 
+import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.Login;
+import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.MovableClock;
 import io.gofka.node.Machine;
 import io.gofka.node.config.NodeConfig;
@@ -8,7 +11,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,14 +36,17 @@ final class ClusterNodes {
 
   private final ClusterPlan plan;
   private final MovableClock clock = new MovableClock();
+  private final ClusterSecurity security;
   private final List<HeldPort> ports = new ArrayList<>();
   private final List<String> addresses = new ArrayList<>();
+  private final List<String> ownAddresses = new ArrayList<>();
   private final SortedMap<Integer, String> registries = new TreeMap<>();
   private Optional<ClusterNode> controller = Optional.empty();
   private final SortedMap<Integer, ClusterNode> brokers = new TreeMap<>();
 
   private ClusterNodes(ClusterPlan plan) {
     this.plan = plan;
+    this.security = new ClusterSecurity(plan, Instant.ofEpochMilli(clock.timestampMs()));
   }
 
   /**
@@ -63,20 +71,28 @@ final class ClusterNodes {
   private void prepare() throws IOException {
     plan.folder().ifPresent(this::requireAllNodesOf);
     Path data = plan.folder().orElse(NOWHERE);
+    List<Integer> clientPorts = new ArrayList<>(); // First, so that no free port is a wanted one.
+    for (int next = 0; next < plan.nodes(); next++) {
+      clientPorts.add(port(plan.port().isPresent() ? plan.port().getAsInt() + next : 0));
+    }
     int controllerPort = plan.hasController() ? port() : 0;
     if (plan.hasController()) {
       controller =
           Optional.of(node(plan.ofController(port(), controllerPort, data.resolve("controller"))));
     }
     for (int id = 1; id <= plan.nodes(); id++) {
-      int clientPort = port();
+      int clientPort = clientPorts.get(id - 1);
       Path own = data.resolve("node-" + id);
-      brokers.put(
-          id,
-          node(
-              plan.hasController()
-                  ? plan.ofBroker(id, clientPort, port(), controllerPort, own)
-                  : plan.ofSingleNode(clientPort, own)));
+      Map<String, String> settings =
+          plan.hasController()
+              ? plan.ofBroker(id, clientPort, port(), controllerPort, own)
+              : plan.ofSingleNode(clientPort, own);
+      int ownPort = security.isUsed() ? port() : clientPort;
+      if (security.isUsed()) {
+        settings.putAll(plan.ofSecuredBroker(security, clientPort, ownPort));
+      }
+      brokers.put(id, node(settings));
+      ownAddresses.add("127.0.0.1:" + ownPort);
       addresses.add("127.0.0.1:" + clientPort);
     }
   }
@@ -97,7 +113,11 @@ final class ClusterNodes {
   }
 
   private int port() throws IOException {
-    HeldPort port = HeldPort.take();
+    return port(0);
+  }
+
+  private int port(int wanted) throws IOException {
+    HeldPort port = HeldPort.take(wanted);
     ports.add(port);
     return port.number();
   }
@@ -114,6 +134,23 @@ final class ClusterNodes {
 
   String bootstrap() {
     return String.join(",", addresses);
+  }
+
+  Map<String, String> clientSettings(Optional<String> user) {
+    Map<String, String> all = new LinkedHashMap<>();
+    all.put("bootstrap.servers", bootstrap());
+    all.putAll(security.ofClient(user));
+    return all;
+  }
+
+  /** For the cluster's own client. */
+  ClientBuilder ownClient() {
+    ClientBuilder client = new ClientBuilder(String.join(",", ownAddresses));
+    if (security.isUsed()) {
+      Login login = new Login(ClusterSecurity.OWN_USER, security.ownPassword());
+      client.security(ClientSecurity.NONE.withLogin(login.withMechanism(Login.PLAIN)));
+    }
+    return client;
   }
 
   /** Returns their URLs. Not part of the start, which an HTTP server would make slower. */

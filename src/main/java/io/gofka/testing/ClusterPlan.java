@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * What a user has ordered.
@@ -11,9 +12,17 @@ import java.util.Optional;
  * @param topics number of partitions by name
  * @param settings of all brokers, by their Kafka names
  * @param folder for the data; empty when it isn't kept
+ * @param port of the first node; empty for free ones
+ * @param users passwords by name, in the order in which they were given
  */
 record ClusterPlan(
-    int nodes, Map<String, Integer> topics, Map<String, String> settings, Optional<Path> folder) {
+    int nodes,
+    Map<String, Integer> topics,
+    Map<String, String> settings,
+    Optional<Path> folder,
+    OptionalInt port,
+    boolean tls,
+    Map<String, String> users) {
   /** As usual in production; more only cost time. */
   private static final int MOST_REPLICAS = 3;
 
@@ -65,12 +74,33 @@ record ClusterPlan(
     return all;
   }
 
+  /**
+   * What a broker with TLS or logins has instead of, and beside, its other settings.
+   *
+   * @param ownPort for the cluster's own client
+   */
+  Map<String, String> ofSecuredBroker(ClusterSecurity security, int clientPort, int ownPort) {
+    Map<String, String> all = new LinkedHashMap<>();
+    security.ofBroker().forEach((name, value) -> all.put(KAFKA + name, value));
+    all.put(
+        KAFKA + "listeners",
+        listener(security.protocol(), clientPort)
+            + ","
+            + listener(ClusterSecurity.OWN_LISTENER, ownPort));
+    users.forEach((name, password) -> all.put("login.users." + name, password));
+    return all;
+  }
+
+  private static String listener(String name, int port) {
+    return name + "://" + HOST + ":" + port;
+  }
+
   private Map<String, String> common(int clientPort, Path data) {
     Map<String, String> all = new LinkedHashMap<>();
     all.put("server.data_dir", data.toString());
     all.put("server.initial_backoff", "20ms");
     all.put("http.port", "-1");
-    all.put(KAFKA + "listeners", "PLAINTEXT://" + HOST + ":" + clientPort);
+    all.put(KAFKA + "listeners", listener("PLAINTEXT", clientPort));
     kafkaDefaults().forEach((name, value) -> all.put(KAFKA + name, value));
     settings.forEach((name, value) -> all.put(KAFKA + name, value));
     return all;

@@ -2,6 +2,7 @@ package io.gofka.testing;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -57,6 +58,27 @@ public interface GofkaCluster extends AutoCloseable {
     /** Stores the data in this folder, and leaves it there. Default: nothing is left. */
     Builder folder(Path folder);
 
+    /** Node 1 serves clients at this port, node 2 at the next, and so on. Default: free ports. */
+    default Builder port(int first) {
+      throw new UnsupportedOperationException("this cluster chooses its ports");
+    }
+
+    /**
+     * Clients must use TLS. The certificates are new, and for 127.0.0.1 and localhost; {@link
+     * GofkaCluster#clientSettings()} has their CA.
+     */
+    default Builder tls() {
+      throw new UnsupportedOperationException("this cluster has no TLS");
+    }
+
+    /**
+     * Clients must log in by SASL, and this is one of the users, for SCRAM and PLAIN. A user that
+     * is in the {@link #folder} already keeps the password that it has.
+     */
+    default Builder user(String name, String password) {
+      throw new UnsupportedOperationException("this cluster has no users");
+    }
+
     /**
      * Starts the nodes, and returns when they can be used.
      *
@@ -68,6 +90,24 @@ public interface GofkaCluster extends AutoCloseable {
 
   /** What Kafka clients need for {@code bootstrap.servers}: {@code host:port} of each node. */
   String bootstrap();
+
+  /**
+   * All that a Kafka client needs to connect, by Kafka's names: {@code bootstrap.servers}, the CA
+   * in PEM, the login of the first user, and a certificate if {@code ssl.client.auth} asks for one.
+   * Each call returns a new map, to which more can be added.
+   */
+  default Map<String, String> clientSettings() {
+    return new HashMap<>(Map.of("bootstrap.servers", bootstrap()));
+  }
+
+  /**
+   * The same for another user: with its password, and with a certificate for {@code CN=user}.
+   *
+   * @throws IllegalArgumentException when the cluster has no way to know this user
+   */
+  default Map<String, String> clientSettings(String user) {
+    throw new IllegalArgumentException("There is no user " + user);
+  }
 
   /**
    * What serializers need for {@code schema.registry.url}: the URL of each node's schema registry,
@@ -104,6 +144,16 @@ public interface GofkaCluster extends AutoCloseable {
    * @param value {@code null} for a tombstone
    */
   void send(String topic, String key, String value);
+
+  /** The same with headers, in the order of the map. */
+  default void send(String topic, String key, String value, Map<String, String> headers) {
+    throw new UnsupportedOperationException("this cluster sends no headers");
+  }
+
+  /** The same for a record that isn't text. */
+  default void sendBytes(String topic, byte[] key, byte[] value, Map<String, byte[]> headers) {
+    throw new UnsupportedOperationException("this cluster sends only text");
+  }
 
   /** All records that a topic has now, by partition and offset. */
   List<StoredRecord> records(String topic);

@@ -24,11 +24,14 @@ final class HeldPort implements AutoCloseable {
     this.holder = holder;
   }
 
-  static HeldPort take() throws IOException {
+  /**
+   * @param wanted 0 for any
+   */
+  static HeldPort take(int wanted) throws IOException {
     SocketChannel holder = SocketChannel.open(StandardProtocolFamily.INET);
     try {
       holder.setOption(StandardSocketOptions.SO_REUSEADDR, true);
-      holder.bind(new InetSocketAddress(loopback(), 0));
+      holder.bind(new InetSocketAddress(loopback(), wanted));
       int number = ((InetSocketAddress) holder.getLocalAddress()).getPort();
       if (!canBeOpened(number)) {
         holder.close();
@@ -36,7 +39,16 @@ final class HeldPort implements AutoCloseable {
       return new HeldPort(number, holder);
     } catch (IOException failure) {
       holder.close();
-      throw failure;
+      if (wanted == 0) {
+        throw failure;
+      }
+      throw new IOException(
+          "port "
+              + wanted
+              + " can't be opened ("
+              + failure.getMessage()
+              + "). End the program that has it, or choose another port",
+          failure);
     }
   }
 

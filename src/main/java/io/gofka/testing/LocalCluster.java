@@ -4,7 +4,9 @@ import io.gofka.node.StartException;
 import io.gofka.node.config.ConfigMistakesException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,7 +59,7 @@ final class LocalCluster implements GofkaCluster {
     GofkaCluster finish(Map<String, Integer> topics) {
       CompletableFuture<Void> started = nodes.start();
       ClusterClient own =
-          new ClusterClient(nodes.bootstrap(), nodes::running); // Loads its classes meanwhile.
+          new ClusterClient(nodes.ownClient(), nodes::running); // Loads its classes meanwhile.
       client = Optional.of(own);
       Waiting.await(started, Waiting.START_LIMIT, () -> "The cluster doesn't start");
       topics.forEach((name, partitions) -> own.create(name, partitions, Map.of()));
@@ -77,6 +79,16 @@ final class LocalCluster implements GofkaCluster {
   @Override
   public String bootstrap() {
     return nodes.bootstrap();
+  }
+
+  @Override
+  public Map<String, String> clientSettings() {
+    return nodes.clientSettings(Optional.empty());
+  }
+
+  @Override
+  public Map<String, String> clientSettings(String user) {
+    return nodes.clientSettings(Optional.of(user));
   }
 
   @Override
@@ -106,7 +118,23 @@ final class LocalCluster implements GofkaCluster {
 
   @Override
   public void send(String topic, String key, String value) {
-    client().send(topic, key, value);
+    send(topic, key, value, Map.of());
+  }
+
+  @Override
+  public void send(String topic, String key, String value, Map<String, String> headers) {
+    Map<String, byte[]> encoded = new LinkedHashMap<>();
+    headers.forEach((name, text) -> encoded.put(name, bytes(text)));
+    sendBytes(topic, bytes(key), bytes(value), encoded);
+  }
+
+  private static byte[] bytes(String text) {
+    return text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+  }
+
+  @Override
+  public void sendBytes(String topic, byte[] key, byte[] value, Map<String, byte[]> headers) {
+    client().send(topic, key, value, headers);
   }
 
   @Override

@@ -1,0 +1,132 @@
+package io.gofka.testing;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
+import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** TLS, users and fixed ports, as Kafka's producer meets them. */
+class SecuredClusterTest {
+  private static void produce(Map<String, String> settings, String value) throws Exception {
+    try (var producer =
+        new KafkaProducer<>(
+            new HashMap<String, Object>(settings),
+            new StringSerializer(),
+            new StringSerializer())) {
+      producer.send(new ProducerRecord<>("orders", value)).get();
+    }
+  }
+
+  private static Throwable refusal(Map<String, String> settings) {
+    return assertThrows(ExecutionException.class, () -> produce(settings, "refused")).getCause();
+  }
+
+  @Nested
+  @GofkaTest(
+      nodes = 2,
+      topics = "orders",
+      tls = true,
+      users = {"shop=a \"b\" \\ ${c}=ä", "Guest.One@example.com=guest"},
+      settings = {"authorizer.class.name=StandardAuthorizer", "super.users=User:shop"})
+  class WithTlsAndUsers {
+    @Test
+    void theFirstUserWritesAndTheClusterReads(GofkaCluster cluster) throws Exception {
+      assertEquals("SASL_SSL", cluster.clientSettings().get("security.protocol"));
+      produce(cluster.clientSettings(), "two books");
+      assertEquals("two books", cluster.awaitRecords("orders", 1).get(0).value());
+    }
+
+    @Test
+    void anotherUserHasItsOwnPermissions(GofkaCluster cluster) {
+      assertInstanceOf(
+          AuthorizationException.class, refusal(cluster.clientSettings("Guest.One@example.com")));
+      assertEquals(
+          "There is no user root: the cluster has [shop, Guest.One@example.com]",
+          assertThrows(IllegalArgumentException.class, () -> cluster.clientSettings("root"))
+              .getMessage());
+    }
+
+    @Test
+    void aWrongPasswordAndAnUnknownCaAreRefused(GofkaCluster cluster) {
+      Map<String, String> wrong = cluster.clientSettings();
+      wrong.compute(
+          "sasl.jaas.config", (name, text) -> text.replace("password=\"", "password=\"x"));
+      assertInstanceOf(SaslAuthenticationException.class, refusal(wrong));
+      Map<String, String> distrusting = cluster.clientSettings();
+      distrusting.keySet().removeIf(name -> name.startsWith("ssl."));
+      assertInstanceOf(SslAuthenticationException.class, refusal(distrusting));
+    }
+  }
+
+  @Test
+  void aCertificateSaysWhoTheClientIs() throws Exception {
+    var builder =
+        GofkaCluster.builder()
+            .nodes(2)
+            .topics("orders")
+            .tls()
+            .setting("ssl.client.auth", "required")
+            .setting("authorizer.class.name", "StandardAuthorizer")
+            .setting("super.users", "User:CN=shop");
+    try (var cluster = builder.start()) {
+      assertInstanceOf(AuthorizationException.class, refusal(cluster.clientSettings("guest")));
+      produce(cluster.clientSettings("shop"), "two books");
+      assertEquals(1, cluster.records("orders").size());
+    }
+  }
+
+  @Test
+  void aFixedPortIsUsedAgainAfterARestartAndRefusedWhenItIsTaken() throws Exception {
+    try (HeldPort free = HeldPort.take(0)) {
+      var builder =
+          GofkaCluster.builder()
+              .topics("orders")
+              .port(free.number())
+              .user("shop", "pw")
+              .setting("sasl.enabled.mechanisms", "PLAIN");
+      try (var cluster = builder.start()) {
+        assertEquals("127.0.0.1:" + free.number(), cluster.bootstrap());
+        cluster.restart(1);
+        produce(cluster.clientSettings(), "two books");
+        assertEquals(1, cluster.records("orders").size());
+      }
+    }
+    try (var other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      var builder = GofkaCluster.builder().port(other.getLocalPort());
+      String message = assertThrows(IllegalStateException.class, builder::start).getMessage();
+      assertTrue(message.contains("port " + other.getLocalPort() + " can't be opened"), message);
+    }
+  }
+
+  @Test
+  void recordsHaveBytesAndHeaders() {
+    try (var cluster = GofkaCluster.start("orders")) {
+      byte[] noText = {0, -1, -128};
+      cluster.send("orders", null, "Bücher", Map.of("source", "web"));
+      cluster.sendBytes("orders", noText, null, Map.of("trace", noText));
+
+      var stored = cluster.records("orders");
+      assertEquals("orders-0@0 null: Bücher", stored.get(0).toString());
+      assertEquals(Map.of("source", "web"), stored.get(0).headers());
+      assertArrayEquals(noText, stored.get(1).keyBytes());
+      assertNull(stored.get(1).valueBytes());
+      assertArrayEquals(noText, stored.get(1).headerBytes("trace"));
+    }
+  }
+}

@@ -23,6 +23,7 @@
     <!-- Every leak of a buffer is found with 0, too. With more, its report shows the last accesses. -->
     <gofka.leak.records>0</gofka.leak.records>
     <test.jvm>-Xms256m -Xmx1g -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${gofka.leak.records}</test.jvm>
+    <client.name>gofka-client-${project.version}</client.name>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
@@ -72,6 +73,8 @@
     <exec.plugin.version>3.6.2</exec.plugin.version>
     <install.plugin.version>3.1.4</install.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
+    <moditect.plugin.version>1.3.0.Final</moditect.plugin.version>
+    <resources.plugin.version>3.3.1</resources.plugin.version>
     <reproducible.plugin.version>0.17</reproducible.plugin.version>
     <protobuf.plugin.version>3.10.2</protobuf.plugin.version>
     <jar.plugin.version>3.4.2</jar.plugin.version>
@@ -928,8 +931,8 @@
             </configuration>
           </execution>
           <!--
-            For users' tests: io.gofka.testing and all that it needs, moved to names that no project has. Not there: codecs,
-            which each Kafka client brings (their native code knows its classes by name), and a back end for logging.
+            For users' tests: io.gofka.testing and all that it needs, moved to names that no project has. Not there: snappy and
+            zstd, which each Kafka client brings (their native code knows its classes by name), and a back end for logging.
             Who only wants a node doesn't wait for it.
           -->
           <execution>
@@ -944,7 +947,6 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
-                  <exclude>at.yawk.lz4:lz4-java</exclude>
                   <exclude>org.xerial.snappy:snappy-java</exclude>
                   <exclude>com.github.luben:zstd-jni</exclude>
                   <exclude>ch.qos.logback:*</exclude>
@@ -980,6 +982,13 @@
                     <exclude>proto/**</exclude>
                     <exclude>schemas/**</exclude>
                     <exclude>webroot/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>at.yawk.lz4:lz4-java</artifact>
+                  <excludes>
+                    <exclude>**/*JNI*</exclude>
+                    <exclude>net/jpountz/util/*/*/*</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -1055,6 +1064,10 @@
                   <shadedPattern>io.gofka.testing.shaded.kotlin.</shadedPattern>
                 </relocation>
                 <relocation>
+                  <pattern>net.jpountz.</pattern>
+                  <shadedPattern>io.gofka.testing.shaded.net.jpountz.</shadedPattern>
+                </relocation>
+                <relocation>
                   <pattern>okio.</pattern>
                   <shadedPattern>io.gofka.testing.shaded.okio.</shadedPattern>
                 </relocation>
@@ -1112,6 +1125,7 @@
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
+                    <Automatic-Module-Name>io.gofka.testing</Automatic-Module-Name>
                     <Implementation-Title>${project.name}</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
                   </manifestEntries>
@@ -1119,7 +1133,111 @@
               </transformers>
             </configuration>
           </execution>
-          <!-- What others depend on has neither the package of the jar before, nor our defaults for Logback. -->
+          <!--
+            io.gofka:gofka-client, whose POM and module descriptor are in src/main/artifacts: the client and Streams, with
+            Vert.x and Netty moved to names that no project has. So is the Java code of lz4-java: that library has two group
+            ids, and Gradle and the module path refuse a project that has both.
+          -->
+          <execution>
+            <id>client</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>shade</goal>
+            </goals>
+            <configuration>
+              <outputFile>${project.build.directory}/relocated/${client.name}.jar</outputFile>
+              <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <includes>
+                  <include>${project.groupId}:${project.artifactId}</include>
+                  <include>at.yawk.lz4:lz4-java</include>
+                  <include>io.netty:*</include>
+                  <include>io.vertx:vertx-core</include>
+                  <include>io.vertx:vertx-core-logging</include>
+                </includes>
+                <excludes>
+                  <exclude>io.netty:*-epoll</exclude>
+                  <exclude>io.netty:netty-tcnative-classes</exclude>
+                </excludes>
+              </artifactSet>
+              <filters>
+                <filter>
+                  <artifact>${project.groupId}:${project.artifactId}</artifact>
+                  <includes>
+                    <include>META-INF/LICENSE*</include>
+                    <include>META-INF/NOTICE</include>
+                    <include>io/gofka/client/**</include>
+                    <include>io/gofka/common/**</include>
+                    <include>io/gofka/protocol/**</include>
+                    <include>io/gofka/schema/**</include>
+                    <include>io/gofka/streams/**</include>
+                  </includes>
+                  <!-- What only nodes and the command line use. JarsIT fails if the rest refers to any of it. -->
+                  <excludes>
+                    <exclude>io/gofka/client/balance/**</exclude>
+                    <exclude>io/gofka/client/inspect/**</exclude>
+                    <exclude>io/gofka/schema/manage/**</exclude>
+                    <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
+                    <exclude>%regex[io/gofka/protocol/message/\w+(Record|Key|Value|Command|Reply)\b.*]</exclude>
+                    <exclude>%regex[io/gofka/protocol/message/\w*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
+                    <exclude>%regex[io/gofka/protocol/message/(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|Envelope|StreamsGroupHeartbeat|UpdateRaftVoter|Vote)Re(quest|sponse).*]</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>at.yawk.lz4:lz4-java</artifact>
+                  <excludes>
+                    <exclude>**/*JNI*</exclude>
+                    <exclude>net/jpountz/util/*/*/*</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>*:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/INDEX.LIST</exclude>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/io.netty.versions.properties</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/native-image/**</exclude>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>module-info.class</exclude>
+                  </excludes>
+                </filter>
+              </filters>
+              <relocations>
+                <relocation>
+                  <pattern>io.netty.</pattern>
+                  <shadedPattern>io.gofka.shaded.io.netty.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.vertx.</pattern>
+                  <shadedPattern>io.gofka.shaded.io.vertx.</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>net.jpountz.</pattern>
+                  <shadedPattern>io.gofka.shaded.net.jpountz.</shadedPattern>
+                </relocation>
+                <!-- As above: the version of Vert.x, and its system properties. -->
+                <relocation>
+                  <pattern>META-INF/vertx/</pattern>
+                  <shadedPattern>META-INF/gofka-client/vertx/</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>vertx.</pattern>
+                  <shadedPattern>gofka.client.vertx.</shadedPattern>
+                </relocation>
+              </relocations>
+              <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                  <manifestEntries>
+                    <Implementation-Title>${project.name}</Implementation-Title>
+                    <Implementation-Version>${project.version}</Implementation-Version>
+                  </manifestEntries>
+                </transformer>
+              </transformers>
+            </configuration>
+          </execution>
+          <!-- What others depend on has neither io.gofka.testing, nor our defaults for Logback. -->
           <execution>
             <id>plain</id>
             <phase>pre-integration-test</phase>
@@ -1142,6 +1260,59 @@
                   </excludes>
                 </filter>
               </filters>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.moditect</groupId>
+        <artifactId>moditect-maven-plugin</artifactId>
+        <version>${moditect.plugin.version}</version>
+        <executions>
+          <execution>
+            <id>client</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>add-module-info</goal>
+            </goals>
+            <configuration>
+              <modules>
+                <module>
+                  <file>${project.build.directory}/relocated/${client.name}.jar</file>
+                  <version>${project.version}</version>
+                  <moduleInfoFile>${project.basedir}/src/main/artifacts/gofka-client.module</moduleInfoFile>
+                </module>
+              </modules>
+              <jvmVersion>base</jvmVersion>
+              <outputDirectory>${project.build.directory}</outputDirectory>
+              <overwriteExistingFiles>true</overwriteExistingFiles>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- A jar with a classifier would share this POM, and bring Vert.x and Netty into the projects that use it. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <version>${resources.plugin.version}</version>
+        <executions>
+          <execution>
+            <id>poms</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <resources>
+                <resource>
+                  <directory>src/main/artifacts</directory>
+                  <includes>
+                    <include>*.pom</include>
+                  </includes>
+                  <filtering>true</filtering>
+                </resource>
+              </resources>
+              <outputDirectory>${project.build.directory}/poms</outputDirectory>
             </configuration>
           </execution>
         </executions>
@@ -1298,6 +1469,32 @@
             <goals>
               <goal>install</goal>
             </goals>
+          </execution>
+          <execution>
+            <id>install-client</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <pomFile>${project.build.directory}/poms/gofka-client.pom</pomFile>
+              <file>${project.build.directory}/${client.name}.jar</file>
+              <sources>${project.build.directory}/${project.build.finalName}-sources.jar</sources>
+              <javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</javadoc>
+            </configuration>
+          </execution>
+          <execution>
+            <id>install-testing</id>
+            <phase>install</phase>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <configuration>
+              <pomFile>${project.build.directory}/poms/gofka-testing.pom</pomFile>
+              <file>${project.build.directory}/${project.build.finalName}-testing.jar</file>
+              <sources>${project.build.directory}/${project.build.finalName}-sources.jar</sources>
+              <javadoc>${project.build.directory}/${project.build.finalName}-javadoc.jar</javadoc>
+            </configuration>
           </execution>
         </executions>
       </plugin>

@@ -4,8 +4,8 @@ import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
+import io.netty.util.internal.PlatformDependent;
 import io.smallrye.mutiny.helpers.Subscriptions;
-import io.smallrye.mutiny.helpers.queues.Queues;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
 import io.vertx.core.Context;
 import java.util.Queue;
@@ -36,7 +36,7 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
   private Subscription records;
   // Requested from the stream, but not here yet.
   private final AtomicInteger outstanding = new AtomicInteger();
-  private final Queue<Item> order = Queues.createSpscUnboundedQueue(MAX_REQUEST);
+  private final Queue<Item> order = PlatformDependent.newMpscQueue();
   private final AtomicLong taken = new AtomicLong();
   private volatile int largestBytes;
   private volatile boolean ended;

@@ -1,4 +1,4 @@
 jdk:
   - openjdk17
 install:
-  - mvn -B -Dmaven.test.skip install
+  - ./mvnw -B -Dmaven.test.skip install

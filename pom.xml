@@ -24,6 +24,9 @@
     <gofka.leak.records>0</gofka.leak.records>
     <test.jvm>-Xms256m -Xmx1g -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${gofka.leak.records}</test.jvm>
     <client.name>gofka-client-${project.version}</client.name>
+    <!-- The JVMs of tests choose their collector, and a second one in these variables would stop them. -->
+    <surefire.excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
+    <failsafe.excludedEnvironmentVariables>${surefire.excludedEnvironmentVariables}</failsafe.excludedEnvironmentVariables>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
@@ -70,6 +73,8 @@
     <compiler.plugin.version>3.14.1</compiler.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
     <dependency.plugin.version>3.9.0</dependency.plugin.version>
+    <!-- The last one that runs in a Maven before 3.6.3, which it has to refuse. -->
+    <enforcer.plugin.version>3.4.1</enforcer.plugin.version>
     <exec.plugin.version>3.6.2</exec.plugin.version>
     <install.plugin.version>3.1.4</install.plugin.version>
     <javadoc.plugin.version>3.12.0</javadoc.plugin.version>
@@ -481,6 +486,32 @@
       </resource>
     </resources>
     <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${enforcer.plugin.version}</version>
+        <executions>
+          <execution>
+            <id>tool-versions</id>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>3.8</version>
+                  <message>Gofka needs Maven 3.8 or later, and this is ${maven.version}. Run ./mvnw instead of mvn (Windows: .\mvnw.cmd); it downloads a Maven that fits.</message>
+                </requireMavenVersion>
+                <requireJavaVersion>
+                  <version>17</version>
+                  <message>Gofka needs JDK 17 or later, and Maven runs on ${java.version} in ${java.home}. Set JAVA_HOME to a later JDK, and run ./mvnw again.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
       <!-- 1. Kafka's message schemas, as data, out of its jars. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -1353,6 +1384,8 @@
           <environmentVariables>
             <!-- An example of the client's guide takes its name from there. -->
             <HOSTNAME>pod-1</HOSTNAME>
+            <!-- Some tests run mvn, which a user of the wrapper hasn't installed. -->
+            <PATH>${maven.home}/bin${path.separator}${env.PATH}</PATH>
           </environmentVariables>
           <properties>
             <configurationParameters>

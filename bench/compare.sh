@@ -6,9 +6,9 @@ set -euo pipefail
 cd "$(dirname "$0")/.."
 
 if [ ! -f target/gofka.jar ] || [ ! -d target/test-classes ]; then
-  mvn -q -B -DskipTests package
+  ./mvnw -q -B -DskipTests package
 fi
-mvn -q -B dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/test-class-path.txt
+./mvnw -q -B dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/test-class-path.txt
 
 exec java -Xmx1g -XX:+UseParallelGC \
   -Dgofka.jar=target/gofka.jar -Dgofka.it=target/bench \

@@ -32,7 +32,7 @@ public final class AllGroupsSimulation {
     /** The failure, and the command that repeats it. */
     String replay() {
       return "seed %d: %s%n".formatted(seed, violation.orElseThrow().getMessage())
-          + "replay: mvn test -Dtest=AllGroupsSimulationTest#seedFromTheCommandLine"
+          + "replay: ./mvnw test -Dtest=AllGroupsSimulationTest#seedFromTheCommandLine"
           + " -Dgofka.sim.seed="
           + seed
           + (hasBlackouts ? " -Dgofka.sim.blackouts=" + Blackouts.WITH_FSYNC : "");

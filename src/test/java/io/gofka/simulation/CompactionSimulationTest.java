@@ -40,7 +40,7 @@ class CompactionSimulationTest {
   }
 
   private static String replay(Result failed) {
-    return "seed %d: %s%nreplay: mvn test -Dtest=CompactionSimulationTest#seedFromTheCommandLine"
+    return "seed %d: %s%nreplay: ./mvnw test -Dtest=CompactionSimulationTest#seedFromTheCommandLine"
             .formatted(failed.seed(), failed.violation().orElseThrow().getMessage())
         + " -Dgofka.sim.seed=%d%n".formatted(failed.seed());
   }

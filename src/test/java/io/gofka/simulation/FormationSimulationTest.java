@@ -31,7 +31,7 @@ class FormationSimulationTest {
   }
 
   private static String replay(FormationSimulation.Result failed) {
-    return "seed %d: %s%nreplay: mvn test -Dtest=FormationSimulationTest#seedFromTheCommandLine"
+    return "seed %d: %s%nreplay: ./mvnw test -Dtest=FormationSimulationTest#seedFromTheCommandLine"
             .formatted(failed.seed(), failed.violation().orElseThrow().getMessage())
         + " -Dgofka.sim.seed="
         + failed.seed();

@@ -37,7 +37,7 @@ public final class Simulate {
 
   /** How a seed that failed is repeated. */
   static String replay(RaftSimulation.Result failed) {
-    return "seed %d: %s%nreplay: mvn test -Dtest=RaftSimulationTest#seedFromTheCommandLine"
+    return "seed %d: %s%nreplay: ./mvnw test -Dtest=RaftSimulationTest#seedFromTheCommandLine"
             .formatted(failed.seed(), failed.violation().orElseThrow().getMessage())
         + " -Dgofka.sim.seed="
         + failed.seed();

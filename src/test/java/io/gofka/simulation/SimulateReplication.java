@@ -39,7 +39,7 @@ public final class SimulateReplication {
 
   /** How a seed that failed is repeated. */
   static String replay(ReplicationSimulation.Result failed) {
-    return "seed %d: %s%nreplay: mvn test -Dtest=ReplicationSimulationTest#seedFromTheCommandLine"
+    return "seed %d: %s%nreplay: ./mvnw test -Dtest=ReplicationSimulationTest#seedFromTheCommandLine"
             .formatted(failed.seed(), failed.violation().orElseThrow().getMessage())
         + " -Dgofka.sim.seed="
         + failed.seed();

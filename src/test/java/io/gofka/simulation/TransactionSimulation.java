@@ -45,7 +45,7 @@ final class TransactionSimulation {
     /** The failure, and the command that repeats it. */
     String replay() {
       return "seed %d: %s%n".formatted(seed, violation.orElseThrow().getMessage())
-          + "replay: mvn test -Dtest=ClusterTransactionsSimulationTest#seedFromTheCommandLine"
+          + "replay: ./mvnw test -Dtest=ClusterTransactionsSimulationTest#seedFromTheCommandLine"
           + " -Dgofka.sim.seed="
           + seed
           + (killAtStep.isPresent() ? " -Dgofka.sim.kill=" + killAtStep.getAsInt() : "")

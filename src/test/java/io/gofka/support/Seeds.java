@@ -63,7 +63,7 @@ public final class Seeds {
                 + seed
                 + ": "
                 + failure.getMessage()
-                + "\nrepeat: mvn test -Dtest="
+                + "\nrepeat: ./mvnw test -Dtest="
                 + test.getSimpleName()
                 + " -Dgofka.sim.seed="
                 + seed,

@@ -1,0 +1,82 @@
+# A tag such as v0.2.0, which has the version of the POM, becomes a release with its files, and an image at ghcr.io.
+name: Release
+
+on:
+  push:
+    tags: ['v[0-9]*']
+
+permissions:
+  contents: read
+
+jobs:
+  files:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      # Without a cache: nothing that another run has left gets into a release.
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: ./mvnw -B -Dmaven.test.skip install
+      - name: Collect the files
+        run: |
+          version=${GITHUB_REF_NAME#v}
+          if [ ! -f "target/gofka-$version.tar.gz" ]; then
+            echo "::error::The tag is $GITHUB_REF_NAME, but $version is not the version in pom.xml."
+            exit 1
+          fi
+          mkdir release
+          cp target/gofka.jar "target/gofka-$version.tar.gz" "target/gofka-$version.zip" "target/gofka-client-$version.jar" \
+            "target/gofka-$version-testing.jar" release/
+          (cd release && sha256sum gofka* > SHA256SUMS)
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release
+          path: release
+          retention-days: 7
+
+  test:
+    uses: ./.github/workflows/test.yml
+
+  image:
+    needs: [files, test]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    permissions:
+      contents: read
+      packages: write
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - name: Build, try and push
+        env:
+          TOKEN: ${{ github.token }}
+        run: |
+          image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}
+          docker build -f docker/Dockerfile -t "$image" --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
+          docker run --rm "$image" --version
+          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
+          docker push "$image"
+
+  # The only job that may write to the repository runs none of its code.
+  publish:
+    needs: image
+    runs-on: ubuntu-24.04
+    timeout-minutes: 10
+    permissions:
+      contents: write
+    steps:
+      - uses: actions/download-artifact@v5
+        with:
+          name: release
+          path: release
+      - env:
+          GH_TOKEN: ${{ github.token }}
+        run: |
+          gh release create "$GITHUB_REF_NAME" release/* --repo "$GITHUB_REPOSITORY" --verify-tag --title "Gofka ${GITHUB_REF_NAME#v}" \
+            --notes "See the [changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

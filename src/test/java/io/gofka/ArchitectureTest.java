@@ -350,6 +350,7 @@ class ArchitectureTest {
               "java..",
               "javax.crypto..",
               "javax.net.ssl..",
+              "javax.security.auth.x500..",
               "io.vertx.core..",
               "io.netty..",
               "io.smallrye..",

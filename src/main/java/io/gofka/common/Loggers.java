@@ -15,6 +15,7 @@ public final class Loggers {
   /** The first that fits counts. Classes in all other packages log under their own names. */
   private static final List<Prefix> PREFIXES =
       List.of(
+          new Prefix("common.tls.", "security.tls."),
           new Prefix("protocol.record.", "record."),
           new Prefix("platform.", ""),
           new Prefix("metadata.raft.", "raft."),

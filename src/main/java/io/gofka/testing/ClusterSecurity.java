@@ -1,7 +1,7 @@
 package io.gofka.testing;
 
-import io.gofka.platform.security.tls.CertificateAuthority;
-import io.gofka.platform.security.tls.Identity;
+import io.gofka.common.tls.CertificateAuthority;
+import io.gofka.common.tls.Identity;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.broker.network.KafkaServerVerticle;
+import io.gofka.common.tls.LogLines;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.platform.security.tls.LogLines;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Ports;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.EmbeddedNode;
-import io.gofka.platform.security.tls.TestCertificates;
+import io.gofka.common.tls.TestCertificates;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;

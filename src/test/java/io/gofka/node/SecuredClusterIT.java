@@ -3,9 +3,9 @@ package io.gofka.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.common.tls.CertificateAuthority;
+import io.gofka.common.tls.Identity;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.platform.security.tls.CertificateAuthority;
-import io.gofka.platform.security.tls.Identity;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;

@@ -1,7 +1,7 @@
 package io.gofka.node;
 
-import static io.gofka.platform.security.tls.TestCertificates.pem;
-import static io.gofka.platform.security.tls.TestCertificates.write;
+import static io.gofka.common.tls.TestCertificates.pem;
+import static io.gofka.common.tls.TestCertificates.write;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,12 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.network.KafkaServerVerticle;
+import io.gofka.common.tls.FileTls;
+import io.gofka.common.tls.Identity;
+import io.gofka.common.tls.LogLines;
+import io.gofka.common.tls.TestCertificates;
+import io.gofka.common.tls.TlsSettings;
 import io.gofka.node.config.NodeConfigReader;
-import io.gofka.platform.security.tls.FileTls;
-import io.gofka.platform.security.tls.Identity;
-import io.gofka.platform.security.tls.LogLines;
-import io.gofka.platform.security.tls.TestCertificates;
-import io.gofka.platform.security.tls.TlsSettings;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;

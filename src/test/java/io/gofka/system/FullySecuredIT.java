@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.platform.security.tls.CertificateAuthority;
+import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;

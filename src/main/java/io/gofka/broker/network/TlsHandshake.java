@@ -1,8 +1,8 @@
 package io.gofka.broker.network;
 
 import io.gofka.common.Principal;
-import io.gofka.platform.security.tls.ServerTls;
-import io.gofka.platform.security.tls.TlsException;
+import io.gofka.common.tls.ServerTls;
+import io.gofka.common.tls.TlsException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;

@@ -2,7 +2,7 @@ package io.gofka.broker.network;
 
 import io.gofka.broker.api.LogLimiter;
 import io.gofka.common.Principal;
-import io.gofka.platform.security.tls.ServerTls;
+import io.gofka.common.tls.ServerTls;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
 import java.util.List;

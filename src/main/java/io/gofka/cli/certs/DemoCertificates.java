@@ -1,7 +1,7 @@
 package io.gofka.cli.certs;
 
-import io.gofka.platform.security.tls.CertificateAuthority;
-import io.gofka.platform.security.tls.Identity;
+import io.gofka.common.tls.CertificateAuthority;
+import io.gofka.common.tls.Identity;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.gofka.cli.login;
 
-import io.gofka.platform.security.tls.FileTls;
-import io.gofka.platform.security.tls.TlsException;
-import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.common.tls.FileTls;
+import io.gofka.common.tls.TlsException;
+import io.gofka.common.tls.TlsSettings;
 import io.vertx.core.net.ClientSSLOptions;
 import java.nio.file.Path;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import io.gofka.common.Backoff;
 import io.gofka.common.HostNames;
 import io.gofka.common.HostPort;
 import io.gofka.common.NodeFaults;
-import io.gofka.platform.security.tls.TlsMaterial;
+import io.gofka.common.tls.TlsMaterial;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.Http2Settings;

@@ -1,9 +1,9 @@
 package io.gofka.cluster.rpc;
 
 import io.gofka.common.TlsFailure;
-import io.gofka.platform.security.tls.FileTls;
-import io.gofka.platform.security.tls.TlsException;
-import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.common.tls.FileTls;
+import io.gofka.common.tls.TlsException;
+import io.gofka.common.tls.TlsSettings;
 import io.netty.handler.ssl.NotSslRecordException;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.ClientAuth;

@@ -4,10 +4,10 @@ import static io.gofka.node.config.NodeKeyForms.ofSwitch;
 import static io.gofka.platform.config.KeyBuilder.ofForm;
 
 import io.gofka.common.ClusterSecret;
+import io.gofka.common.tls.TlsSettings;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.KeyBuilder;
 import io.gofka.platform.config.KeySection;
-import io.gofka.platform.security.tls.TlsSettings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -3,11 +3,11 @@ package io.gofka.node.config;
 import static io.gofka.platform.config.BrokerSaslKeys.SASL_JAAS_CONFIG;
 
 import io.gofka.common.ClusterSecret;
+import io.gofka.common.tls.TlsSettings;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.JaasText;
 import io.gofka.platform.config.ListenerConfig;
 import io.gofka.platform.config.SecurityProtocol;
-import io.gofka.platform.security.tls.TlsSettings;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package io.gofka.node.config;
 import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
-import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.common.tls.TlsSettings;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;

@@ -4,7 +4,6 @@
  * what the client may not know. Resources and operations are those of Kafka's access control lists.
  *
  * <p>{@code acl} answers from ACLs, {@code audit} is the audit log, {@code sasl} has the mechanisms
- * with which clients log in, {@code oauth} the checks of bearer tokens, and {@code tls} keys and
- * certificates.
+ * with which clients log in, and {@code oauth} the checks of bearer tokens.
  */
 package io.gofka.platform.security;

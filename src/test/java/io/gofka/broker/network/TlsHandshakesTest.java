@@ -9,10 +9,10 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.gofka.broker.api.LogLimiter;
 import io.gofka.common.Loggers;
-import io.gofka.platform.security.tls.FileTls;
-import io.gofka.platform.security.tls.LogLines;
-import io.gofka.platform.security.tls.ServerTls;
-import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.common.tls.FileTls;
+import io.gofka.common.tls.LogLines;
+import io.gofka.common.tls.ServerTls;
+import io.gofka.common.tls.TlsSettings;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;

@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.chaos.ChaosCommand;
-import io.gofka.platform.security.tls.CertificateAuthority;
-import io.gofka.platform.security.tls.FileTls;
-import io.gofka.platform.security.tls.Identity;
-import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.common.tls.CertificateAuthority;
+import io.gofka.common.tls.FileTls;
+import io.gofka.common.tls.Identity;
+import io.gofka.common.tls.TlsSettings;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;

@@ -2,7 +2,7 @@ package io.gofka.platform.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.platform.security.tls.TlsSettings;
+import io.gofka.common.tls.TlsSettings;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

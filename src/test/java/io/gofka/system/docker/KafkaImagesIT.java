@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.platform.security.tls.Identity;
-import io.gofka.platform.security.tls.TestCertificates;
+import io.gofka.common.tls.Identity;
+import io.gofka.common.tls.TestCertificates;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Ports;
 import java.io.IOException;

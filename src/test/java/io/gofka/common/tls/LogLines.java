@@ -1,4 +1,4 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;

@@ -1,4 +1,4 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
 import io.gofka.common.Principal;
 import java.security.cert.X509Certificate;

@@ -1,4 +1,4 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
 import io.netty.util.NetUtil;
 import java.math.BigInteger;

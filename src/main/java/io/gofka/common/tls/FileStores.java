@@ -1,4 +1,4 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
 import java.io.File;
 import java.io.IOException;

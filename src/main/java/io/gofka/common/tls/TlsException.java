@@ -1,4 +1,4 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
 /**
  * Settings, keys or certificates can't be used, for a reason that the user can correct. The message

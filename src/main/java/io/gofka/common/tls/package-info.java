@@ -4,4 +4,4 @@
  * {@link PrincipalRules} names the owner of a client certificate; {@link CertificateAuthority}
  * makes certificates.
  */
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;

@@ -1,7 +1,7 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
-import static io.gofka.platform.security.tls.TestCertificates.pem;
-import static io.gofka.platform.security.tls.TestCertificates.write;
+import static io.gofka.common.tls.TestCertificates.pem;
+import static io.gofka.common.tls.TestCertificates.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;

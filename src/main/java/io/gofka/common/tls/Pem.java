@@ -1,4 +1,4 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

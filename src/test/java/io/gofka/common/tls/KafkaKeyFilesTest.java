@@ -1,6 +1,6 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
-import static io.gofka.platform.security.tls.TestCertificates.pem;
+import static io.gofka.common.tls.TestCertificates.pem;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.gofka.platform.security.tls;
+package io.gofka.common.tls;
 
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;

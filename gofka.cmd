@@ -1,0 +1,99 @@
+@echo off
+rem gofka [COMMAND...]: starts a node, or runs a command of the command line. The script gofka does the same elsewhere.
+rem
+rem   JAVA_HOME                    the Java to use; default: the one on the PATH
+rem   GOFKA_OPTS                   further options for the JVM
+rem   KAFKA_HEAP_OPTS, KAFKA_OPTS  further options for the JVM of a node only
+rem
+rem Paths may contain parentheses and exclamation marks, so there are no blocks and no delayed expansion.
+setlocal EnableExtensions DisableDelayedExpansion
+
+for %%f in ("%~dp0..\gofka.jar") do set "_jar=%%~ff"
+set "_problem=%_jar% is missing. Leave this script in the folder bin of the archive, and add that to the PATH."
+if exist "%~dp0pom.xml" set "_jar=%~dp0target\gofka.jar"
+if exist "%~dp0pom.xml" set "_problem=Gofka isn't built yet. In %~dp0, run: .\mvnw -B -Dmaven.test.skip package"
+if not exist "%_jar%" goto fail
+
+set "_java="
+set "_problem=There is no Java on the PATH. Install Java 17 or later, or set JAVA_HOME."
+for %%f in (java.exe) do set "_java=%%~$PATH:f"
+if not defined JAVA_HOME goto found
+set "_home=%JAVA_HOME:"=%"
+set "_java=%_home%\bin\java.exe"
+set "_problem=JAVA_HOME is %_home%, which has no bin\java.exe. Correct it, or unset it."
+:found
+if not defined _java goto fail
+if not exist "%_java%" goto fail
+
+rem A Java names its version in a file. An installer's program in its place is asked, and a good answer is kept.
+set "_version="
+set "_folder=%LOCALAPPDATA%\gofka"
+set "_key=%_java:\=_%"
+set "_kept=%_folder%\%_key::=%.release"
+for %%f in ("%_java%\..\..\release") do set "_release=%%~ff"
+set "_read=%_release%"
+if not exist "%_read%" set "_read=%_kept%"
+if exist "%_read%" for /f "usebackq tokens=1,2 delims==" %%a in ("%_read%") do if "%%a"=="JAVA_VERSION" set _version=%%b
+if defined _version goto check
+for /f "tokens=2,3" %%a in ('call "%_java%" -version 2^>^&1') do if "%%a"=="version" set "_version=%%~b"
+set "_problem=%_java% doesn't run."
+if not defined _version goto fail
+:check
+set "_version=%_version:"=%"
+for /f "delims=.-+" %%a in ("%_version%") do set "_major=%%a"
+set "_problem=Gofka needs Java 17 or later, but %_java% is %_version%. Set JAVA_HOME to a newer one."
+if %_major% LSS 17 goto fail
+if exist "%_release%" goto options
+rem That program may choose another Java at any call.
+set "_major=17"
+if not defined LOCALAPPDATA goto options
+if not exist "%_folder%" mkdir "%_folder%" 2>nul
+if not exist "%_kept%" (>"%_kept%" echo JAVA_VERSION="%_version%") 2>nul
+
+:options
+set "_word=%~1"
+if not defined _word set "_word=server"
+set "_word=%_word:"=%"
+set "_collector=-XX:+UseSerialGC"
+set "_options=-XX:TieredStopAtLevel=1 -XX:-UsePerfData"
+set _own=%GOFKA_OPTS%
+if "%_word%"=="demo" set "_options=-XX:TieredStopAtLevel=1"
+rem These may run long enough for the second compiler to pay.
+for %%c in (produce consume perf) do if "%_word%"=="%%c" set "_options="
+if not "%_word%"=="server" goto chosen
+set "_options=-XX:+ExitOnOutOfMemoryError"
+set "_collector="
+set _own=%GOFKA_OPTS% %KAFKA_HEAP_OPTS% %KAFKA_OPTS%
+
+rem What the user has chosen is left alone. Two collectors would keep the JVM from starting.
+:chosen
+set _chosen=. %_own% %JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %_JAVA_OPTIONS% .
+set "_chosen=%_chosen:"=%"
+if not "%_chosen:GC =%"=="%_chosen%" set "_collector="
+if not "%_chosen:@=%"=="%_chosen%" set "_collector="
+rem The JVM warns on the standard output, also about a class-data archive that is out of date.
+set "_quiet=cds*=off"
+if %_major% GEQ 25 set "_quiet=cds*=off,aot*=off"
+set _log=-XX:+DisplayVMOutputToStderr -Xlog:all=off "-Xlog:all=warning,%_quiet%:stderr"
+if not "%_chosen:-Xlog=%"=="%_chosen%" set _log="-Xlog:%_quiet%"
+if %_major% GEQ 24 set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
+
+rem After a command, Gofka makes this archive in the background if it is missing or out of date.
+set "_classes="
+if not defined LOCALAPPDATA goto run
+if not "%_chosen:-Xshare=%"=="%_chosen%" goto run
+if not "%_chosen:Archive=%"=="%_chosen%" goto run
+if not "%_chosen:AOT=%"=="%_chosen%" goto run
+set "_key=%_jar:\=_%"
+set "_archive=%_folder%\%_version%-%_key::=%.jsa"
+set _classes="-Dgofka.class.archive=%_archive%"
+if exist "%_archive%" set _classes=%_classes% "-XX:SharedArchiveFile=%_archive%"
+
+:run
+"%_java%" %_options% %_collector% %_log% %_own% %_classes% "-Dgofka.command=%~0" -jar "%_jar%" %*
+exit /b %ERRORLEVEL%
+
+:fail
+setlocal EnableDelayedExpansion
+>&2 echo gofka: !_problem!
+exit /b 1

@@ -31,6 +31,7 @@
  * <h2>On disk</h2>
  *
  * <p>A partition is a folder {@code topic-N} in a log directory, created with its first record.
+ * Where the file system ignores case, it may be in a subfolder: see {@code CaseSensitiveDisk}.
  * "With a stamp" means that {@code Stamp} protects the file against damage and confusion.
  *
  * <table>

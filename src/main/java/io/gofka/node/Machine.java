@@ -32,8 +32,7 @@ public final class Machine implements AutoCloseable {
   private final Optional<MemoryDisks> memory;
   private Optional<GofkaNode> running = Optional.empty();
 
-  private Machine(
-      Optional<MovableClock> clock, int processors, Disks disks, Optional<MemoryDisks> memory) {
+  Machine(Optional<MovableClock> clock, int processors, Disks disks, Optional<MemoryDisks> memory) {
     this.clock = clock;
     this.processors = processors;
     this.disks = disks;

@@ -30,6 +30,9 @@ public final class LogFiles {
   public static final String MOVES = "directory-moves";
   public static final String PARTITION_METADATA = "partition.metadata";
 
+  /** The id of a log directory, next to the partitions' folders. */
+  public static final String DIRECTORY_ID = ".directory-id";
+
   /**
    * All files other than segments are smaller. Of a larger one, only this much is read, and it
    * counts as damaged.

@@ -9,6 +9,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.CaseSensitiveDisk;
 import io.gofka.log.disk.FileRemovalShell;
 import io.gofka.log.disk.FileWriteBack;
 import io.gofka.log.disk.LogFiles;
@@ -212,8 +213,8 @@ public final class LogShardVerticle extends VerticleBase {
     return new Found(found, offline);
   }
 
-  private Disk disk(String directory) {
-    Disk disk =
+  private Disk disk(String directory) throws IOException {
+    Disk stored =
         directories
             .disks()
             .disk(
@@ -221,6 +222,7 @@ public final class LogShardVerticle extends VerticleBase {
                 directory,
                 directories.reserve(directory),
                 LogFiles::reserveUse);
+    Disk disk = CaseSensitiveDisk.of(stored);
     return directories
         .faults()
         .<Disk>map(faults -> new FileBreakableDisk(disk, faults, LogFiles::reserveUse))

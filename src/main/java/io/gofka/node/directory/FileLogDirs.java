@@ -1,6 +1,8 @@
 package io.gofka.node.directory;
 
 import io.gofka.common.Loggers;
+import io.gofka.log.disk.CaseSensitiveDisk;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.LogDirs;
 import io.gofka.node.StartException;
 import io.gofka.platform.disk.Disk;
@@ -30,7 +32,7 @@ import org.slf4j.Logger;
  */
 public final class FileLogDirs implements AutoCloseable {
   private static final Logger LOG = Loggers.of(FileLogDirs.class);
-  static final String ID_FILE = ".directory-id";
+  static final String ID_FILE = LogFiles.DIRECTORY_ID;
   static final String LIST_FILE = "log-directories";
   private static final int MAX_LIST_BYTES = 1 << 20;
 
@@ -75,8 +77,8 @@ public final class FileLogDirs implements AutoCloseable {
     for (Path path : paths) {
       Path logs = path.toAbsolutePath().normalize().resolve(LogDirs.FOLDER);
       try {
-        if (disks.disk(logs.toString(), FileReserve.none()).list(Disk.ROOT).stream()
-            .anyMatch(name -> name.matches(".+-\\d+"))) {
+        Disk disk = CaseSensitiveDisk.of(disks.disk(logs.toString(), FileReserve.none()));
+        if (disk.list(Disk.ROOT).stream().anyMatch(name -> name.matches(".+-\\d+"))) {
           return Optional.of(logs);
         }
       } catch (IOException unreadable) {

@@ -12,6 +12,8 @@ import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Function;
 
 /**
@@ -27,6 +29,8 @@ public final class FileDisks implements Disks {
   private static final String LOCK_FILE = ".lock";
   private static final int MAX_PID_LENGTH = 20;
 
+  private final Set<FileWindowsHandle> openOnWindows = new HashSet<>();
+
   private FileDisks() {}
 
   @Override
@@ -35,7 +39,8 @@ public final class FileDisks implements Disks {
       String description,
       FileReserve reserve,
       Function<String, ReserveUse> reserveUse) {
-    return new FileDisk(Path.of(directory), description, reserve, reserveUse);
+    Disk disk = new FileDisk(Path.of(directory), description, reserve, reserveUse);
+    return WINDOWS ? new FileWindowsDisk(disk, directory, openOnWindows) : disk;
   }
 
   @Override

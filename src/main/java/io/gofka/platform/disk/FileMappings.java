@@ -24,10 +24,6 @@ interface FileMappings {
 
   /** The first way that works in this virtual machine. */
   static FileMappings find() {
-    if (FileDisks.WINDOWS) {
-      // Java reports no mapping as loaded there, and a mapped file can't be truncated or deleted.
-      return (file, position, length) -> false;
-    }
     for (Candidate candidate : List.<Candidate>of(Arenas::new, Cleaner::new)) {
       try {
         return candidate.make();

@@ -175,6 +175,7 @@ public final class FileReserve {
     String text = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
     try {
       return text.contains("no space left")
+          || text.contains("not enough space")
           || text.contains("quota exceeded")
           || usableBytes(file.get()) < FULL_BYTES;
     } catch (IOException unknown) {

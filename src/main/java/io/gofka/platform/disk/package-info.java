@@ -7,6 +7,9 @@
  * io.gofka.platform.disk.FileDisk} is the implementation for the local file system. {@link
  * io.gofka.platform.disk.FileReserve} reserves space for the time when the disk is full.
  *
+ * <p>On Windows, {@code FileWindowsDisk} lies over each {@code FileDisk}, so that open files can be
+ * renamed, replaced and deleted there too.
+ *
  * <p>{@code memory} has disks in memory, for clusters inside a test.
  */
 package io.gofka.platform.disk;

@@ -44,8 +44,9 @@ public final class StateFolder implements AutoCloseable {
   private static final String OLD_STORE = STORE + ".old";
   private static final int MAX_PROPERTIES_BYTES = 4096;
 
-  /** What a first start that broke off has left, and what the root of a new volume has. */
-  private static final Set<String> IN_A_NEW_FOLDER = Set.of(LOCK, NEW_PROPERTIES, "lost+found");
+  /** What a first start that broke off has left, and what a new volume or a file manager adds. */
+  private static final Set<String> IN_A_NEW_FOLDER =
+      Set.of(LOCK, NEW_PROPERTIES, "lost+found", ".DS_Store", "desktop.ini");
 
   /** A process loses its lock when it closes any channel to the file, so it must not open two. */
   private static final Set<Path> OPEN_HERE = ConcurrentHashMap.newKeySet();

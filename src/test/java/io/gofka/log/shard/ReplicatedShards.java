@@ -33,7 +33,9 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.platform.disk.StrictDisks;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -79,12 +81,13 @@ public final class ReplicatedShards {
     }
 
     private void start() throws IOException {
+      Disk used = id % 2 == 0 ? StrictDisks.asOnWindows(disk) : disk;
       shard =
           new LogShard(
               id,
               0,
               new LogShards(1),
-              List.of(LogDirectory.open(disk, (topic, partition) -> true)),
+              List.of(LogDirectory.open(used, (topic, partition) -> true)),
               new TreeMap<>(),
               ReplicatedShards::configOf,
               new ReplicaSettings(0, 30_000, 5_000),

@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.ClientSSLOptions;
 import java.util.Map;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -18,7 +19,7 @@ import java.util.regex.Pattern;
  * and share it; it may be used from any thread.
  *
  * <p>Answers arrive on the Vert.x context that subscribed; without one, on an event loop of the
- * client, which must not be blocked.
+ * client, which must not be blocked. {@link Builder#executor} chooses other threads.
  */
 public interface Gofka extends Sender, AutoCloseable {
   /**
@@ -45,6 +46,27 @@ public interface Gofka extends Sender, AutoCloseable {
      * the {@code stop()} of its verticles; undeploying a verticle closes none.
      */
     Builder vertx(Vertx vertx);
+
+    /**
+     * Runs answers, handlers and events on this executor instead of a Vert.x context, with the
+     * context class loader of the thread that has subscribed or started. Blocking handlers keep
+     * their own threads. The client doesn't shut the executor down.
+     *
+     * <p>It may have many threads: the signals of a {@code Multi}, the handler calls and events of
+     * a consumer, and the answers to the sends of one thread still come one at a time, in their
+     * order. Threads of the client run what it rejects, what it leaves when it is shut down, and
+     * what it hasn't begun within 30 seconds.
+     */
+    Builder executor(Executor executor);
+
+    /**
+     * As {@link #executor}, with an executor for each subscription and start, such as the current
+     * context of the application's own Vert.x. The later call of the two counts.
+     *
+     * @param ofCaller called on the thread that subscribes or starts; where it returns {@code
+     *     null}, threads of the client are used
+     */
+    Builder callerExecutor(Supplier<? extends Executor> ofCaller);
 
     /**
      * Encrypts, and trusts what the options say. A broker's certificate must be for the name by

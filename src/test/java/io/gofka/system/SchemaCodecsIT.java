@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.DynamicMessage;
 import io.gofka.client.*;
+import io.gofka.client.connection.VertxContext;
 import io.gofka.client.registry.Parcel;
 import io.gofka.client.value.CodecWaits;
 import io.gofka.schema.RegistryException;
@@ -28,6 +29,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.Json;
 import java.time.Duration;
@@ -284,7 +286,12 @@ class SchemaCodecsIT {
             .item(() -> fresh.decode(stored) + " " + Context.isOnEventLoopThread())
             .onFailure(GofkaException.Unavailable.class)
             .invoke(() -> opened.complete());
-    assertEquals("k true", result(onEventLoop(() -> CodecWaits.repeating(query))));
+    assertEquals(
+        "k true",
+        result(
+            onEventLoop(
+                () ->
+                    CodecWaits.repeating(query, () -> new VertxContext(Vertx.currentContext())))));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import io.gofka.client.value.CodecWaits;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -9,7 +10,9 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.internal.WorkerPool;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Supplier;
@@ -17,7 +20,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * The event loop on which a client does everything: connections, batches, groups. Users call from
- * any thread, and get their answers on the context from which they subscribed.
+ * any thread, and get their answers on the context from which they subscribed, or on their
+ * executor.
  */
 public final class ClientLoop {
   /** One brings a worker verticle its answers; its subscribers may use the others. */
@@ -26,11 +30,42 @@ public final class ClientLoop {
   private final ExecutorService worker = ClientThreads.atMost(1, "gofka-client-worker");
   private final Vertx vertx;
   private final Context context;
+  private final UserContext own;
+  private final Optional<HostExecutors> executors;
   private volatile boolean isClosed;
 
   public ClientLoop(Vertx vertx, Context context) {
+    this(vertx, context, Optional.empty());
+  }
+
+  /**
+   * @param executor of a caller, instead of its Vert.x context; may give {@code null}
+   */
+  public ClientLoop(Vertx vertx, Context context, Optional<Supplier<? extends Executor>> executor) {
     this.vertx = vertx;
     this.context = context;
+    this.own = new VertxContext(context);
+    this.executors = executor.map(ofCaller -> new HostExecutors(ofCaller, context));
+  }
+
+  /** This loop, for what the client asks itself. */
+  public UserContext own() {
+    return own;
+  }
+
+  /** Whether users' code runs on executors of their choice. */
+  public boolean hasExecutor() {
+    return executors.isPresent();
+  }
+
+  /** With an executor, only the client itself calls on this loop. */
+  private boolean usesExecutor() {
+    return hasExecutor() && !isOn(context);
+  }
+
+  /** Whether the calling thread may wait until something is closed. */
+  public static boolean mayWait() {
+    return CodecWaits.mayBlock() && !HostExecutors.isInTask();
   }
 
   public Vertx vertx() {
@@ -122,9 +157,29 @@ public final class ClientLoop {
   }
 
   /** The context on which a caller wants its handlers called: its own, or this one. */
-  public Context handlersContext() {
-    Context own = Vertx.currentContext();
-    return own == null ? context : own;
+  public UserContext handlersContext() {
+    if (usesExecutor()) {
+      return executors.orElseThrow().capture();
+    }
+    Context current = Vertx.currentContext();
+    return current == null || current == context ? own : new VertxContext(current);
+  }
+
+  /** As {@link #callersContext}, in order with the earlier sends of the caller. */
+  public UserContext sendersContext() {
+    return usesExecutor() ? executors.orElseThrow().captureSender() : callersContext();
+  }
+
+  /**
+   * As {@link #callersContext}, for answers that may come when this loop has ended. A subscriber
+   * without a context gets them on the thread that has them.
+   */
+  public Executor lateAnswers() {
+    if (!hasExecutor() && Vertx.currentContext() == null) {
+      return Runnable::run;
+    }
+    UserContext subscriber = callersContext();
+    return answer -> deliver(subscriber, answer);
   }
 
   /**
@@ -132,11 +187,15 @@ public final class ClientLoop {
    * verticle may wait for an answer, which its own context would deliver after the wait. It gets
    * its answers on another worker context, whose threads are not those that may all be waiting.
    */
-  public Context callersContext() {
-    Context own = handlersContext();
-    if (own.threadingModel() == ThreadingModel.EVENT_LOOP) {
-      return own;
-    }
+  public UserContext callersContext() {
+    UserContext caller = handlersContext();
+    return caller instanceof VertxContext ofVertx
+            && ofVertx.context().threadingModel() != ThreadingModel.EVENT_LOOP
+        ? new VertxContext(answersOfWorker(ofVertx.context()))
+        : caller;
+  }
+
+  private static Context answersOfWorker(Context own) {
     Context answers = own.get(ClientLoop.class);
     if (answers == null) {
       VertxInternal owner = ((ContextInternal) own).owner();
@@ -174,7 +233,7 @@ public final class ClientLoop {
                 emitter.fail(closed());
                 return;
               }
-              Context subscriber = callersContext();
+              UserContext subscriber = callersContext();
               run(
                   () ->
                       call(question)
@@ -197,12 +256,17 @@ public final class ClientLoop {
    * Vert.x is closed, the calling thread runs it.
    */
   public void deliver(Context subscriber, Runnable answer) {
-    if (isOn(subscriber)) {
+    deliver(subscriber == context ? own : new VertxContext(subscriber), answer);
+  }
+
+  /** The same for any context. */
+  public void deliver(UserContext subscriber, Runnable answer) {
+    if (subscriber.isCurrent()) {
       answer.run();
       return;
     }
     try {
-      subscriber.runOnContext(v -> answer.run());
+      subscriber.execute(answer);
     } catch (RejectedExecutionException closed) {
       answer.run();
     }

@@ -251,6 +251,11 @@ public final class Cluster {
             });
   }
 
+  /** As {@link io.gofka.client.ConsumerStatus#isConnected}. From any thread. */
+  public boolean isReached() {
+    return connector.isReached();
+  }
+
   private Future<MetadataResponse> askForMetadata(Call<MetadataResponse> call) {
     return repeat(() -> any.sendTwice(call).map(this::take));
   }

@@ -88,6 +88,10 @@ final class Connector {
             });
   }
 
+  boolean isReached() {
+    return outage.isReached();
+  }
+
   /** Some node of the cluster has answered. */
   void onAnswered() {
     outage.onAnswered().ifPresent(LOG::info);

@@ -13,6 +13,12 @@ final class Outage {
 
   private Optional<Long> nextLineMs = Optional.empty();
   private boolean isLogged;
+  private volatile boolean isReached;
+
+  /** Whether a node has answered, and no warning has followed. From any thread. */
+  boolean isReached() {
+    return isReached;
+  }
 
   /** The warning to log now, if any, because a connection has failed. */
   Optional<String> onFailed(String problem, long nowMs) {
@@ -24,6 +30,7 @@ final class Outage {
     }
     nextLineMs = Optional.of(nowMs + PAUSE_MS);
     isLogged = true;
+    isReached = false;
     return Optional.of("No broker can be reached; trying again. Last problem: " + problem);
   }
 
@@ -32,6 +39,7 @@ final class Outage {
     boolean wasLogged = isLogged;
     nextLineMs = Optional.empty();
     isLogged = false;
+    isReached = true;
     return wasLogged ? Optional.of("Brokers can be reached again") : Optional.empty();
   }
 }

@@ -26,8 +26,11 @@ public final class Verticles {
    *
    * @param ended completes when there is nothing to end any more
    */
-  public static void endWith(Context context, Supplier<Future<?>> end, Future<?> ended) {
-    ContextInternal own = (ContextInternal) context;
+  public static void endWith(UserContext context, Supplier<Future<?>> end, Future<?> ended) {
+    if (!(context instanceof VertxContext ofVertx)) {
+      return;
+    }
+    ContextInternal own = (ContextInternal) ofVertx.context();
     CloseFuture verticle = own.closeFuture();
     if (verticle == own.owner().closeFuture()) {
       return;

@@ -14,8 +14,9 @@
  *       exceptions that users see.
  * </ul>
  *
- * <p>Everything happens on the {@link io.gofka.client.connection.ClientLoop} of the client. What
- * decides is free of it and of the clock: {@code NodeAddresses}, {@code RefreshPlan}, {@code
- * TopicCache}, {@code RequestQueue}, {@code NodeApis}.
+ * <p>Everything happens on the {@link io.gofka.client.connection.ClientLoop} of the client. Users'
+ * code runs on a {@link io.gofka.client.connection.UserContext}. What decides is free of it and of
+ * the clock: {@code NodeAddresses}, {@code RefreshPlan}, {@code TopicCache}, {@code RequestQueue},
+ * {@code NodeApis}.
  */
 package io.gofka.client.connection;

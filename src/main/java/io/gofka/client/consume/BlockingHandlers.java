@@ -1,10 +1,9 @@
 package io.gofka.client.consume;
 
 import io.gofka.client.ConsumerBuilder.BlockingHandler;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.Task;
 import io.gofka.client.send.ForgottenSends;
-import io.vertx.core.Context;
-import io.vertx.core.internal.ContextInternal;
 import java.util.concurrent.Executor;
 
 /** Calls a handler that may block: each running task has a worker thread of the client. */
@@ -16,19 +15,19 @@ final class BlockingHandlers<T> implements Handlers {
   private static final ThreadLocal<BlockingHandlers<?>> RUNNING = new ThreadLocal<>();
 
   private final Executor threads;
-  private final ContextInternal context;
+  private final UserContext context;
   private final BlockingHandler<? super T> handler;
   private final Items<T> items;
   private final Shell consumer;
 
   BlockingHandlers(
       Executor threads,
-      Context context,
+      UserContext context,
       BlockingHandler<? super T> handler,
       Items<T> items,
       Shell consumer) {
     this.threads = threads;
-    this.context = (ContextInternal) context;
+    this.context = context;
     this.handler = handler;
     this.items = items;
     this.consumer = consumer;

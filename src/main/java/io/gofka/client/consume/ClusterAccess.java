@@ -1,5 +1,6 @@
 package io.gofka.client.consume;
 
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.consume.order.RecordSource;
@@ -27,12 +28,17 @@ interface ClusterAccess {
   /** Fails when there is no such topic. */
   Future<?> topic(String name);
 
+  /** From any thread. */
+  boolean isReached();
+
   /** Stores a dead letter. */
   Uni<SentRecord> send(NewRecord record);
 
   /** As {@link io.gofka.client.group.GroupMember}. */
   interface Member {
     void join();
+
+    State state();
 
     Future<Void> commit(Map<TopicPartition, StartingPoint> offsets);
 

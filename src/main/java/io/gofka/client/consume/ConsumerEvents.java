@@ -5,12 +5,12 @@ import io.gofka.client.ConsumerEvent.Failed;
 import io.gofka.client.ConsumerEvent.Stuck;
 import io.gofka.client.NotAcknowledged;
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.ApiException;
 import io.gofka.common.Loggers;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.Optional;
@@ -23,14 +23,17 @@ final class ConsumerEvents {
 
   private final ClientLoop loop;
   private final String name;
-  private final Context context;
+  private final UserContext context;
   private final Optional<Consumer<ConsumerEvent>> listener;
 
   /**
    * @param name of the consumer in the log, such as "queue charging"
    */
   ConsumerEvents(
-      ClientLoop loop, String name, Context context, Optional<Consumer<ConsumerEvent>> listener) {
+      ClientLoop loop,
+      String name,
+      UserContext context,
+      Optional<Consumer<ConsumerEvent>> listener) {
     this.loop = loop;
     this.name = name;
     this.context = context;
@@ -44,8 +47,8 @@ final class ConsumerEvents {
       return Future.succeededFuture();
     }
     Promise<Void> told = Promise.promise();
-    context.runOnContext(
-        v -> {
+    context.execute(
+        () -> {
           call(listener.get(), event);
           loop.context().runOnContext(over -> told.complete());
         });

@@ -3,6 +3,8 @@ package io.gofka.client.consume;
 import io.gofka.client.ConsumerEvent.Assigned;
 import io.gofka.client.ConsumerEvent.Revoked;
 import io.gofka.client.ConsumerEvent.Stuck;
+import io.gofka.client.ConsumerStatus;
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.consume.order.Consumption;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -65,12 +68,13 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   private final TaskStarter tasks;
   private final long handlersMs;
   private final Promise<Void> closed = Promise.promise();
+  private final Health health = new Health();
+  private final AtomicInteger revocations = new AtomicInteger();
 
   /** Partitions that wait for a commit before they begin to move. */
   private final List<Set<TopicPartition>> aboutToMove = new ArrayList<>();
 
   private long ticks = NO_TIMER;
-  private boolean isClosing;
 
   /**
    * @param handlersMs how long running handlers may take before their partition moves
@@ -130,7 +134,7 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
 
   @Override
   public void begin(Handlers handlers, Handlers deadLetters) {
-    if (isClosing) {
+    if (health.isClosing) {
       return; // A subscriber may cancel before anything has begun.
     }
     tasks.begin(handlers, deadLetters);
@@ -147,28 +151,39 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   private void onTick() {
     long nowMs = Clock.SYSTEM.nowMs();
     commits.maybeCommit(nowMs);
-    for (PendingRecord stuck : consumption.stuck(nowMs)) {
-      events.tell(
-          new Stuck(
-              publicName(stuck.partition()),
-              stuck.offset(),
-              Duration.ofMillis(nowMs - stuck.openSinceMs())));
+    health.stuck = consumption.allStuck(nowMs).stream().map(each -> stuck(each, nowMs)).toList();
+    if (!health.stuck.isEmpty()) {
+      consumption.stuck(nowMs).forEach(each -> events.tell(stuck(each, nowMs)));
     }
+  }
+
+  private static Stuck stuck(PendingRecord record, long nowMs) {
+    Duration since = Duration.ofMillis(nowMs - record.openSinceMs());
+    return new Stuck(publicName(record.partition()), record.offset(), since);
+  }
+
+  @Override
+  public ConsumerStatus status() {
+    State inGroup = revocations.get() > 0 ? State.REBALANCING : member.state();
+    return health.status(inGroup, closed.future(), cluster.isReached());
   }
 
   @Override
   public void onAssigned(Map<TopicPartition, StartingPoint> points) {
-    if (isClosing || points.isEmpty()) {
+    if (health.isClosing || points.isEmpty()) {
       return;
     }
-    events.tell(new Assigned(publicNames(points.keySet())));
     points.forEach(positions::begin);
+    health.partitions = publicNames(consumption.partitions());
+    events.tell(new Assigned(publicNames(points.keySet())));
     commits.maybeCommit(Clock.SYSTEM.nowMs());
   }
 
   @Override
   public Future<Void> onRevoked(Set<TopicPartition> moving, String reason) {
-    return prepareAndGiveAway(moving, reason, handlersMs);
+    revocations.incrementAndGet();
+    return prepareAndGiveAway(moving, reason, handlersMs)
+        .andThen(moved -> revocations.decrementAndGet());
   }
 
   private Future<Void> prepareAndGiveAway(Set<TopicPartition> moving, String reason, long maxMs) {
@@ -202,6 +217,7 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
 
   private Future<Void> tellRevoked(List<PartitionStay> stays, boolean lost, String reason) {
     Set<TopicPartition> moved = consumption.onMoved(stays);
+    health.partitions = publicNames(consumption.partitions());
     waits.check();
     tasks.schedule();
     return moved.isEmpty()
@@ -262,11 +278,13 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
 
   @Override
   public void pause() {
+    health.isPaused = true;
     consumption.pause();
   }
 
   @Override
   public void resume() {
+    health.isPaused = false;
     consumption.resume();
     tasks.schedule();
   }
@@ -275,7 +293,7 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   public void seek(Place place) {
     loop.run(
         () -> {
-          if (!isClosing) {
+          if (!health.isClosing) {
             positions.seek(place);
             tasks.schedule();
           }
@@ -284,10 +302,10 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
 
   @Override
   public Future<Void> close(Optional<Throwable> failure, long maxMs) {
-    if (isClosing) {
+    if (health.isClosing) {
       return closed.future().otherwiseEmpty();
     }
-    isClosing = true;
+    health.isClosing = true;
     positions.close();
     failure.ifPresent(events::logStop);
     String reason = failure.isEmpty() ? "the consumer is closed" : "the consumer has failed";

@@ -8,6 +8,7 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientThreads;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.connection.Verticles;
 import io.gofka.client.consume.ConsumerShell.Guarantee;
 import io.gofka.client.consume.order.HandlingRules;
@@ -16,7 +17,6 @@ import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.TypedRecord;
 import io.smallrye.mutiny.Multi;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
@@ -75,7 +75,7 @@ public final class Consumers {
   /**
    * @param handlers made for the context of the caller and the consumer
    */
-  RunningConsumer start(ConsumerPlan plan, BiFunction<Context, Shell, Handlers> handlers) {
+  RunningConsumer start(ConsumerPlan plan, BiFunction<UserContext, Shell, Handlers> handlers) {
     return start(plan, plan.handlerRules(), Guarantee.AT_LEAST_ONCE, handlers);
   }
 
@@ -95,7 +95,7 @@ public final class Consumers {
 
   /** As {@link #start}, with offsets that are committed in transactions. */
   RunningConsumer startTransactional(
-      ConsumerPlan plan, BiFunction<Context, ConsumerShell, Handlers> handlers) {
+      ConsumerPlan plan, BiFunction<UserContext, ConsumerShell, Handlers> handlers) {
     if (plan.isQueue()) {
       throw new IllegalStateException(
           "the acknowledgements of a queue can't be part of a transaction; use start, or group(name, position)");
@@ -111,11 +111,11 @@ public final class Consumers {
       ConsumerPlan plan,
       HandlingRules rules,
       Guarantee guarantee,
-      BiFunction<Context, Shell, Handlers> handlers) {
+      BiFunction<UserContext, Shell, Handlers> handlers) {
     if (isClosed) {
       throw closedFailure();
     }
-    Context context = loop.handlersContext();
+    UserContext context = loop.handlersContext();
     Shell shell = shell(plan, rules, guarantee, context, HANDLERS_MS);
     DeadLetters.Store letters =
         guarantee == Guarantee.EXACTLY_ONCE
@@ -139,7 +139,7 @@ public final class Consumers {
 
   private <T> void subscribe(
       ConsumerPlan plan, Items<T> item, Subscriber<? super Delivery<T>> subscriber) {
-    Context context = loop.callersContext();
+    UserContext context = loop.callersContext();
     Shell shell =
         shell(plan, plan.streamRules(), Guarantee.AT_LEAST_ONCE, context, DeliveryStream.ACKS_MS);
     Deliveries<T> deliveries = new Deliveries<>(context, subscriber, item, shell);
@@ -149,7 +149,7 @@ public final class Consumers {
     endWithVerticle(context, shell, DeliveryStream.ACKS_MS);
   }
 
-  private void endWithVerticle(Context context, Shell shell, long handlersMs) {
+  private void endWithVerticle(UserContext context, Shell shell, long handlersMs) {
     Verticles.endWith(
         context,
         () -> {
@@ -163,7 +163,7 @@ public final class Consumers {
       ConsumerPlan plan,
       HandlingRules rules,
       Guarantee guarantee,
-      Context context,
+      UserContext context,
       long handlersMs) {
     ClusterAccess cluster = access.apply(plan.checked());
     String name = (plan.isQueue() ? "queue " : "group ") + plan.group().orElseThrow();

@@ -1,11 +1,11 @@
 package io.gofka.client.consume;
 
 import io.gofka.client.Delivery;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.Task;
 import io.gofka.client.queue.AckType;
 import io.gofka.client.value.PreparedSteps;
 import io.gofka.common.Loggers;
-import io.vertx.core.Context;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +24,7 @@ final class Deliveries<T> implements Handlers {
   private final Subscriber<? super Delivery<T>> subscriber;
   private final Items<T> items;
   private final Shell shell;
-  private final Context context;
+  private final UserContext context;
   private final Relay<Task> toSubscriber;
   private final PreparedSteps inOrder;
 
@@ -34,7 +34,10 @@ final class Deliveries<T> implements Handlers {
   private Subscription subscription;
 
   Deliveries(
-      Context context, Subscriber<? super Delivery<T>> subscriber, Items<T> items, Shell shell) {
+      UserContext context,
+      Subscriber<? super Delivery<T>> subscriber,
+      Items<T> items,
+      Shell shell) {
     this.context = context;
     this.subscriber = subscriber;
     this.items = items;
@@ -86,8 +89,8 @@ final class Deliveries<T> implements Handlers {
 
   /** Tells the subscriber that nothing more comes, unless it has cancelled. */
   void end(Optional<Throwable> failure) {
-    context.runOnContext(
-        v -> {
+    context.execute(
+        () -> {
           if (!ended) {
             ended = true;
             failure.ifPresentOrElse(subscriber::onError, subscriber::onComplete);

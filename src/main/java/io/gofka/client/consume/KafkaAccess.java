@@ -1,5 +1,6 @@
 package io.gofka.client.consume;
 
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.connection.Cluster;
@@ -54,6 +55,11 @@ final class KafkaAccess implements ClusterAccess {
   }
 
   @Override
+  public boolean isReached() {
+    return cluster.isReached();
+  }
+
+  @Override
   public Uni<SentRecord> send(NewRecord record) {
     return parts.producer().send(record);
   }
@@ -70,6 +76,11 @@ final class KafkaAccess implements ClusterAccess {
       @Override
       public void join() {
         member.join();
+      }
+
+      @Override
+      public State state() {
+        return member.state();
       }
 
       @Override

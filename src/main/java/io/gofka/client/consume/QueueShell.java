@@ -4,6 +4,8 @@ import io.gofka.client.ConsumerEvent.Assigned;
 import io.gofka.client.ConsumerEvent.Failed;
 import io.gofka.client.ConsumerEvent.Revoked;
 import io.gofka.client.ConsumerEvent.Stuck;
+import io.gofka.client.ConsumerStatus;
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.GofkaException;
 import io.gofka.client.NotAcknowledged;
 import io.gofka.client.connection.ClientLoop;
@@ -58,13 +60,14 @@ final class QueueShell implements Shell, QueueClient.Listener {
   private final Relay<Runnable> reports;
 
   private final Promise<Void> closed = Promise.promise();
+  private final Health health = new Health();
   private Handlers handlers;
   private Handlers deadLetters;
   private Set<TopicPartition> assigned = Set.of();
   private long timer = -1;
   private long timerAtMs = Long.MAX_VALUE;
   private boolean isScheduled;
-  private boolean isClosing;
+  private volatile boolean hasJoined;
   private boolean hasLeft;
 
   /**
@@ -85,7 +88,7 @@ final class QueueShell implements Shell, QueueClient.Listener {
     this.core = new QueueCore(rules, plan.policy(), new Random());
     this.client = cluster.queue(this);
     this.waits = new Waits(loop);
-    this.reports = new Relay<>(loop.context(), all -> then(() -> all.forEach(Runnable::run)));
+    this.reports = new Relay<>(loop.own(), all -> then(() -> all.forEach(Runnable::run)));
   }
 
   @Override
@@ -101,7 +104,7 @@ final class QueueShell implements Shell, QueueClient.Listener {
   }
 
   private void join() {
-    if (isClosing) {
+    if (health.isClosing) {
       return; // A subscriber may cancel before anything has begun.
     }
     Optional<String> topic = plan.policy().deadLetterTopic();
@@ -140,7 +143,7 @@ final class QueueShell implements Shell, QueueClient.Listener {
 
   @Override
   public void onPartitions(Set<TopicPartition> now, Map<Integer, Set<TopicIdPartition>> byLeader) {
-    if (!isClosing) {
+    if (!health.isClosing) {
       tellAssignment(now, "the queue no longer assigns them to this member");
       then(() -> core.onLeaders(byLeader));
     }
@@ -152,6 +155,8 @@ final class QueueShell implements Shell, QueueClient.Listener {
     Set<TopicPartition> gone = new HashSet<>(assigned);
     gone.removeAll(now);
     assigned = now;
+    health.partitions = ConsumerShell.publicNames(now);
+    hasJoined = true;
     if (!added.isEmpty()) {
       events.tell(new Assigned(ConsumerShell.publicNames(added)));
     }
@@ -171,12 +176,20 @@ final class QueueShell implements Shell, QueueClient.Listener {
   }
 
   @Override
+  public ConsumerStatus status() {
+    State inGroup = hasJoined ? State.RUNNING : State.STARTING;
+    return health.status(inGroup, closed.future(), cluster.isReached());
+  }
+
+  @Override
   public void pause() {
+    health.isPaused = true;
     then(core::pause);
   }
 
   @Override
   public void resume() {
+    health.isPaused = false;
     then(core::resume);
   }
 
@@ -226,16 +239,16 @@ final class QueueShell implements Shell, QueueClient.Listener {
   private void onTimer() {
     timerAtMs = Long.MAX_VALUE;
     long nowMs = nowMs();
-    core.findStuck(nowMs)
-        .ifPresent(
-            task -> {
-              StoredRecord first = task.stored(0);
-              events.tell(
-                  new Stuck(
-                      new io.gofka.client.TopicPartition(first.topic(), first.partition()),
-                      first.offset(),
-                      Duration.ofMillis(nowMs - task.begunAtMs())));
-            });
+    core.findStuck(nowMs).ifPresent(task -> events.tell(stuck(task, nowMs)));
+    health.stuck = core.oldestStuck(nowMs).stream().map(task -> stuck(task, nowMs)).toList();
+  }
+
+  private static Stuck stuck(QueueTask task, long nowMs) {
+    StoredRecord first = task.stored(0);
+    return new Stuck(
+        new io.gofka.client.TopicPartition(first.topic(), first.partition()),
+        first.offset(),
+        Duration.ofMillis(nowMs - task.begunAtMs()));
   }
 
   private void perform(QueueEffect effect) {
@@ -267,8 +280,8 @@ final class QueueShell implements Shell, QueueClient.Listener {
 
   @Override
   public Future<Void> close(Optional<Throwable> failure, long maxMs) {
-    if (!isClosing) {
-      isClosing = true;
+    if (!health.isClosing) {
+      health.isClosing = true;
       failure.ifPresent(events::logStop);
       String reason = failure.isEmpty() ? "the consumer is closed" : "the consumer has failed";
       then(core::drain);

@@ -1,10 +1,9 @@
 package io.gofka.client.consume;
 
-import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.Task;
 import io.gofka.common.Clock;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.Context;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -19,7 +18,7 @@ final class ReactiveHandlers<T> implements Handlers {
   /** Then others get their turn on the context. */
   private static final long MAX_TURN_MS = 10;
 
-  private final Context context;
+  private final UserContext context;
   private final Supplier<Function<? super T, ? extends Uni<?>>> handlers;
   private final Items<T> items;
   private final Consumer<Outcome> outcomes;
@@ -32,7 +31,7 @@ final class ReactiveHandlers<T> implements Handlers {
    * @param handlers gives the handler for a task when that starts, on the client's event loop
    */
   ReactiveHandlers(
-      Context context,
+      UserContext context,
       Supplier<Function<? super T, ? extends Uni<?>>> handlers,
       Items<T> items,
       Consumer<Outcome> outcomes) {
@@ -65,11 +64,11 @@ final class ReactiveHandlers<T> implements Handlers {
         new Run(job).proceed();
       } else { // A failure is the handler's, when it decodes.
         var unused =
-            ready.whenComplete((any, failure) -> context.runOnContext(v -> new Run(job).proceed()));
+            ready.whenComplete((any, failure) -> context.execute(() -> new Run(job).proceed()));
       }
     }
     if (!waiting.isEmpty()) {
-      context.runOnContext(v -> turn());
+      context.execute(() -> turn());
     }
   }
 
@@ -121,10 +120,10 @@ final class ReactiveHandlers<T> implements Handlers {
 
     /** A Uni may complete on any thread. */
     private void onContext(Runnable task) {
-      if (ClientLoop.isOn(context)) {
+      if (context.isCurrent()) {
         task.run();
       } else {
-        context.runOnContext(v -> task.run());
+        context.execute(task);
       }
     }
 

@@ -1,8 +1,8 @@
 package io.gofka.client.consume;
 
-import io.vertx.core.Context;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
 /**
@@ -10,11 +10,11 @@ import java.util.function.Consumer;
  * change of the thread. May be used from any thread.
  */
 final class Relay<T> {
-  private final Context context;
+  private final Executor context;
   private final Consumer<List<T>> receiver;
   private List<T> waiting = new ArrayList<>();
 
-  Relay(Context context, Consumer<List<T>> receiver) {
+  Relay(Executor context, Consumer<List<T>> receiver) {
     this.context = context;
     this.receiver = receiver;
   }
@@ -26,7 +26,7 @@ final class Relay<T> {
       waiting.add(item);
     }
     if (first) {
-      context.runOnContext(v -> receiver.accept(takeAll()));
+      context.execute(() -> receiver.accept(takeAll()));
     }
   }
 

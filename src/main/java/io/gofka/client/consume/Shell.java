@@ -1,5 +1,6 @@
 package io.gofka.client.consume;
 
+import io.gofka.client.ConsumerStatus;
 import io.gofka.client.value.Place;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -20,6 +21,9 @@ interface Shell {
 
   /** A subscriber asks for more. */
   void addHandlers(long more);
+
+  /** May be called from any thread. */
+  ConsumerStatus status();
 
   void pause();
 

@@ -1,13 +1,13 @@
 package io.gofka.client.consume;
 
+import io.gofka.client.ConsumerStatus;
 import io.gofka.client.Position;
 import io.gofka.client.RunningConsumer;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.value.Place;
 import io.smallrye.mutiny.Uni;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import java.util.Optional;
+import java.util.concurrent.Executor;
 
 /** What a user has of a {@link Shell}; may be used from any thread. */
 final class StartedConsumer implements RunningConsumer {
@@ -17,6 +17,11 @@ final class StartedConsumer implements RunningConsumer {
   StartedConsumer(ClientLoop loop, Shell shell) {
     this.loop = loop;
     this.shell = shell;
+  }
+
+  @Override
+  public ConsumerStatus status() {
+    return shell.status();
   }
 
   @Override
@@ -40,7 +45,7 @@ final class StartedConsumer implements RunningConsumer {
       return; // The event loop may be gone.
     }
     loop.context().runOnContext(v -> shell.close(Optional.empty(), Consumers.HANDLERS_MS));
-    if (!Context.isOnEventLoopThread() && !BlockingHandlers.isHandlerOf(shell)) {
+    if (ClientLoop.mayWait() && !BlockingHandlers.isHandlerOf(shell)) {
       shell.closed().otherwiseEmpty().toCompletionStage().toCompletableFuture().join();
     }
   }
@@ -50,21 +55,12 @@ final class StartedConsumer implements RunningConsumer {
     return Uni.createFrom()
         .emitter(
             emitter -> {
-              Context subscriber = Vertx.currentContext() == null ? null : loop.callersContext();
+              Executor subscriber = loop.lateAnswers();
               shell
                   .closed()
                   .onComplete(
-                      result -> {
-                        Runnable answer =
-                            result.succeeded()
-                                ? () -> emitter.complete(null)
-                                : () -> emitter.fail(result.cause());
-                        if (subscriber == null) { // The client's loop may have ended by now.
-                          answer.run();
-                        } else {
-                          loop.deliver(subscriber, answer);
-                        }
-                      });
+                      done -> subscriber.execute(() -> emitter.complete(null)),
+                      cause -> subscriber.execute(() -> emitter.fail(cause)));
             });
   }
 }

@@ -45,7 +45,7 @@ final class TaskStarter {
     this.waits = waits;
     this.onFailure = onFailure;
     this.onBug = onBug;
-    this.outcomes = new Relay<>(loop.context(), all -> guard(() -> onOutcomes(all)));
+    this.outcomes = new Relay<>(loop.own(), all -> guard(() -> onOutcomes(all)));
   }
 
   /** Where handlers report, from any thread. */

@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** Reads the settings of a client, and opens it. */
 public final class ClientBuilder implements Gofka.Builder {
@@ -23,6 +25,7 @@ public final class ClientBuilder implements Gofka.Builder {
   private final Map<String, Object> properties = new HashMap<>();
   private Optional<Vertx> vertx = Optional.empty();
   private ClientSecurity security = ClientSecurity.NONE;
+  private Optional<Supplier<? extends Executor>> executor = Optional.empty();
   private boolean leaderOnly;
   private int closeMs = Lifecycle.CLOSE_MS;
 
@@ -33,6 +36,18 @@ public final class ClientBuilder implements Gofka.Builder {
   @Override
   public Gofka.Builder vertx(Vertx own) {
     vertx = Optional.of(own);
+    return this;
+  }
+
+  @Override
+  public Gofka.Builder executor(Executor fixed) {
+    Objects.requireNonNull(fixed, "executor");
+    return callerExecutor(() -> fixed);
+  }
+
+  @Override
+  public Gofka.Builder callerExecutor(Supplier<? extends Executor> ofCaller) {
+    executor = Optional.of(Objects.requireNonNull(ofCaller, "ofCaller"));
     return this;
   }
 
@@ -108,6 +123,7 @@ public final class ClientBuilder implements Gofka.Builder {
         addresses,
         shared.orElseGet(ClientThreads::ownVertx),
         shared.isEmpty(),
+        executor,
         config,
         Set.copyOf(given.values().keySet()),
         closeMs);

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -56,11 +57,12 @@ final class GofkaClient implements Gofka {
       List<HostPort> bootstrap,
       Vertx vertx,
       boolean ownsVertx,
+      Optional<Supplier<? extends Executor>> executor,
       ClientConfig config,
       Set<String> given,
       int closeMs) {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
-    this.loop = new ClientLoop(vertx, context);
+    this.loop = new ClientLoop(vertx, context, executor);
     Cluster cluster = new Cluster(loop, bootstrap, config.connections());
     this.producer = new Producer(cluster, config.sending());
     this.transactions = new Transactions(cluster, config.sending(), config.transactions());

@@ -5,7 +5,6 @@ import io.gofka.client.connection.Verticles;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.smallrye.mutiny.Uni;
-import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
@@ -15,6 +14,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -85,14 +85,9 @@ final class Lifecycle {
     return Uni.createFrom()
         .emitter(
             emitter -> {
-              Context own = Vertx.currentContext();
-              if (own == null || isOwn(own)) {
-                done.future().onComplete(closed -> emitter.complete(null));
-              } else {
-                Context subscriber = loop.callersContext();
-                done.future()
-                    .onComplete(closed -> loop.deliver(subscriber, () -> emitter.complete(null)));
-              }
+              Executor subscriber =
+                  isOwn(Vertx.currentContext()) ? Runnable::run : loop.lateAnswers();
+              done.future().onComplete(closed -> subscriber.execute(() -> emitter.complete(null)));
             });
   }
 
@@ -185,9 +180,7 @@ final class Lifecycle {
 
   /** Whether the calling thread may wait. A handler can't wait for its own end. */
   boolean mayBlock() {
-    return !Context.isOnEventLoopThread()
-        && Infrastructure.canCallerThreadBeBlocked()
-        && !isOwn(Vertx.currentContext());
+    return ClientLoop.mayWait() && !isOwn(Vertx.currentContext());
   }
 
   /** Whether a context ends with the client. */

@@ -4,13 +4,13 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.connection.Verticles;
 import io.gofka.client.value.Place;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicPartition;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.ArrayList;
@@ -42,7 +42,7 @@ final class ReadSubscription<T>
   private static final int MAX_BULK_BYTES = 256 * 1024;
 
   private final ClientLoop loop;
-  private final Context context;
+  private final UserContext context;
   private final Promise<Void> ended = Promise.promise();
   private final Set<ReadSubscription<?>> open;
   private final Range range;

@@ -1,11 +1,10 @@
 package io.gofka.client.fetch;
 
-import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.PreparedSteps;
 import io.smallrye.mutiny.helpers.Subscriptions;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
-import io.vertx.core.Context;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class SubscriberQueue<T> implements Flow.Subscription {
     void onCancelled();
   }
 
-  private final Context context;
+  private final UserContext context;
   private final MultiSubscriber<? super T> subscriber;
   private final Source source;
   private final PreparedSteps inOrder;
@@ -47,7 +46,7 @@ final class SubscriberQueue<T> implements Flow.Subscription {
   private Optional<Runnable> ending = Optional.empty();
   private volatile boolean isOver;
 
-  SubscriberQueue(Context context, MultiSubscriber<? super T> subscriber, Source source) {
+  SubscriberQueue(UserContext context, MultiSubscriber<? super T> subscriber, Source source) {
     this.context = context;
     this.subscriber = subscriber;
     this.source = source;
@@ -69,7 +68,7 @@ final class SubscriberQueue<T> implements Flow.Subscription {
     Subscriptions.add(requested, count);
     if (isAsked.compareAndSet(false, true)) {
       source.onDemand();
-    } else if (ClientLoop.isOn(context)) {
+    } else if (context.isCurrent()) {
       handOver();
     } else {
       onContext(this::handOver);
@@ -124,7 +123,7 @@ final class SubscriberQueue<T> implements Flow.Subscription {
 
   private void onContext(Runnable task) {
     try {
-      context.runOnContext(v -> task.run());
+      context.execute(task);
     } catch (RejectedExecutionException stopped) {
       isOver = true; // The subscriber's Vert.x is closed: nobody can get anything any more.
     }

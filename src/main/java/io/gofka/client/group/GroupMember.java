@@ -1,5 +1,6 @@
 package io.gofka.client.group;
 
+import io.gofka.client.ConsumerStatus;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.group.MemberEffect.Begin;
@@ -85,6 +86,7 @@ public final class GroupMember {
   private MemberCore classicCore;
   private EpochMemberCore epochCore;
   private CoordinatorCalls calls;
+  private volatile ConsumerStatus.State state = ConsumerStatus.State.STARTING;
   private boolean performing;
   private boolean ended;
   private Future<Void> left;
@@ -171,6 +173,11 @@ public final class GroupMember {
   }
 
   // ---- what its user calls
+
+  /** Starting, running or rebalancing. From any thread. */
+  public ConsumerStatus.State state() {
+    return state;
+  }
 
   /** Joins, now or as soon as the group can be reached. */
   public void join() {
@@ -345,6 +352,11 @@ public final class GroupMember {
   // ---- what the core decides
 
   private void perform(List<MemberEffect> decided) {
+    if (choice.isClassic() ? classicCore.isStable() : core.committer().isPresent()) {
+      state = ConsumerStatus.State.RUNNING;
+    } else if (state == ConsumerStatus.State.RUNNING) {
+      state = ConsumerStatus.State.REBALANCING;
+    }
     effects.addAll(decided);
     if (performing) {
       return; // The listener has called this member: what it causes comes after the rest.

@@ -241,6 +241,11 @@ final class MemberCore implements ProtocolCore {
     return current ? step(now, () -> refused(cause)) : List.of();
   }
 
+  /** Whether it has its share of a generation, and knows of no rebalance. */
+  boolean isStable() {
+    return state == State.STABLE;
+  }
+
   /** The group has offsets for the topics of {@link Begin}. */
   List<MemberEffect> onBegun(Identity leader, long now) {
     boolean current = state == State.STABLE && committer().equals(Optional.of(leader));

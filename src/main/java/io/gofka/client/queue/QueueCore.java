@@ -225,6 +225,11 @@ public final class QueueCore {
     return stuck;
   }
 
+  /** The oldest task, if it has run for a minute or more. */
+  public Optional<QueueTask> oldestStuck(long nowMs) {
+    return running.stream().findFirst().filter(task -> nowMs - task.begunAtMs >= STUCK_MS);
+  }
+
   // ---- decisions
 
   public List<QueueEffect> next(long nowMs) {

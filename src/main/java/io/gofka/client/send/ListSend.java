@@ -1,9 +1,9 @@
 package io.gofka.client.send;
 
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.HashMap;
@@ -84,7 +84,7 @@ final class ListSend {
     }
 
     @Override
-    Context context() {
+    UserContext context() {
       return shell.loopContext();
     }
 

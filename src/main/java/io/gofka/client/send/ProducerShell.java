@@ -6,6 +6,7 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.send.Effect.AddPartitions;
 import io.gofka.client.send.Effect.Failed;
 import io.gofka.client.send.Effect.LookUp;
@@ -21,7 +22,6 @@ import io.gofka.common.TopicPartition;
 import io.gofka.protocol.message.ProduceResponse;
 import io.gofka.protocol.message.ProduceResponse.NodeEndpoint;
 import io.gofka.protocol.message.ProduceResponse.PartitionProduceResponse;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.time.Instant;
@@ -98,13 +98,17 @@ final class ProducerShell {
 
   // ---- From any thread
 
-  Context callersContext() {
+  UserContext callersContext() {
     return loop.callersContext();
   }
 
+  UserContext sendersContext() {
+    return loop.sendersContext();
+  }
+
   /** The context of those that don't care. */
-  Context loopContext() {
-    return loop.context();
+  UserContext loopContext() {
+    return loop.own();
   }
 
   /**
@@ -173,7 +177,7 @@ final class ProducerShell {
   }
 
   /** Calls this on a subscriber's context: at once if that is the caller's. */
-  void deliver(Context context, Runnable task) {
+  void deliver(UserContext context, Runnable task) {
     loop.deliver(context, task);
   }
 

@@ -2,8 +2,8 @@ package io.gofka.client.send;
 
 import io.gofka.client.Header;
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
-import io.vertx.core.Context;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
@@ -102,7 +102,7 @@ abstract class QueuedRecord {
   }
 
   /** The Vert.x context on which the answer is wanted. */
-  abstract Context context();
+  abstract UserContext context();
 
   /** It is stored. Called once, or {@link #fail} is. */
   abstract void succeed(SentRecord sent);

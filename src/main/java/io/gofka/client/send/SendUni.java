@@ -1,12 +1,12 @@
 package io.gofka.client.send;
 
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.smallrye.mutiny.operators.AbstractUni;
 import io.smallrye.mutiny.subscription.UniSubscriber;
 import io.smallrye.mutiny.subscription.UniSubscription;
-import io.vertx.core.Context;
 import java.util.function.Consumer;
 
 /** Sends its record for each subscriber. A class of its own, because it is made for each record. */
@@ -31,7 +31,7 @@ final class SendUni extends AbstractUni<SentRecord> {
     mark.subscribed();
     Answer answer;
     try {
-      answer = new Answer(shell.encode(record), shell.callersContext(), subscriber);
+      answer = new Answer(shell.encode(record), shell.sendersContext(), subscriber);
     } catch (RuntimeException failure) {
       subscriber.onSubscribe(() -> {});
       subscriber.onFailure(failure);
@@ -43,11 +43,12 @@ final class SendUni extends AbstractUni<SentRecord> {
 
   /** The record on its way, and its subscriber. */
   private static final class Answer extends QueuedRecord implements UniSubscription {
-    private final Context context;
+    private final UserContext context;
     private final UniSubscriber<? super SentRecord> subscriber;
     private volatile boolean cancelled;
 
-    Answer(EncodedRecord content, Context context, UniSubscriber<? super SentRecord> subscriber) {
+    Answer(
+        EncodedRecord content, UserContext context, UniSubscriber<? super SentRecord> subscriber) {
       super(content);
       this.context = context;
       this.subscriber = subscriber;
@@ -59,7 +60,7 @@ final class SendUni extends AbstractUni<SentRecord> {
     }
 
     @Override
-    Context context() {
+    UserContext context() {
       return context;
     }
 

@@ -2,12 +2,12 @@ package io.gofka.client.send;
 
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.netty.util.internal.PlatformDependent;
 import io.smallrye.mutiny.helpers.Subscriptions;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
-import io.vertx.core.Context;
 import java.util.Queue;
 import java.util.concurrent.Flow.Subscription;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -30,7 +30,7 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
   private final ProducerShell shell;
   private final Consumer<QueuedRecord> target;
   private final MultiSubscriber<? super SentRecord> subscriber;
-  private final Context context;
+  private final UserContext context;
   private final AtomicLong wanted = new AtomicLong();
 
   private Subscription records;
@@ -215,7 +215,7 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
     }
 
     @Override
-    Context context() {
+    UserContext context() {
       return context;
     }
 

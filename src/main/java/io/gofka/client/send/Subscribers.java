@@ -1,6 +1,7 @@
 package io.gofka.client.send;
 
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.VertxContext;
 import io.gofka.common.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
@@ -10,7 +11,7 @@ import java.util.List;
 import java.util.function.ObjIntConsumer;
 import org.slf4j.Logger;
 
-/** Brings answers to the Vert.x contexts of the subscribers: one task for each batch and thread. */
+/** Brings answers to the contexts of the subscribers: one task for each batch and thread. */
 final class Subscribers {
   private static final Logger LOG = Loggers.of(Subscribers.class);
 
@@ -25,6 +26,13 @@ final class Subscribers {
    */
   void tell(List<QueuedRecord> records, ObjIntConsumer<QueuedRecord> answer) {
     if (records.isEmpty()) {
+      return;
+    }
+    if (loop.hasExecutor()) {
+      for (int i = 0; i < records.size(); i++) {
+        int place = i;
+        loop.deliver(records.get(i).context(), () -> tellOne(records.get(place), place, answer));
+      }
       return;
     }
     Context first = root(records.get(0));
@@ -44,7 +52,7 @@ final class Subscribers {
 
   /** Many contexts may be duplicates of one, each for another request that a server handles. */
   private static Context root(QueuedRecord record) {
-    return ((ContextInternal) record.context()).unwrap();
+    return ((ContextInternal) ((VertxContext) record.context()).context()).unwrap();
   }
 
   private static void tellAll(List<QueuedRecord> records, ObjIntConsumer<QueuedRecord> answer) {
@@ -55,11 +63,10 @@ final class Subscribers {
 
   private static void tellOne(QueuedRecord record, int place, ObjIntConsumer<QueuedRecord> answer) {
     try {
-      ContextInternal context = (ContextInternal) record.context();
-      if (context.unwrap() == context) {
-        answer.accept(record, place);
+      if (record.context() instanceof VertxContext own && root(record) != own.context()) {
+        own.dispatch(() -> answer.accept(record, place));
       } else {
-        context.dispatch(() -> answer.accept(record, place));
+        answer.accept(record, place);
       }
     } catch (Throwable failure) { // Must not stop the answers to others.
       LOG.error("The subscriber of a send has failed", failure);

@@ -2,11 +2,11 @@ package io.gofka.client.send;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
-import io.vertx.core.Context;
 import org.slf4j.Logger;
 
 /** Sends records for whose answers nobody waits: failures are logged. */
@@ -48,7 +48,7 @@ final class UnwatchedSends {
     }
 
     @Override
-    Context context() {
+    UserContext context() {
       return shell.loopContext();
     }
 

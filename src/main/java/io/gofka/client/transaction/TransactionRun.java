@@ -2,12 +2,12 @@ package io.gofka.client.transaction;
 
 import io.gofka.client.Sender;
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.send.TransactionalProducer.Scopes;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import io.vertx.core.AsyncResult;
-import io.vertx.core.Context;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 final class TransactionRun<T> {
   private final ClientLoop loop;
-  private final Context context;
+  private final UserContext context;
   private final Function<Sender, Uni<T>> work;
   private final UniEmitter<? super T> subscriber;
 

@@ -5,7 +5,6 @@ import io.gofka.client.GofkaException;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
-import io.vertx.core.Vertx;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +12,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /** How callers wait for a codec that fetches schemas, without blocking an event loop. */
 public final class CodecWaits {
@@ -35,8 +36,11 @@ public final class CodecWaits {
     }
   }
 
+  /** Only its name tells an event loop of another Vert.x than the one that is linked here. */
   public static boolean mayBlock() {
-    return !Context.isOnEventLoopThread() && Infrastructure.canCallerThreadBeBlocked();
+    return !Context.isOnEventLoopThread()
+        && Infrastructure.canCallerThreadBeBlocked()
+        && !Thread.currentThread().getName().startsWith("vert.x-eventloop-thread");
   }
 
   /**
@@ -87,25 +91,18 @@ public final class CodecWaits {
     return key instanceof PreparingCodec || value instanceof PreparingCodec;
   }
 
-  /** Subscribes again, on the same context, each time that a codec has got what it lacked. */
-  public static <T> Uni<T> repeating(Uni<T> work) {
-    return Uni.createFrom().deferred(() -> repeating(work, Vertx.currentContext(), MAX_WAITS));
+  /** Subscribes again, on the subscriber's executor, each time that a codec has got a schema. */
+  public static <T> Uni<T> repeating(Uni<T> work, Supplier<Executor> ofSubscriber) {
+    return Uni.createFrom().deferred(() -> repeating(work, ofSubscriber.get(), MAX_WAITS));
   }
 
-  private static <T> Uni<T> repeating(Uni<T> work, Context context, int waitsLeft) {
+  private static <T> Uni<T> repeating(Uni<T> work, Executor context, int waitsLeft) {
     return work.onFailure(failure -> waitsLeft > 0 && notYet(failure).isPresent())
         .recoverWithUni(
             failure ->
                 Uni.createFrom()
                     .completionStage(notYet(failure).orElseThrow().until.handle((any, no) -> true))
-                    .emitOn(
-                        task -> {
-                          if (context == null) {
-                            task.run();
-                          } else {
-                            context.runOnContext(v -> task.run());
-                          }
-                        })
+                    .emitOn(context)
                     .chain(() -> repeating(work, context, waitsLeft - 1)));
   }
 

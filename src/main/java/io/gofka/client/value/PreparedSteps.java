@@ -1,9 +1,9 @@
 package io.gofka.client.value;
 
-import io.vertx.core.Context;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 
 /**
  * Runs steps in their order, each when the codecs have the schemas for it or have failed to get
@@ -12,10 +12,10 @@ import java.util.concurrent.CompletableFuture;
 public final class PreparedSteps {
   private record Step(CompletableFuture<?> ready, Runnable action) {}
 
-  private final Context context;
+  private final Executor context;
   private final Queue<Step> waiting = new ArrayDeque<>();
 
-  public PreparedSteps(Context context) {
+  public PreparedSteps(Executor context) {
     this.context = context;
   }
 
@@ -26,7 +26,7 @@ public final class PreparedSteps {
       return;
     }
     waiting.add(new Step(ready, action));
-    var unused = ready.whenComplete((any, failure) -> context.runOnContext(v -> goOn()));
+    var unused = ready.whenComplete((any, failure) -> context.execute(() -> goOn()));
   }
 
   private void goOn() {

@@ -3,23 +3,23 @@ package io.gofka.streams.access;
 import io.gofka.client.Gofka;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.connection.Verticles;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.streams.RunningStreams;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 
 /** What one instance gets from the client that it runs on. May be used from any thread. */
 public final class ClientAccess {
   private final ClientParts parts;
-  private final Context callers;
+  private final UserContext callers;
   private final Threads threads;
   private final ClusterAccess cluster;
 
   /**
-   * Call it on the thread that starts the instance: it takes that thread's Vert.x context. Nothing
-   * is connected yet.
+   * Call it on the thread that starts the instance: it takes that thread's context. Nothing is
+   * connected yet.
    *
    * @throws IllegalStateException when the client is closed
    */
@@ -46,7 +46,8 @@ public final class ClientAccess {
    */
   public void closeWithClient(RunningStreams instance) {
     Promise<Void> promise = Promise.promise();
-    instance.closed().subscribe().with(promise::complete, stopped -> promise.complete());
+    threads.onLoop( // There, closing doesn't depend on a user's executor.
+        () -> instance.closed().subscribe().with(promise::complete, stopped -> promise.complete()));
     Future<Void> ended = promise.future();
     parts.dependents().add(instance::close, ended);
     Verticles.endWith(

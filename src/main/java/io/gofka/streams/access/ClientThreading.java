@@ -2,13 +2,12 @@ package io.gofka.streams.access;
 
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientThreads;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.facade.Dependents;
 import io.gofka.common.Clock;
 import io.gofka.streams.task.Now;
-import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -19,12 +18,12 @@ import java.util.concurrent.RejectedExecutionException;
 final class ClientThreading implements Threads {
   private final ClientLoop loop;
   private final Dependents dependents;
-  private final Context callers;
+  private final UserContext callers;
 
   /** The instance limits how many run at a time. They end when they are idle. */
   private final Executor workers = ClientThreads.oneForEachTask("gofka-streams");
 
-  ClientThreading(ClientLoop loop, Dependents dependents, Context callers) {
+  ClientThreading(ClientLoop loop, Dependents dependents, UserContext callers) {
     this.loop = loop;
     this.dependents = dependents;
     this.callers = callers;
@@ -37,13 +36,13 @@ final class ClientThreading implements Threads {
 
   @Override
   public void onLoop(Runnable action) {
-    enqueue(loop.context(), action);
+    enqueue(loop.own(), action);
   }
 
   /** When Vert.x is closed, the calling thread runs it, so that a late question is refused. */
-  private static void enqueue(Context context, Runnable action) {
+  private static void enqueue(UserContext context, Runnable action) {
     try {
-      context.runOnContext(v -> action.run());
+      context.execute(action);
     } catch (RejectedExecutionException closed) {
       action.run();
     }
@@ -80,16 +79,12 @@ final class ClientThreading implements Threads {
 
   @Override
   public boolean mayWait() {
-    return !Context.isOnEventLoopThread() && !dependents.isWorking();
+    return ClientLoop.mayWait() && !dependents.isWorking();
   }
 
   @Override
   public Executor ofSubscriber() {
-    if (Vertx.currentContext() == null) {
-      return Runnable::run;
-    }
-    Context subscriber = loop.callersContext();
-    return answer -> loop.deliver(subscriber, answer);
+    return loop.lateAnswers();
   }
 
   @Override

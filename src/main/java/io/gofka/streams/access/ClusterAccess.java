@@ -29,6 +29,11 @@ public interface ClusterAccess {
    */
   record LogEnds(UUID topicId, long logStartOffset, long lastStableOffset, long highWatermark) {}
 
+  /** From any thread. */
+  default boolean isReached() {
+    return true;
+  }
+
   /** Those of the topics that exist, as the cluster has them now. Never creates one. */
   Future<Map<String, TopicShape>> describe(Collection<String> topics);
 

@@ -78,6 +78,11 @@ final class KafkaCluster implements ClusterAccess {
   }
 
   @Override
+  public boolean isReached() {
+    return cluster.isReached();
+  }
+
+  @Override
   public Future<Map<String, TopicShape>> describe(Collection<String> topics) {
     Map<String, TopicShape> shapes = new TreeMap<>();
     List<Future<TopicShape>> asked =

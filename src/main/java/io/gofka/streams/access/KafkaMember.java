@@ -1,5 +1,6 @@
 package io.gofka.streams.access;
 
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Failures;
@@ -46,6 +47,11 @@ final class KafkaMember implements Member, OwnAssignor {
 
   void join() {
     member.join();
+  }
+
+  @Override
+  public boolean isRebalancing() {
+    return member.state() == State.REBALANCING;
   }
 
   @Override

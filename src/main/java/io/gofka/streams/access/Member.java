@@ -56,6 +56,11 @@ public interface Member {
     void onFailure(Throwable cause);
   }
 
+  /** From any thread. */
+  default boolean isRebalancing() {
+    return false;
+  }
+
   /** Begins another round, or one more after that which is under way. */
   void joinAgain();
 

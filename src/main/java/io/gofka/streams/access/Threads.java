@@ -23,7 +23,7 @@ public interface Threads {
   /** From the loop, on which the future completes. The work may block; several run at a time. */
   <T> Future<T> onWorker(Callable<T> work);
 
-  /** On the Vert.x context that has started the instance, or else on the loop. */
+  /** On the context or executor that has started the instance, or else on the loop. */
   void onCallersContext(Runnable action);
 
   /**

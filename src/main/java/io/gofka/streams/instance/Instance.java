@@ -1,8 +1,10 @@
 package io.gofka.streams.instance;
 
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.GofkaException;
 import io.gofka.common.Loggers;
 import io.gofka.streams.RunningStreams;
+import io.gofka.streams.StreamsStatus.Phase;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Commits;
 import io.gofka.streams.access.Member;
@@ -11,6 +13,7 @@ import io.gofka.streams.assign.Membership;
 import io.gofka.streams.query.QueryRouter;
 import io.gofka.streams.state.StoreException;
 import io.gofka.streams.state.UnknownFormatException;
+import io.gofka.streams.task.InstanceStatus;
 import io.gofka.streams.task.TaskStatus;
 import io.gofka.streams.topology.Topology;
 import io.vertx.core.Future;
@@ -60,10 +63,10 @@ public final class Instance {
   private volatile LocalTasks tasks;
 
   private Future<StoreOpener.Opened> store;
-  private Member member;
+  private volatile Member member;
 
   private Optional<Throwable> failure = Optional.empty();
-  private boolean isClosing;
+  private volatile boolean isClosing;
 
   private Instance(
       Topology topology,
@@ -159,6 +162,27 @@ public final class Instance {
   List<TaskStatus> status() {
     LocalTasks known = tasks;
     return known == null || closed.isDone() ? List.of() : known.status();
+  }
+
+  /** From any thread. */
+  InstanceStatus health() {
+    if (closed.isDone()) { // The failure was noted before that.
+      State end = closed.isCompletedExceptionally() ? State.FAILED : State.CLOSED;
+      return new InstanceStatus(end, failure.filter(any -> end == State.FAILED), false, List.of());
+    }
+    List<TaskStatus> all = status();
+    return new InstanceStatus(state(all), Optional.empty(), access.isReached(), all);
+  }
+
+  private State state(List<TaskStatus> all) {
+    boolean isReady = ready.isDone();
+    if (isClosing) {
+      return State.CLOSING;
+    } else if (!isReady) {
+      return State.STARTING;
+    }
+    boolean restores = all.stream().anyMatch(task -> task.phase() == Phase.RESTORING);
+    return restores || member.isRebalancing() ? State.REBALANCING : State.RUNNING;
   }
 
   QueryRouter queries() {

@@ -5,7 +5,6 @@ import io.gofka.streams.StreamsStatus;
 import io.gofka.streams.access.Threads;
 import io.gofka.streams.query.StateReader;
 import io.gofka.streams.query.TypedQueries;
-import io.gofka.streams.task.InstanceStatus;
 import io.smallrye.mutiny.Uni;
 import java.util.concurrent.CompletableFuture;
 
@@ -38,7 +37,7 @@ final class StartedInstance implements RunningStreams, TypedQueries {
 
   @Override
   public StreamsStatus status() {
-    return new InstanceStatus(instance.status());
+    return instance.health();
   }
 
   @Override

@@ -1,6 +1,7 @@
 package io.gofka.streams.query;
 
 import io.gofka.client.GofkaException;
+import io.gofka.client.value.CodecWaits;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.access.ClusterAccess;
 import io.gofka.streams.access.Threads;
@@ -121,6 +122,11 @@ public final class QueryRouter implements StateReader {
   public Uni<byte[]> readGlobal(String table, Bytes key) {
     return read(new Question(GlobalRows.rowsOf(table), KeyRange.only(key)))
         .map(page -> page.entries().isEmpty() ? null : page.entries().get(0).value());
+  }
+
+  @Override
+  public <T> Uni<T> repeating(Uni<T> query) {
+    return CodecWaits.repeating(query, threads::ofSubscriber);
   }
 
   private <T> Uni<T> query(BiFunction<UniEmitter<? super T>, Executor, Query<T>> kind) {

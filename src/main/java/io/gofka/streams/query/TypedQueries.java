@@ -1,6 +1,5 @@
 package io.gofka.streams.query;
 
-import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.streams.GlobalTable;
 import io.gofka.streams.Queries;
@@ -35,34 +34,39 @@ public interface TypedQueries extends Queries {
   default <K, V> Uni<Optional<V>> get(Table<K, V> table, K key) {
     TableView<K, ?, V> view = DescribedTable.of(table).view();
     Datum<K> asked = Datum.of(Objects.requireNonNull(key, "key"), view.keyCodec());
-    return CodecWaits.repeating(
-        new Ranges(reader(), view.changelog())
-            .ofKey(asked, () -> KeyRange.only(view.storedKey(asked)))
-            .map(
-                entries ->
-                    entries.stream().findFirst().map(entry -> view.row(key, entry.value()))));
+    return reader()
+        .repeating(
+            new Ranges(reader(), view.changelog())
+                .ofKey(asked, () -> KeyRange.only(view.storedKey(asked)))
+                .map(
+                    entries ->
+                        entries.stream().findFirst().map(entry -> view.row(key, entry.value()))));
   }
 
   @Override
   default <K, V> Uni<Optional<V>> get(GlobalTable<K, V> table, K key) {
     TypedTopic<K, V> topic = DescribedGlobalTable.of(table).topic();
     Objects.requireNonNull(key, "key");
-    return CodecWaits.repeating(
-        reader()
-            .layout()
-            .invoke(
-                layout -> {
-                  if (layout.topology().globalTables().stream()
-                      .noneMatch(each -> each.name().equals(topic.name()))) {
-                    throw new IllegalArgumentException(
-                        topic.name() + " is no global table of " + layout.topology().name());
-                  }
-                })
-            .chain(
-                () -> reader().readGlobal(topic.name(), new Bytes(Datum.encode(key, topic.key()))))
-            .map(
-                stored ->
-                    Optional.ofNullable(stored).map(bytes -> Datum.decode(bytes, topic.value()))));
+    return reader()
+        .repeating(
+            reader()
+                .layout()
+                .invoke(
+                    layout -> {
+                      if (layout.topology().globalTables().stream()
+                          .noneMatch(each -> each.name().equals(topic.name()))) {
+                        throw new IllegalArgumentException(
+                            topic.name() + " is no global table of " + layout.topology().name());
+                      }
+                    })
+                .chain(
+                    () ->
+                        reader()
+                            .readGlobal(topic.name(), new Bytes(Datum.encode(key, topic.key()))))
+                .map(
+                    stored ->
+                        Optional.ofNullable(stored)
+                            .map(bytes -> Datum.decode(bytes, topic.value()))));
   }
 
   @Override
@@ -90,12 +94,13 @@ public interface TypedQueries extends Queries {
         view.keyCodec() instanceof PlacedCodec || view.storedCodec() instanceof PlacedCodec;
     Multi<Optional<Map.Entry<K, V>>> rows =
         mayWait
-            ? CodecWaits.repeating(Uni.createFrom().item(range))
+            ? reader()
+                .repeating(Uni.createFrom().item(range))
                 .onItem()
                 .transformToMulti(keys -> ranges.inAllPartitions(() -> keys))
                 .onItem()
                 .transformToUniAndConcatenate(
-                    entry -> CodecWaits.repeating(Uni.createFrom().item(entry).map(decode)))
+                    entry -> reader().repeating(Uni.createFrom().item(entry).map(decode)))
             : ranges.inAllPartitions(range).map(decode);
     return rows.filter(Optional::isPresent).map(Optional::orElseThrow);
   }

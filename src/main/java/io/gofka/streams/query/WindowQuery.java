@@ -1,6 +1,5 @@
 package io.gofka.streams.query;
 
-import io.gofka.client.value.CodecWaits;
 import io.gofka.streams.Window;
 import io.gofka.streams.operator.Datum;
 import io.gofka.streams.operator.Times;
@@ -33,7 +32,9 @@ record WindowQuery<K, A>(
         state.shape().type() == WindowShape.Type.SLIDING
             ? read(EntryKind.SLICE, fromMs - sizeMs, lastEndMs)
             : Uni.createFrom().item(List.of());
-    return CodecWaits.repeating(
+    return ranges
+        .reader()
+        .repeating(
             slices.chain(
                 parts ->
                     read(EntryKind.OPEN_WINDOW, fromMs, lastEndMs)

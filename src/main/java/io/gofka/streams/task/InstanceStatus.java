@@ -1,12 +1,21 @@
 package io.gofka.streams.task;
 
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.streams.StreamsStatus;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A {@link StreamsStatus}. */
-public record InstanceStatus(List<TaskStatus> all) implements StreamsStatus {
+public record InstanceStatus(
+    State state, Optional<Throwable> failure, boolean isConnected, List<TaskStatus> all)
+    implements StreamsStatus {
+  /** Of an instance that runs. */
+  public InstanceStatus(List<TaskStatus> all) {
+    this(State.RUNNING, Optional.empty(), true, all);
+  }
+
   @Override
   public List<StreamsStatus.Task> tasks() {
     return List.copyOf(all);

@@ -1,5 +1,6 @@
 package io.gofka.client.consume;
 
+import io.gofka.client.ConsumerStatus.State;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.consume.order.SimulatedLog;
@@ -70,6 +71,11 @@ final class SimulatedCluster implements ClusterAccess {
       @Override
       public void join() {
         joined.complete();
+      }
+
+      @Override
+      public State state() {
+        return joined.future().isComplete() ? State.RUNNING : State.STARTING;
       }
 
       @Override
@@ -154,6 +160,11 @@ final class SimulatedCluster implements ClusterAccess {
               sent.add(RecordToSend.of(record).encode(0));
               return new SentRecord("dead", 0, sent.size(), Instant.EPOCH);
             });
+  }
+
+  @Override
+  public boolean isReached() {
+    return true;
   }
 
   @Override

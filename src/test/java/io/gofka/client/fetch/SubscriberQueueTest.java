@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.connection.VertxContext;
 import io.gofka.support.TestLoop;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
 import io.vertx.core.Context;
@@ -28,7 +29,7 @@ class SubscriberQueueTest {
   private final Recorder subscriber = new Recorder();
   private final SubscriberQueue<Integer> queue =
       new SubscriberQueue<>(
-          context,
+          new VertxContext(context),
           subscriber,
           new SubscriberQueue.Source() {
             @Override

@@ -1,8 +1,8 @@
 package io.gofka.client.send;
 
 import io.gofka.client.SentRecord;
+import io.gofka.client.connection.UserContext;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
-import io.vertx.core.Context;
 import java.util.List;
 import java.util.Optional;
 
@@ -19,7 +19,7 @@ final class TestRecord extends QueuedRecord {
   }
 
   @Override
-  Context context() {
+  UserContext context() {
     throw new UnsupportedOperationException();
   }
 

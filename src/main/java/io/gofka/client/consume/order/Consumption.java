@@ -243,8 +243,15 @@ public final class Consumption {
     return offsets;
   }
 
-  /** Records that hold their partition back for so long that somebody should know, each minute. */
+  /** Those of {@link #allStuck} that somebody should be told of, each minute. */
   public List<PendingRecord> stuck(long nowMs) {
+    List<PendingRecord> stuck = allStuck(nowMs);
+    stuck.removeIf(first -> !stays.get(first.partition()).mayTell(first, nowMs));
+    return stuck;
+  }
+
+  /** Records that have held their partition back for a minute or more. */
+  public List<PendingRecord> allStuck(long nowMs) {
     List<PendingRecord> stuck = new ArrayList<>();
     for (PartitionStay stay : stays.values()) {
       stay.first()
@@ -253,7 +260,6 @@ public final class Consumption {
           .or(() -> dispatcher.blocking(stay.partition))
           .filter(first -> first.isStarted() || !(dispatcher.isPaused() || first.isGathered()))
           .filter(first -> nowMs - first.openSinceMs() >= STUCK_AFTER_MS)
-          .filter(first -> stay.mayTell(first, nowMs))
           .ifPresent(stuck::add);
     }
     return stuck;

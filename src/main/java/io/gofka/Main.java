@@ -6,6 +6,7 @@ import io.gofka.cli.InputWatch;
 import io.gofka.cli.LogStream;
 import io.gofka.cli.MemoryWatch;
 import io.gofka.cli.ServerRunner;
+import io.gofka.cli.launch.ClassDataArchive;
 import io.gofka.common.HostNames;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
@@ -33,12 +34,15 @@ public final class Main {
       bug.printStackTrace();
       exitCode = ServerRunner.FAILURE; // Threads that were started would keep the process alive.
     }
+    if (exitCode == 0) {
+      ClassDataArchive.maybeMake(); // After the command, which would have to share the processor.
+    }
     if (exitCode != GofkaCommand.RUNNING) {
       System.exit(exitCode);
     }
   }
 
-  private static int run(String[] args) {
+  static int run(String... args) {
     if (!isServer(args)) {
       LogStream.useStandardError();
     }

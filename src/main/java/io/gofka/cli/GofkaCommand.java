@@ -43,7 +43,8 @@ import picocli.CommandLine.UnmatchedArgumentException;
       "  2  mistake in the command line",
       "  130, 143  stopped cleanly after Ctrl-C or SIGTERM",
       "",
-      "Java's own options go before -jar, as in java -Xmx1g -jar gofka.jar.",
+      "Java's own options go into the variable GOFKA_OPTS; those for a server only",
+      "into KAFKA_HEAP_OPTS and KAFKA_OPTS. With java -jar, they go before -jar.",
       "Logging: -Dlogback.configurationFile=conf/logging.xml"
     })
 public final class GofkaCommand implements Callable<Integer> {

@@ -43,7 +43,7 @@ public final class MemoryWatch {
   private final byte[] lastWords =
       ("The node is out of memory and ends. Its heap has "
               + (runtime.maxMemory() >> 20)
-              + " MB; start it with a larger one (java -Xmx, or KAFKA_HEAP_OPTS in the image).\n")
+              + " MB; start it with a larger one (-Xmx in KAFKA_HEAP_OPTS, or before -jar).\n")
           .getBytes(StandardCharsets.UTF_8);
 
   // A field, so that the compiler can't leave the allocation out.

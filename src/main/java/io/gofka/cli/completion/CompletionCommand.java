@@ -7,7 +7,10 @@ import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -15,21 +18,27 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code gofka completion bash}. */
+/** {@code gofka completion SHELL}. */
 @Command(
     name = "completion",
     description = CompletionCommand.SUMMARY,
     optionListHeading = "%nOptions:%n",
     footer = {
       "",
-      "In this shell, or in ~/.bashrc for all:",
-      "  source <(java -jar gofka.jar completion bash)"
+      "In this shell, or in its start file for all:",
+      "  eval \"$(gofka completion bash)\"",
+      "  eval \"$(gofka completion zsh)\"",
+      "  gofka completion fish | source",
+      "If gofka isn't on the PATH, write the path of the script, or java -jar gofka.jar.",
+      "The shell then also gets a function gofka."
     })
 public final class CompletionCommand implements Callable<Integer> {
   public static final String SUMMARY =
-      "Print a function for bash that completes commands and names.";
+      "Print a script for bash, zsh or fish that completes commands and names.";
 
-  private static final String SCRIPT = "completion.bash";
+  /** What the command line has of these options is passed on to the command that lists names. */
+  private static final String CONNECTION_OPTIONS =
+      "profile user password-file sasl-mechanism tls-ca tls-cert tls-key command-config registry";
 
   @Spec private CommandSpec spec;
 
@@ -37,38 +46,50 @@ public final class CompletionCommand implements Callable<Integer> {
   @SuppressWarnings("unused") // Picocli reads it.
   private HelpOption help;
 
-  @Parameters(paramLabel = "SHELL", description = "bash")
-  private String shell;
+  @Parameters(paramLabel = "SHELL", description = "bash, zsh or fish")
+  private String name;
 
   @Override
   public Integer call() {
-    if (!shell.equals("bash")) {
-      throw new ParameterException(
-          spec.commandLine(), "There is a function for bash only, not for '" + shell + "'");
-    }
-    CompletionWords words = new CompletionWords(spec.root());
+    Shell shell =
+        Stream.of(Shell.values())
+            .filter(each -> each.word().equals(name))
+            .findFirst()
+            .orElseThrow(
+                () ->
+                    new ParameterException(
+                        spec.commandLine(),
+                        "There is completion for bash, zsh and fish, not for '" + name + "'"));
+    CompletionWords words = new CompletionWords(spec.root(), shell);
     PrintWriter out = spec.commandLine().getOut();
     out.print(
-        script()
-            .replace("@JAR@", quoted(ProgramFile.path().toString()))
+        shell.parts().stream()
+            .map(CompletionCommand::read)
+            .collect(Collectors.joining())
+            .replace("@CONNECTION@", CONNECTION_OPTIONS)
             .replace("@COMMANDS@", words.commands())
             .replace("@OPTIONS@", words.options())
             .replace("@VALUES@", words.values())
-            .replace("@ARGUMENTS@", words.arguments()));
+            .replace("@ARGUMENTS@", words.arguments())
+            .replace("@SCRIPT@", shell.quoted(script()))
+            .replace("@JAR@", shell.quoted(ProgramFile.path().toString())));
     out.flush();
     return 0;
   }
 
+  /** The path of the script that the user has called; empty for a jar, or a name on the PATH. */
   private static String script() {
-    try (InputStream in = CompletionCommand.class.getResourceAsStream(SCRIPT)) {
+    return ProgramFile.script()
+        .filter(called -> called.contains("/"))
+        .map(called -> Path.of(called).toAbsolutePath().toString().replace("/./", "/"))
+        .orElse("");
+  }
+
+  private static String read(String resource) {
+    try (InputStream in = CompletionCommand.class.getResourceAsStream(resource)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     } catch (IOException unreadable) {
       throw new UncheckedIOException(unreadable);
     }
-  }
-
-  /** For bash, whatever characters the text has. */
-  static String quoted(String text) {
-    return "'" + text.replace("'", "'\\''") + "'";
   }
 }

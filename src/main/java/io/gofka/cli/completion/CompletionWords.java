@@ -13,7 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What may follow in a command line, as branches of {@code case} statements in bash. A command is
+ * What may follow in a command line, as branches of {@code case} statements in a shell. A command is
  * known by its path, such as {@code " topics create"}.
  */
 final class CompletionWords {
@@ -34,7 +34,7 @@ final class CompletionWords {
           Map.entry("MEANING", "tombstone empty"),
           Map.entry("FILE", "@files"),
           Map.entry("KIND", "topic group broker"),
-          Map.entry("SHELL", "bash"),
+          Map.entry("SHELL", "bash zsh fish"),
           Map.entry("MECHANISM", "SCRAM-SHA-512 SCRAM-SHA-256 PLAIN"),
           Map.entry("OPERATION", "producer consumer all read write create delete alter describe"),
           Map.entry("POSITION", "earliest latest 1h"),
@@ -43,7 +43,10 @@ final class CompletionWords {
 
   private final Map<String, CommandSpec> commands = new LinkedHashMap<>();
 
-  CompletionWords(CommandSpec root) {
+  private final Shell shell;
+
+  CompletionWords(CommandSpec root, Shell shell) {
+    this.shell = shell;
     add("", root);
   }
 
@@ -85,7 +88,7 @@ final class CompletionWords {
               String words = wordsOf.apply(command.getValue()).collect(Collectors.joining(" "));
               return words.isEmpty()
                   ? ""
-                  : branch(CompletionCommand.quoted(command.getKey()), words);
+                  : shell.branch(Set.of(command.getKey()), words);
             })
         .collect(Collectors.joining());
   }
@@ -116,21 +119,17 @@ final class CompletionWords {
                 (kind, paths) -> {
                   Set<String> ofKind = patterns.computeIfAbsent(kind, first -> new TreeSet<>());
                   if (kinds.size() == 1) {
-                    ofKind.add("*' " + name + "'");
+                    ofKind.add("* " + name);
                   } else {
-                    paths.forEach(path -> ofKind.add("'" + path + " " + name + "'"));
+                    paths.forEach(path -> ofKind.add(path + " " + name));
                   }
                 }));
     return patterns.entrySet().stream()
-        .map(option -> branch(String.join(" | ", option.getValue()), option.getKey()))
+        .map(option -> shell.branch(option.getValue(), option.getKey()))
         .collect(Collectors.joining());
   }
 
   private static String kind(ArgSpec argument) {
     return KINDS.getOrDefault(argument.paramLabel().replaceAll("[<>]", ""), "");
-  }
-
-  private static String branch(String pattern, String words) {
-    return "    " + pattern + ") REPLY=" + CompletionCommand.quoted(words) + " ;;\n";
   }
 }

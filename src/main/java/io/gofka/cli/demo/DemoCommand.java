@@ -125,6 +125,7 @@ public final class DemoCommand implements Callable<Integer> {
     DemoPlan plan = demo.start(ports -> DemoPlan.of(controllers, brokers, port, httpPort, ports));
     GofkaNode visualizer = demo.awaitPage();
     out.println(DemoText.page(plan));
+    spec.commandLine().getErr().append(DemoText.portsInUse(plan, port, httpPort)).flush();
     try {
       demo.awaitCluster();
     } catch (IllegalStateException failure) {

@@ -2,6 +2,7 @@ package io.gofka.cli.demo;
 
 import io.gofka.cli.InputWatch;
 import io.gofka.cli.ProgramFile;
+import io.gofka.cli.launch.ClassDataArchive;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +12,6 @@ import java.util.Optional;
 
 /** How a node of the demo is started: by the Java and the program that run this command. */
 final class NodeCommand {
-  private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
-
   /** Many processes share the machine: small heaps, and no threads that only large ones need. */
   private static final List<String> OPTIONS =
       List.of(
@@ -31,29 +30,20 @@ final class NodeCommand {
    * The classes that the command line keeps in a file for its own starts: with them, a node needs
    * less processor time to start, too.
    */
-  private static List<String> archive(Path program) {
-    Path cache =
-        Optional.ofNullable(System.getenv("XDG_CACHE_HOME"))
-            .filter(folder -> !folder.isEmpty())
-            .map(Path::of)
-            .orElse(Path.of(System.getProperty("user.home"), ".cache"));
-    Path archive = cache.resolve("gofka/classes.jsa");
-    try {
-      return Files.getLastModifiedTime(archive).compareTo(Files.getLastModifiedTime(program)) > 0
-          ? List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off", "-Xlog:cds+dynamic=off")
-          : List.of();
-    } catch (IOException none) {
-      return List.of();
-    }
+  private static List<String> archive() {
+    return ClassDataArchive.path()
+        .filter(Files::exists)
+        .map(file -> List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off"))
+        .orElse(List.of());
   }
 
   /** Everything before the arguments of the program. */
   static List<String> java() {
     List<String> command = new ArrayList<>();
-    command.add(JAVA.toString());
+    command.add(ProgramFile.java().toString());
     command.addAll(OPTIONS);
     Path program = ProgramFile.path();
-    command.addAll(archive(program));
+    command.addAll(archive());
     if (Files.isRegularFile(program)) {
       command.addAll(List.of("-jar", program.toString()));
     } else {

@@ -1,5 +1,6 @@
 package io.gofka.cli.topic;
 
+import io.gofka.cli.ProgramFile;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
@@ -90,7 +91,7 @@ public final class TopicsCommand implements Callable<Integer> {
                 : listing.printTable(
                     connection,
                     (all, out) -> TopicReport.printList(all, records, moving(kafka, all), out),
-                    "There are no topics yet. Create one: gofka topics create NAME");
+                    "There are no topics yet. Create one: " + ProgramFile.command() + " topics create NAME");
           });
     }
   }

@@ -1,0 +1,85 @@
+package io.gofka.cli.launch;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.gofka.cli.ProgramFile;
+import io.gofka.common.Clock;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.Optional;
+
+/**
+ * The archive that a script has named for this Java and this jar. A file beside it says for which
+ * versions of them the last attempt to make it began, and its date says when.
+ */
+public final class ClassDataArchive {
+  static final String STAMP_SUFFIX = ".txt";
+
+  private static final String PROPERTY = "gofka.class.archive";
+
+  /** An attempt without a result, so far or for ever, is repeated after this time. */
+  private static final long RETRY_MS = 3_600_000;
+
+  private ClassDataArchive() {}
+
+  /** The file, which may be missing or out of date. */
+  public static Optional<Path> path() {
+    String name = System.getProperty(PROPERTY);
+    return name == null ? Optional.empty() : Optional.of(Path.of(name));
+  }
+
+  /** Starts the process that makes the archive, if that is due. Neither waits nor fails. */
+  public static void maybeMake() {
+    try {
+      Optional<Path> archive = path();
+      if (archive.isPresent()
+          && claim(archive.get(), versions(ProgramFile.path()), Clock.SYSTEM.timestampMs())) {
+        ArchiveMaker.start(archive.get());
+      }
+    } catch (IOException | InvalidPathException unwritable) {
+      // Commands work without the archive.
+    }
+  }
+
+  private static String versions(Path jar) throws IOException {
+    BasicFileAttributes file = Files.readAttributes(jar, BasicFileAttributes.class);
+    return String.join(
+        "\n",
+        System.getProperty("java.home"),
+        System.getProperty("java.vm.version"),
+        jar.toString(),
+        file.size() + " bytes, changed at " + file.lastModifiedTime().toMillis());
+  }
+
+  /** Whether the caller is to make the archive. Of processes that ask together, only one is. */
+  static boolean claim(Path archive, String versions, long timestampMs) throws IOException {
+    Path stamp = Path.of(archive + STAMP_SUFFIX);
+    byte[] wanted = versions.getBytes(UTF_8);
+    if (!Files.isDirectory(archive.getParent())) {
+      Files.createDirectories(archive.getParent());
+    }
+    try (FileChannel file = FileChannel.open(stamp, CREATE, READ, WRITE)) {
+      if (file.tryLock() == null) {
+        return false;
+      }
+      if (Arrays.equals(wanted, Channels.newInputStream(file).readNBytes(wanted.length + 1))
+          && (Files.exists(archive)
+              || timestampMs - Files.getLastModifiedTime(stamp).toMillis() < RETRY_MS)) {
+        return false;
+      }
+      Files.deleteIfExists(archive);
+      file.truncate(0).write(ByteBuffer.wrap(wanted));
+      return true;
+    }
+  }
+}

@@ -69,6 +69,7 @@
     <kubernetes-model.version>7.4.0</kubernetes-model.version>
 
     <!-- plugins -->
+    <assembly.plugin.version>3.7.1</assembly.plugin.version>
     <build-helper.plugin.version>3.6.1</build-helper.plugin.version>
     <compiler.plugin.version>3.14.1</compiler.plugin.version>
     <cyclonedx.plugin.version>2.9.3</cyclonedx.plugin.version>
@@ -1344,6 +1345,30 @@
                 </resource>
               </resources>
               <outputDirectory>${project.build.directory}/poms</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+
+      <!-- After the plugin that makes gofka.jar. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>${assembly.plugin.version}</version>
+        <executions>
+          <execution>
+            <id>archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <descriptors>
+                <descriptor>src/main/assembly/archive.xml</descriptor>
+              </descriptors>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
             </configuration>
           </execution>
         </executions>

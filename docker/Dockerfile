@@ -6,13 +6,14 @@
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY . .
-RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip package
+RUN --mount=type=cache,target=/root/.m2 mvn -B -ntp -Dmaven.test.skip -Dassembly.skipAssembly package
 # A Java runtime with what the jar uses, jcmd for looking at a running node, all charsets for the command line, and what
 # JMX and agents in KAFKA_OPTS need.
 RUN modules=$(jdeps --ignore-missing-deps --multi-release 25 --print-module-deps target/gofka.jar) \
     && jlink --add-modules "$modules,jdk.charsets,jdk.jcmd,jdk.management,jdk.management.agent,java.instrument,jdk.httpserver" \
         --strip-debug --no-header-files --no-man-pages --compress zip-6 --output /opt/gofka/java \
     && cp target/gofka.jar /opt/gofka/ \
+    && install -D -m 755 gofka /opt/gofka/bin/gofka \
     # The class archive below is valid only for a jar with this date, which no builder changes afterwards.
     && touch -d 2000-01-01T00:00:00Z /opt/gofka/gofka.jar
 

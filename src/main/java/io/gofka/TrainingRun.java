@@ -36,14 +36,18 @@ final class TrainingRun {
         Path.of("node.yaml"),
         "kafka.listeners: PLAINTEXT://%s\nhttp.port: %s\n".formatted(bootstrap, freePort()));
     // If another program has taken the port, no command may reach it.
-    if (Main.run("server", "--config", "node.yaml") != GofkaCommand.RUNNING) {
+    run("server --config node.yaml", GofkaCommand.RUNNING);
+    for (String command : COMMANDS) {
+      run(command + " --bootstrap " + bootstrap, 0);
+    }
+    run("completion bash", 0);
+    System.exit(0);
+  }
+
+  private static void run(String command, int expectedCode) {
+    if (Main.run(command.split(" ")) != expectedCode) {
       System.exit(1);
     }
-    for (String command : COMMANDS) {
-      Main.run((command + " --bootstrap " + bootstrap).split(" "));
-    }
-    Main.run("completion", "bash");
-    System.exit(0);
   }
 
   private static int freePort() throws IOException {

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Runs the commands of docs/command-line.md and of the README, in their order. What a page shows as
+ * Runs the commands of docs/command-line.md, in their order. What a page shows as
  * output has to come, with other times and sizes.
  */
 class CommandLinePageIT {
@@ -43,23 +43,12 @@ class CommandLinePageIT {
     }
   }
 
-  @Test
-  void firstStepsOfTheReadmeWork() throws IOException {
-    Shell shell = new Shell(FIXTURE.bootstrap());
-    ShellExamples firstSteps =
-        ShellExamples.of(Path.of("README.md")).stream()
-            .filter(example -> example.commands().contains("gofka consume"))
-            .findFirst()
-            .orElseThrow();
-    assertTrue(run(shell, firstSteps).out().endsWith("hello\n"));
-  }
-
-  private static ForkedProcess.Result run(Shell shell, ShellExamples example) {
+  private static void run(Shell shell, ShellExamples example) {
     String script =
         example
             .commands()
             .lines()
-            .filter(line -> !line.startsWith("source ") && !line.contains("--follow"))
+            .filter(line -> !line.contains(" completion ") && !line.contains("--follow"))
             .map(line -> line.contains(" delete ") ? line + " <<< yes" : line)
             .collect(Collectors.joining("\n", START, "\n"));
     ForkedProcess.Result result = shell.run(script);
@@ -67,7 +56,6 @@ class CommandLinePageIT {
     if (!example.output().isEmpty()) {
       assertEquals(comparable(example.output()), comparable(result.out()), script);
     }
-    return result;
   }
 
   private static String comparable(String output) {

@@ -1,5 +1,8 @@
 package io.gofka.system;
 
+import static java.util.stream.Collectors.joining;
+
+import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -35,26 +38,27 @@ public final class Shell {
     if (loaded.exitCode() != 0) {
       throw new AssertionError(loaded.all());
     }
+    String archive = ClassArchive.options().stream().map("'%s'"::formatted).collect(joining(" "));
     try {
       Files.writeString(folder.resolve("completion.bash"), loaded.out());
       Files.writeString(
           folder.resolve("start.bash"),
           """
           cd '%s'
-          source completion.bash
-          java() { command java -Xmx%s "$@"; }
+          PATH= source completion.bash # Not a gofka that the machine has.
+          java() { command java -Xmx%s %s "$@"; }
           eval "loaded_$(declare -f gofka)"
           gofka() { loaded_gofka "$@" --bootstrap '%s'; }
           set -o pipefail
           """
-              .formatted(folder, HEAP, bootstrap));
+              .formatted(folder, HEAP, archive, bootstrap));
     } catch (IOException unwritable) {
       throw new UncheckedIOException(unwritable);
     }
     environment =
         Map.of(
             "XDG_CACHE_HOME",
-            folder.toString(),
+            "/dev/null", // No shell makes an archive of its own.
             "PATH",
             Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"));
   }

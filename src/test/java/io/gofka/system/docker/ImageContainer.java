@@ -42,6 +42,8 @@ final class ImageContainer implements AutoCloseable {
                 + ("exec " + java + " -XX:TieredStopAtLevel=1 \"$@\""))
         .toFile()
         .setExecutable(true);
+    mount("/opt/gofka/java/release", "JAVA_VERSION=\"25\"\n");
+    mount("/opt/gofka/bin/gofka", Files.readString(Path.of("gofka"))).toFile().setExecutable(true);
     Files.createSymbolicLink(
         root.resolve("opt/gofka/gofka.jar"), GofkaProcess.jar().toAbsolutePath());
     environment.put("PATH", SCRIPTS + ":" + root + "/usr/bin:" + System.getenv("PATH"));

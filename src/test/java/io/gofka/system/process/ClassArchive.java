@@ -15,10 +15,7 @@ import java.util.Optional;
 public final class ClassArchive {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** Where the command line looks for its own archive, which it also gives to the demo's nodes. */
-  private static final Path CACHE = GofkaProcess.jar().resolveSibling("cache");
-
-  private static final Path ARCHIVE = CACHE.resolve("gofka/classes.jsa");
+  private static final Path ARCHIVE = GofkaProcess.jar().resolveSibling("cache/classes.jsa");
 
   static {
     Path jar = GofkaProcess.jar();
@@ -44,9 +41,9 @@ public final class ClassArchive {
         : List.of();
   }
 
-  /** The value of XDG_CACHE_HOME with which commands find the archive. */
-  static String cacheHome() {
-    return CACHE.toString();
+  /** The option with which the demo gives the archive to its nodes. */
+  static String demoOption() {
+    return "-Dgofka.class.archive=" + ARCHIVE;
   }
 
   private static Path makeIn(Path folder) throws IOException {

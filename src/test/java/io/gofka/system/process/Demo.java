@@ -28,14 +28,14 @@ public final class Demo implements AutoCloseable {
             List.of(
                 "-XX:TieredStopAtLevel=1",
                 "-Djava.io.tmpdir=" + temporary,
+                ClassArchive.demoOption(),
                 "-jar",
                 GofkaProcess.jar().toString(),
                 "demo",
                 "--port=" + Ports.free(),
                 "--http-port=" + Ports.free()));
     all.addAll(List.of(options));
-    Map<String, String> environment = Map.of("XDG_CACHE_HOME", ClassArchive.cacheHome());
-    return new Demo(ForkedProcess.start(Java.command("160m", all), environment, null));
+    return new Demo(ForkedProcess.start(Java.command("160m", all)));
   }
 
   /** The address of its dashboard, without a slash at the end. */

@@ -1,0 +1,98 @@
+package io.gofka.cli.launch;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.system.process.ForkedProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The script {@code gofka}, with a Java that prints its arguments, one in each line. */
+@DisabledOnOs(OS.WINDOWS)
+class ScriptTest {
+  @TempDir Path folder;
+
+  @BeforeEach
+  void install() throws IOException {
+    write("my gofka/bin/gofka", Files.readString(Path.of("gofka")));
+    write("my gofka/gofka.jar", "");
+    write("my jdk/release", "JAVA_VERSION_DATE=\"1\"\nJAVA_VERSION=\"21.0.1\"\n");
+    write(
+        "my jdk/bin/java",
+        """
+        #!/bin/sh
+        [ "$1" = -version ] && echo asked >> asked && echo 'openjdk version "21" 2023' >&2 && exit
+        printf '%s\\n' "$@"; cat; exit 7
+        """);
+    Files.createSymbolicLink(folder.resolve("gofka"), Path.of("my gofka/bin/gofka"));
+  }
+
+  @Test
+  void argumentsInputAndExitCodePassThroughALink() {
+    var result = run("echo input | ./gofka produce 'a b' '' '*' '$HOME'");
+    assertEquals(7, result.exitCode());
+    assertTrue(
+        result.out().endsWith("/my gofka/gofka.jar\nproduce\na b\n\n*\n$HOME\ninput\n"),
+        result.all());
+    assertFalse(Files.exists(folder.resolve("asked")));
+  }
+
+  @Test
+  void onlyANodeTakesKafkasOptions() {
+    String variables = "KAFKA_HEAP_OPTS='-Xms1g -Xmx1g' KAFKA_OPTS=-Da=b GOFKA_OPTS=-Dc=d ";
+    assertTrue(run(variables + "./gofka").out().contains("\n-Dc=d\n-Xms1g\n-Xmx1g\n-Da=b\n"));
+    assertTrue(run(variables + "./gofka topics").out().contains("\n-Dc=d\n-Dgofka"));
+  }
+
+  @Test
+  void collectorOfTheUserIsTheOnlyOne() {
+    assertTrue(run("./gofka topics").out().contains("SerialGC"));
+    for (String variable : List.of("GOFKA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+      assertFalse(run(variable + "=-XX:+UseZGC ./gofka topics").out().contains("SerialGC"));
+    }
+  }
+
+  @Test
+  void javaWithoutAFileOfItsVersionIsAskedOnce() throws IOException {
+    Files.delete(folder.resolve("my jdk/release"));
+    assertEquals(7, run("./gofka topics; ./gofka topics").exitCode());
+    assertEquals("asked\n", Files.readString(folder.resolve("asked")));
+  }
+
+  @Test
+  void whatIsMissingIsNamedWithItsRemedy() throws IOException {
+    assertFails("JAVA_HOME=none ./gofka", "JAVA_HOME is none, which has no bin/java");
+    write("my jdk/release", "JAVA_VERSION=\"1.8.0_402\"\n");
+    assertFails("./gofka", "is 1.8.0_402. Set JAVA_HOME to a newer one.");
+    write("my gofka/bin/pom.xml", "");
+    assertFails("./gofka", "run: ./mvnw");
+  }
+
+  private void assertFails(String line, String message) {
+    var result = run(line);
+    assertEquals(1, result.exitCode());
+    assertTrue(result.err().contains(message), result.all());
+  }
+
+  private void write(String path, String text) throws IOException {
+    Path file = folder.resolve(path);
+    Files.createDirectories(file.getParent());
+    Files.writeString(file, text).toFile().setExecutable(true);
+  }
+
+  private ForkedProcess.Result run(String line) {
+    String start = "cd \"$0\"; export HOME=\"$0\" JAVA_HOME=\"$0/my jdk\" PATH=/usr/bin:/bin; ";
+    return ForkedProcess.run(
+        List.of("env", "-i", "/bin/sh", "-c", start + line, folder.toString()),
+        Duration.ofSeconds(60));
+  }
+}

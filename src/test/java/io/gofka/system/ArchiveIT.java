@@ -1,0 +1,141 @@
+package io.gofka.system;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gofka.docs.ShellExamples;
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.GofkaProcess;
+import io.gofka.system.process.Ports;
+import io.gofka.system.process.TestFolders;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The archive of the build, unpacked elsewhere, with a node that was started as the README says. */
+class ArchiveIT {
+  private static final Duration LIMIT = Duration.ofSeconds(120);
+  private static final Duration BACKGROUND_LIMIT = Duration.ofMinutes(8);
+
+  private static final Path FOLDER = TestFolders.create("archive with spaces");
+  private static final Map<String, String> ENVIRONMENT = new HashMap<>();
+  private static ForkedProcess node;
+
+  @BeforeAll
+  static void unpackAndStartNode() throws IOException {
+    String bootstrap = "127.0.0.1:" + Ports.free();
+    ENVIRONMENT.put("JAVA_HOME", System.getProperty("java.home"));
+    ENVIRONMENT.put("XDG_CACHE_HOME", FOLDER.resolve("cache").toString());
+    ENVIRONMENT.put("GOFKA_OPTS", "-Xmx200m -XX:TieredStopAtLevel=1 -Xshare:auto");
+    ENVIRONMENT.put("GOFKA_BOOTSTRAP", bootstrap);
+    ENVIRONMENT.put("KAFKA_LISTENERS", "PLAINTEXT://" + bootstrap);
+    ENVIRONMENT.put("HTTP_PORT", "" + Ports.free());
+    String name =
+        Files.readString(Path.of("README.md")).replaceAll("(?s).*target/(\\S+\\.tar\\.gz).*", "$1");
+    out("tar -xzf '" + GofkaProcess.jar().resolveSibling(name) + "' --strip-components 1");
+    node = start("exec " + readme("./mvnw").lines().skip(1).findFirst().orElseThrow());
+    Await.until(
+        () -> "the node is ready: " + node.out() + node.err(),
+        LIMIT,
+        () -> node.out().contains("is ready for"));
+  }
+
+  @AfterAll
+  static void signalReachesTheNode() {
+    try (ForkedProcess running = node) {
+      running.terminate();
+      assertEquals(143, running.await(LIMIT).exitCode());
+    }
+  }
+
+  @Test
+  void quickStartOfTheReadmeWorks() throws IOException {
+    assertTrue(out(readme("gofka consume")).endsWith("\nhello\n"));
+    out("test -f conf/node1.yaml -a -f LICENSE; grep -q '\r$' bin/gofka.cmd");
+  }
+
+  @InLongRuns
+  @Test
+  void zshCompletesCommandsAndNames() throws IOException {
+    assumeInstalled("zsh");
+    Files.writeString(
+        FOLDER.resolve("tab.zsh"),
+        """
+        compdef() { :; }
+        compadd() { shift; print -l -- "$@"; }
+        eval "$(bin/gofka completion zsh)"
+        gofka topics create in-zsh >/dev/null
+        unset GOFKA_BOOTSTRAP
+        words=(gofka consume -b $1 '') CURRENT=5 PREFIX=''; _gofka | grep zsh
+        words=(gofka topics create --) CURRENT=4 PREFIX=--; _gofka | grep replicas
+        """);
+    assertEquals("in-zsh\n--replicas\n", out("zsh -f tab.zsh $GOFKA_BOOTSTRAP"));
+  }
+
+  @InLongRuns
+  @Test
+  void fishCompletesCommandsAndNames() throws IOException {
+    assumeInstalled("fish");
+    Files.writeString(
+        FOLDER.resolve("tab.fish"),
+        """
+        bin/gofka completion fish | source
+        gofka topics create in-fish >/dev/null
+        set -e GOFKA_BOOTSTRAP
+        complete -C "gofka consume -b $argv[1] in-f"
+        complete -C 'gofka topics create --replica'
+        """);
+    assertEquals("in-fish\n--replicas\n", out("fish --no-config tab.fish $GOFKA_BOOTSTRAP"));
+  }
+
+  @InLongRuns
+  @Test
+  void commandsTakeTheirClassesFromAnArchiveThatIsMadeInTheBackground() {
+    out("GOFKA_OPTS=-Xmx200m bin/gofka version");
+    Await.until(
+        "there is an archive, and nothing else of its making",
+        BACKGROUND_LIMIT,
+        () -> out("ls cache/gofka").matches("\\d+\\.jsa\n\\d+\\.jsa\\.txt\n"));
+    String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load' bin/gofka topics");
+    assertTrue(loaded.contains("TopicsCommand source: shared objects file"));
+    // A command that fails leaves the archive as it is, which doesn't fit the changed jar.
+    assertEquals("", out("touch gofka.jar; GOFKA_OPTS=-Xmx200m bin/gofka produce || true"));
+  }
+
+  /** The block with this text, for the archive. */
+  private static String readme(String text) throws IOException {
+    return ShellExamples.of(Path.of("README.md")).stream()
+        .map(ShellExamples::commands)
+        .filter(commands -> commands.contains(text))
+        .findFirst()
+        .orElseThrow()
+        .replace("./gofka", "bin/gofka");
+  }
+
+  private static void assumeInstalled(String shell) {
+    assumeTrue(!out("command -v " + shell + " || true").isEmpty(), shell + " is not installed");
+  }
+
+  private static ForkedProcess start(String script) {
+    List<String> command = List.of("sh", "-ec", "cd \"$0\"\n" + script, FOLDER.toString());
+    return ForkedProcess.start(command, ENVIRONMENT, null);
+  }
+
+  private static String out(String script) {
+    try (ForkedProcess shell = start(script)) {
+      ForkedProcess.Result result = shell.await(LIMIT);
+      assertEquals(0, result.exitCode(), () -> script + "\n" + result.all());
+      return result.out();
+    }
+  }
+}

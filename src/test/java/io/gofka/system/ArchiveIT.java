@@ -22,9 +22,11 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The archive of the build, unpacked elsewhere, with a node that was started as the README says. */
+/**
+ * The archive of the build, unpacked elsewhere, with a node that was started as the README says.
+ */
 class ArchiveIT {
-  private static final Duration LIMIT = Duration.ofSeconds(120);
+  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final Duration BACKGROUND_LIMIT = Duration.ofMinutes(8);
 
   private static final Path FOLDER = TestFolders.create("archive with spaces");

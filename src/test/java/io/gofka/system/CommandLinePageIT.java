@@ -17,8 +17,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Runs the commands of docs/command-line.md, in their order. What a page shows as
- * output has to come, with other times and sizes.
+ * Runs the commands of docs/command-line.md, in their order. What a page shows as output has to
+ * come, with other times and sizes.
  */
 class CommandLinePageIT {
   @RegisterExtension

@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
       "  eval \"$(gofka completion bash)\"",
       "  eval \"$(gofka completion zsh)\"",
       "  gofka completion fish | source",
-      "If gofka isn't on the PATH, write the path of the script, or java -jar gofka.jar.",
+      "If gofka isn't on the PATH, write its path, or java -jar gofka.jar.",
       "The shell then also gets a function gofka."
     })
 public final class CompletionCommand implements Callable<Integer> {

@@ -13,8 +13,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * What may follow in a command line, as branches of {@code case} statements in a shell. A command is
- * known by its path, such as {@code " topics create"}.
+ * What may follow in a command line, as branches of {@code case} statements in a shell. A command
+ * is known by its path, such as {@code " topics create"}.
  */
 final class CompletionWords {
   /** What a value is, by the name that it has in the help. Names in small letters are looked up. */
@@ -86,9 +86,7 @@ final class CompletionWords {
         .map(
             command -> {
               String words = wordsOf.apply(command.getValue()).collect(Collectors.joining(" "));
-              return words.isEmpty()
-                  ? ""
-                  : shell.branch(Set.of(command.getKey()), words);
+              return words.isEmpty() ? "" : shell.branch(Set.of(command.getKey()), words);
             })
         .collect(Collectors.joining());
   }

@@ -3,12 +3,10 @@ package io.gofka.cli.demo;
 import io.gofka.cli.InputWatch;
 import io.gofka.cli.ProgramFile;
 import io.gofka.cli.launch.ClassDataArchive;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 
 /** How a node of the demo is started: by the Java and the program that run this command. */
 final class NodeCommand {

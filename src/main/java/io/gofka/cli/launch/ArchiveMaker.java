@@ -52,7 +52,9 @@ public final class ArchiveMaker {
     Path own = Files.createTempDirectory(Files.createDirectories(work), "");
     try {
       run(java(own, "-XX:DumpLoadedClassList=classes", "-Duser.home=.", TRAINING_RUN));
-      run(java(own, "-Xshare:dump", "-XX:SharedClassListFile=classes", "-XX:SharedArchiveFile=new"));
+      run(
+          java(
+              own, "-Xshare:dump", "-XX:SharedClassListFile=classes", "-XX:SharedArchiveFile=new"));
       Path made = own.resolve("new");
       made.toFile().setWritable(true); // Otherwise Windows couldn't delete it.
       try (FileChannel file = FileChannel.open(made, StandardOpenOption.WRITE)) {

@@ -1,9 +1,9 @@
 package io.gofka.cli.topic;
 
-import io.gofka.cli.ProgramFile;
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
+import io.gofka.cli.ProgramFile;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
@@ -91,7 +91,9 @@ public final class TopicsCommand implements Callable<Integer> {
                 : listing.printTable(
                     connection,
                     (all, out) -> TopicReport.printList(all, records, moving(kafka, all), out),
-                    "There are no topics yet. Create one: " + ProgramFile.command() + " topics create NAME");
+                    "There are no topics yet. Create one: "
+                        + ProgramFile.command()
+                        + " topics create NAME");
           });
     }
   }

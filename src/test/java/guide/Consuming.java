@@ -6,6 +6,9 @@ import io.gofka.client.*;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -15,6 +18,35 @@ class Consuming extends Shop {
         .consume(ORDERS)
         .group("archive", earliest())
         .startBlocking(record -> table.save(record.value()));
+  }
+
+  static RunningConsumer several(Gofka kafka, OrderTable table, List<Bill> bills) {
+    return kafka
+        .consume(List.of(ORDERS, BILLS))
+        .group("audit", earliest())
+        .startBlocking(
+            record -> {
+              if (record.value() instanceof Order order) table.save(order);
+              if (record.value() instanceof Bill bill) bills.add(bill);
+            });
+  }
+
+  static void replay(RunningConsumer consumer) {
+    var partition = new TopicPartition("orders", 0);
+    consumer.pausePartitions(Set.of(partition));
+    consumer.seek(partition, ago(Duration.ofHours(1)));
+    consumer.resumePartitions(Set.of(partition));
+  }
+
+  static List<FailurePolicy> pauses() {
+    FailurePolicy patient =
+        FailurePolicy.retryForever().backoff(Duration.ofSeconds(1), Duration.ofMinutes(10));
+    FailurePolicy choosy =
+        FailurePolicy.deadLetter("orders.dead")
+            .backoff(
+                (attempt, failure) ->
+                    Duration.ofSeconds(failure instanceof TimeoutException ? 60 : attempt));
+    return List.of(patient, choosy);
   }
 
   static void concurrent(Gofka kafka, Payments payments) {

@@ -284,6 +284,25 @@ class GuideIT {
     awaitSaved(Set.of(european));
   }
 
+  @Test
+  void listHasTopicsWithTheirOwnCodecsAndOnePartitionIsReadAgain() {
+    kafka.admin().ensureTopic("bills", 1).await().atMost(LIMIT);
+    var bill = new Shop.Bill("o-1", 100);
+    kafka.send(Shop.BILLS.record("o-1", bill)).await().atMost(LIMIT);
+    Set<Order> sent = send(20);
+    List<Shop.Bill> bills = new CopyOnWriteArrayList<>();
+    var consumer = Consuming.several(kafka, table, bills);
+    awaitSaved(sent);
+    Await.until("the bill is there", LIMIT, () -> bills.equals(List.of(bill)));
+
+    saved.clear();
+    Consuming.replay(consumer);
+
+    var first = kafka.read(Shop.ORDERS, 0, earliest(), latest()).map(KafkaRecord::value);
+    awaitSaved(Set.copyOf(first.collect().asList().await().atMost(LIMIT)));
+    assertEquals(List.of(bill), bills);
+  }
+
   private void awaitSaved(Set<Order> sent) {
     Await.until(() -> saved + " contains " + sent, LIMIT, () -> saved.equals(sent));
   }

@@ -51,8 +51,8 @@ public interface ConsumerBuilder<T> {
    * FailurePolicy#stop()} releases it. Locks are renewed while a handler runs.
    *
    * <p>A new queue begins where its setting {@code share.auto.offset.reset} says, by default at the
-   * end. {@link #instanceId}, {@link #startTransactional} and {@link RunningConsumer#seek} fail
-   * with an {@link IllegalStateException}.
+   * end. {@link #instanceId}, {@link #startTransactional}, {@code seek} and {@link
+   * RunningConsumer#pausePartitions} fail with an {@link IllegalStateException}.
    */
   default ConsumerBuilder<T> queue(String name) {
     throw new UnsupportedOperationException("this builder has no queues");
@@ -99,7 +99,8 @@ public interface ConsumerBuilder<T> {
    *
    * <p>Handlers are called on the Vert.x context on which this method is called; without one, on an
    * event loop of the client. It is the same for all of them: what they share needs no lock. A
-   * consumer that a verticle has started is closed when that is undeployed.
+   * consumer that a verticle has started is closed when that is undeployed. With {@link
+   * Gofka.Builder#executor}, they are called there instead, one at a time.
    *
    * @throws IllegalStateException when no group is said
    */

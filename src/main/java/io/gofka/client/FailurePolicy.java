@@ -2,11 +2,14 @@ package io.gofka.client;
 
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.TopicNames;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiFunction;
 
 /**
  * What to do with a record whose handler fails: try again three times, after 200 ms, then twice as
- * long each time; then what the name says. Can't be changed: each method returns a new one.
+ * long each time up to 30 s; then what the name says. Can't be changed: each method returns a new
+ * one.
  *
  * <p>While a record is tried again, those that must keep their order behind it wait; others go on.
  * A {@link Codec} that fails temporarily uses up no tries.
@@ -34,6 +37,29 @@ public interface FailurePolicy {
   static FailurePolicy stop() {
     return HandlerPolicy.of(HandlerPolicy.End.STOP, Optional.empty());
   }
+
+  /**
+   * Never gives up, as a consumer without a policy; for a {@link #backoff(Duration) backoff} of
+   * your own. {@link #retries} and {@link #noRetriesFor} throw an {@link IllegalStateException}.
+   */
+  static FailurePolicy retryForever() {
+    return HandlerPolicy.FOREVER;
+  }
+
+  /** Pauses so long between two tries. No pause costs the membership, or holds up closing. */
+  FailurePolicy backoff(Duration pause);
+
+  /** Pauses for {@code first}, then twice as long each time, up to {@code max}. */
+  FailurePolicy backoff(Duration first, Duration max);
+
+  /**
+   * Pauses for as long as a function says. It is called on a thread of the client, and must not
+   * block. If it throws, or returns {@code null} or a negative time, that is logged, and the
+   * default pause applies.
+   *
+   * @param pause gets the number of the try that has failed, from 1 on, and its failure
+   */
+  FailurePolicy backoff(BiFunction<Integer, Throwable, Duration> pause);
 
   /** Tries so many times again; 0 is never. */
   FailurePolicy retries(int times);

@@ -8,6 +8,7 @@ import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.ClientSSLOptions;
+import java.util.Collection;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -109,6 +110,15 @@ public interface Gofka extends Sender, AutoCloseable {
    * consumer waits for it, and logs that.
    */
   <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(Topic<K, V> topic);
+
+  /**
+   * The same for several topics, each with its own codecs. If their types differ, the handler gets
+   * what they have in common, and {@link KafkaRecord#topic()} tells which one it is.
+   *
+   * @throws IllegalArgumentException when there is no topic, or two have the same name
+   */
+  <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(
+      Collection<? extends Topic<? extends K, ? extends V>> topics);
 
   /**
    * The same for all topics whose whole name matches, those that are created later included.

@@ -218,8 +218,8 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   private Future<Void> tellRevoked(List<PartitionStay> stays, boolean lost, String reason) {
     Set<TopicPartition> moved = consumption.onMoved(stays);
     health.partitions = publicNames(consumption.partitions());
+    resume(moved);
     waits.check();
-    tasks.schedule();
     return moved.isEmpty()
         ? Future.succeededFuture()
         : events.tell(new Revoked(publicNames(moved), lost, reason));
@@ -289,15 +289,31 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
     tasks.schedule();
   }
 
+  void pause(Set<TopicPartition> named) {
+    named.forEach(consumption::pause);
+    onPausesChanged();
+  }
+
+  void resume(Set<TopicPartition> named) {
+    named.forEach(consumption::resume);
+    onPausesChanged();
+  }
+
+  private void onPausesChanged() {
+    health.pausedPartitions = publicNames(consumption.paused());
+    tasks.schedule();
+  }
+
   @Override
   public void seek(Place place) {
-    loop.run(
-        () -> {
-          if (!health.isClosing) {
-            positions.seek(place);
-            tasks.schedule();
-          }
-        });
+    loop.run(() -> seek(consumption.partitions(), place));
+  }
+
+  void seek(Set<TopicPartition> named, Place place) {
+    if (!health.isClosing) {
+      positions.seek(named, place);
+      tasks.schedule();
+    }
   }
 
   @Override

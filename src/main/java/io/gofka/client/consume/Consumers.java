@@ -6,6 +6,7 @@ import io.gofka.client.ConsumerBuilder.BlockingHandler;
 import io.gofka.client.Delivery;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.RunningConsumer;
+import io.gofka.client.Topic;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientThreads;
 import io.gofka.client.connection.UserContext;
@@ -18,6 +19,7 @@ import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.TypedRecord;
 import io.smallrye.mutiny.Multi;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -70,6 +72,13 @@ public final class Consumers {
         CodecWaits.prepares(key, value)
             ? items.preparedBy(task -> CodecWaits.prepare(key, value, task.stored()))
             : items);
+  }
+
+  /** The same for topics with their own codecs. */
+  public <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(
+      Collection<? extends Topic<? extends K, ? extends V>> topics) {
+    TopicList<K, V> list = new TopicList<>(topics);
+    return new Builder<>(this, ConsumerPlan.of(new Subscription.ToTopics(list.names())), list);
   }
 
   /**

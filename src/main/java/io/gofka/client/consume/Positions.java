@@ -74,11 +74,13 @@ final class Positions {
     consumption.begin(stay);
   }
 
-  /** Goes on from a place in all partitions that don't move. */
-  void seek(Place place) {
+  /** Goes on from a place in those of the partitions that don't move. */
+  void seek(Set<TopicPartition> named, Place place) {
     Set<TopicPartition> all = consumption.staying();
+    all.retainAll(named);
     if (all.isEmpty()) {
-      LOG.warn("group {}: seek has no effect, since this member has no partitions now", group);
+      String reason = named.isEmpty() ? "has no partitions now" : "gives " + named + " away";
+      LOG.warn("group {}: seek has no effect, since this member {}", group, reason);
       return;
     }
     consumption.onMoved(consumption.onMoving(all));

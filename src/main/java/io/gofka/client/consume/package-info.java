@@ -16,6 +16,8 @@
  * <p>{@code Commits} commits the offsets, or {@code TransactionalCommits} does it in the
  * transactions that {@link io.gofka.client.consume.order.TransactionCycle} decides on.
  *
+ * <p>{@code Health} has what other threads may read of a consumer.
+ *
  * <p>For a queue, a {@code QueueShell} connects the same handlers with {@link
  * io.gofka.client.queue.QueueCore} instead.
  */

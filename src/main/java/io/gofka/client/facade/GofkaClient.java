@@ -29,6 +29,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.ContextInternal;
 import io.vertx.core.internal.VertxInternal;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -128,6 +129,12 @@ final class GofkaClient implements Gofka {
   public <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(Topic<K, V> topic) {
     TypedTopic<K, V> typed = TypedTopic.of(topic);
     return consumers.consume(new Subscription.ToTopic(typed.name()), typed.key(), typed.value());
+  }
+
+  @Override
+  public <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(
+      Collection<? extends Topic<? extends K, ? extends V>> topics) {
+    return consumers.consume(topics);
   }
 
   @Override

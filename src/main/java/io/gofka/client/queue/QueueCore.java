@@ -146,7 +146,13 @@ public final class QueueCore {
     }
     switch (step) {
       case ONE_BY_ONE -> backlog.addSingles(task.records);
-      case TRY_AGAIN -> resting.add(new Rest(nowMs + FailureRule.pauseMs(attempt), task, isOutage));
+      case TRY_AGAIN -> {
+        long pauseMs =
+            task.kind() == Kind.DEAD_LETTER
+                ? FailureRule.pauseMs(attempt)
+                : rule.pauseMs(attempt, attempt - first.outages, cause);
+        resting.add(new Rest(nowMs + pauseMs, task, isOutage));
+      }
       case DEAD_LETTER -> begin(QueueTask.deadLetter(first, cause), nowMs);
       case SKIP -> acknowledge(task.records, AckType.REJECT);
       case STOP, MOVES -> {

@@ -151,7 +151,7 @@ final class CallQueue {
         givenUp = Optional.of(new Failure(cause, next));
         return;
       }
-      againAtMs = task.now().nowMs() + tries.pauseMs(task.setup);
+      againAtMs = task.now().nowMs() + tries.pauseMs(task.setup, cause);
       pausing.add(this);
       task.warn(
           TaskEffect.Subject.TRIED_AGAIN,

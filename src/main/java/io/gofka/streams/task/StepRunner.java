@@ -92,7 +92,7 @@ final class StepRunner {
       return giveUp(step, new Step.Failure(cause, next));
     }
     String problem = problem(task.stage, step.origin(), cause);
-    long atMs = task.now().nowMs() + tries.pauseMs(task.setup);
+    long atMs = task.now().nowMs() + tries.pauseMs(task.setup, cause);
     retries.put(step.stage(), new Retry(step.identity(), tries, atMs, Optional.empty(), problem));
     task.warn(TaskEffect.Subject.TRIED_AGAIN, cause, () -> triedAgain(task.id, problem));
     return false;

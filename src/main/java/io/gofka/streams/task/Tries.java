@@ -19,7 +19,9 @@ final class Tries {
     return new FailureRule(setup.policy()).decide(++counted, cause);
   }
 
-  long pauseMs(TaskSetup setup) {
-    return setup.hasPauses() ? FailureRule.pauseMs(failures) : 0;
+  long pauseMs(TaskSetup setup, Throwable cause) {
+    return setup.hasPauses()
+        ? new FailureRule(setup.policy()).pauseMs(failures, counted, cause)
+        : 0;
   }
 }

@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.Codec;
 import io.gofka.client.ConsumerBuilder;
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
@@ -14,6 +16,7 @@ import io.gofka.client.connection.ScriptedCluster;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Mistakes in the description of a consumer are told before it starts. */
@@ -35,6 +38,21 @@ class BuilderTest {
   }
 
   @Test
+  void listsOfTopicsAndPausesThatMakeNoSenseAreRefused() {
+    try (Gofka kafka = Gofka.connect("127.0.0.1:1")) {
+      var twice = List.of(Topic.ofStrings("a"), Topic.of("a", Codec.string(), Codec.bytes()));
+      assertThrows(IllegalArgumentException.class, () -> kafka.consume(twice));
+      assertThrows(IllegalArgumentException.class, () -> kafka.consume(List.of()));
+    }
+    FailurePolicy forever = FailurePolicy.retryForever();
+    assertThrows(IllegalStateException.class, () -> forever.retries(3));
+    assertThrows(IllegalArgumentException.class, () -> forever.backoff(Duration.ofSeconds(-1)));
+    assertThrows(
+        IllegalArgumentException.class,
+        () -> forever.backoff(Duration.ofSeconds(2), Duration.ofSeconds(1)));
+  }
+
+  @Test
   void queueRefusesWhatOnlyGroupsHaveAndClustersWithoutShareGroups() throws Exception {
     Vertx vertx = Vertx.vertx();
     ScriptedCluster[] nodes = new ScriptedCluster[1];
@@ -50,6 +68,7 @@ class BuilderTest {
       RunningConsumer running = queue.startBlocking(record -> {});
 
       assertThrows(IllegalStateException.class, () -> running.seek(Position.earliest()));
+      assertThrows(IllegalStateException.class, () -> running.pausePartitions(List.of()));
       var refused =
           assertThrows(
               GofkaException.Refused.class,

@@ -13,6 +13,7 @@ import io.gofka.client.ConsumerBuilder;
 import io.gofka.client.ConsumerEvent;
 import io.gofka.client.ConsumerEvent.Failed;
 import io.gofka.client.ConsumerEvent.Revoked;
+import io.gofka.client.ConsumerStatus;
 import io.gofka.client.Delivery;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.GofkaException;
@@ -109,6 +110,60 @@ class ConsumersTest {
             IllegalStateException.class, () -> nameless.start(r -> Uni.createFrom().voidItem()));
     assertTrue(failure.getMessage().contains("group("), failure.getMessage());
     assertThrows(IllegalStateException.class, nameless::stream);
+  }
+
+  private static io.gofka.client.TopicPartition named(TopicPartition partition) {
+    return ConsumerShell.publicName(partition);
+  }
+
+  @Test
+  void partitionIsPausedAndMovedAloneUntilItIsRevoked() throws Exception {
+    records(0, 3);
+    records(1, 3);
+    RunningConsumer consumer = orders().startBlocking(record -> handled.add(record.offset()));
+    assign(P0, P1);
+    await(() -> isCommitted(P0, 3) && isCommitted(P1, 3));
+    handled.clear();
+
+    consumer.pausePartitions(Set.of(named(P0)));
+    consumer.seek(named(P0), Position.earliest());
+    onLoop(() -> records(1, 1));
+    onLoop(() -> cluster.fetcher.onRecords(P1));
+    await(() -> isCommitted(P0, 0) && isCommitted(P1, 4));
+    assertEquals(List.of(3L), List.copyOf(handled));
+    assertEquals(Set.of(named(P0)), consumer.status().pausedPartitions());
+
+    TestLoop.await(loop.call(() -> cluster.member.onRevoked(Set.of(P0), "a test")));
+    var refusal =
+        assertThrows(
+            IllegalStateException.class, () -> consumer.resumePartitions(Set.of(named(P0))));
+    assertTrue(refusal.getMessage().contains("doesn't have orders-0"), refusal.getMessage());
+    assign(P0);
+    await(() -> handled.size() == 4);
+    assertEquals(Set.of(), consumer.status().pausedPartitions());
+  }
+
+  @Test
+  void longPauseBetweenTriesHoldsUpNeitherARebalanceNorClosing() throws Exception {
+    records(0, 1);
+    records(1, 1);
+    RunningConsumer consumer =
+        orders()
+            .onFailure(FailurePolicy.retryForever().backoff(Duration.ofDays(1)))
+            .start(record -> Uni.createFrom().failure(new IllegalStateException("test")));
+    assign(P0, P1);
+    await(() -> events.stream().filter(ConsumerEvent.Failed.class::isInstance).count() == 2);
+    ConsumerStatus.State whileMoving =
+        TestLoop.await(
+            loop.call(
+                () -> {
+                  Future<Void> moved = cluster.member.onRevoked(Set.of(P0), "a test");
+                  return moved.map(consumer.status().state());
+                }));
+    assertEquals(ConsumerStatus.State.REBALANCING, whileMoving);
+    consumer.close();
+    assertEquals(ConsumerStatus.State.CLOSED, consumer.status().state());
+    assertTrue(isCommitted(P0, 0) && isCommitted(P1, 0));
   }
 
   @Test

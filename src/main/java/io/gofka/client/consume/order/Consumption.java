@@ -35,6 +35,9 @@ public final class Consumption {
   private final Dispatcher dispatcher;
   private final Map<TopicPartition, PartitionStay> stays = new LinkedHashMap<>();
 
+  /** By name, since a pause outlasts the stays that a seek or an abort replaces. */
+  private final Set<TopicPartition> paused = new TreeSet<>();
+
   public Consumption(HandlingRules rules, HandlerPolicy policy, RecordSource source) {
     this.source = source;
     this.failureRule = new FailureRule(policy);
@@ -44,6 +47,7 @@ public final class Consumption {
   /** The member has got a partition. */
   public PartitionStay onAssigned(TopicPartition partition) {
     PartitionStay stay = new PartitionStay(partition);
+    stay.isPaused = paused.contains(partition);
     stays.put(partition, stay);
     return stay;
   }
@@ -106,7 +110,10 @@ public final class Consumption {
     int attempt = failed.failures;
     switch (next) {
       case SKIP -> dispatcher.onOver(task, done + 1, nowMs);
-      case TRY_AGAIN -> dispatcher.onOver(task, done, nowMs + failed.pauseMs);
+      case TRY_AGAIN -> {
+        failed.replayAtMs = nowMs + failed.pauseMs;
+        dispatcher.onOver(task, done, failed.replayAtMs);
+      }
       default -> dispatcher.onOver(task, done, nowMs);
     }
     return new HandlerFailure(
@@ -136,6 +143,9 @@ public final class Consumption {
     NextStep next = failureRule.decide(failed.failures - failed.outages, cause);
     if (next == NextStep.DEAD_LETTER) {
       failed.givenUpFor = cause;
+    } else if (next == NextStep.TRY_AGAIN) {
+      failed.pauseMs =
+          failureRule.pauseMs(failed.failures, failed.failures - failed.outages, cause);
     }
     return next;
   }
@@ -225,8 +235,25 @@ public final class Consumption {
     dispatcher.pause();
   }
 
+  /** Nothing more of it starts; its open records stay open. Does nothing once it is moving. */
+  public void pause(TopicPartition partition) {
+    stay(partition).filter(stay -> paused.add(partition)).ifPresent(dispatcher::pause);
+  }
+
   public void resume() {
     dispatcher.resume();
+  }
+
+  /** Also after the partition has moved, so that it doesn't come back paused. */
+  public void resume(TopicPartition partition) {
+    if (paused.remove(partition)) {
+      stay(partition).ifPresent(dispatcher::resume);
+    }
+  }
+
+  /** The partitions that are paused by their names. */
+  public Set<TopicPartition> paused() {
+    return Set.copyOf(paused);
   }
 
   /** How far each partition is done, where the group doesn't have that offset yet. */
@@ -258,7 +285,10 @@ public final class Consumption {
           // A handler that never ends may have got the record before the partition moved and came
           // back.
           .or(() -> dispatcher.blocking(stay.partition))
-          .filter(first -> first.isStarted() || !(dispatcher.isPaused() || first.isGathered()))
+          .filter(
+              first ->
+                  first.isStarted()
+                      || !(dispatcher.isPaused() || stay.isPaused || first.isGathered()))
           .filter(first -> nowMs - first.openSinceMs() >= STUCK_AFTER_MS)
           .ifPresent(stuck::add);
     }

@@ -141,7 +141,8 @@ final class Dispatcher {
       addHandlers(1);
     }
     lanes.giveBack(task, done);
-    Lane failed = done < task.records.size() ? task.records.get(done).lane : null;
+    PendingRecord next = done < task.records.size() ? task.records.get(done) : null;
+    Lane failed = next == null || next.stay.isPaused ? null : next.lane;
     for (Lane lane : task.lanes()) {
       if (lane == failed && !lane.waiting.isEmpty()) {
         lanes.rest(lane, notBeforeMs);
@@ -187,8 +188,22 @@ final class Dispatcher {
     running.forEach(HandlerTask::interrupt);
   }
 
+  /** The same for one partition. */
+  void pause(PartitionStay stay) {
+    stay.isPaused = true;
+    nextTask.onMoved(stay);
+    lanes.drop(stay);
+    running.stream().filter(task -> task.has(stay)).forEach(HandlerTask::interrupt);
+  }
+
   void resume() {
     paused = false;
+  }
+
+  void resume(PartitionStay stay) {
+    stay.isPaused = false;
+    lanes.putBack(stay);
+    intake.standInLine(stay.partition);
   }
 
   boolean isPaused() {

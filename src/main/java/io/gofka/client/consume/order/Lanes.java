@@ -96,8 +96,10 @@ final class Lanes {
       record.isRunning = false;
       if (i >= done && !record.stay.ending) {
         record.onGivenBack();
-        record.lane.waiting.addFirst(record);
-        record.stay.waitingBytes += record.sizeBytes();
+        if (!record.stay.isPaused) {
+          record.lane.waiting.addFirst(record);
+          record.stay.waitingBytes += record.sizeBytes();
+        }
       }
     }
     for (PendingRecord record : task.records.subList(0, done)) {
@@ -172,6 +174,17 @@ final class Lanes {
     }
     touched.forEach(lane -> drop(stay, lane));
     stay.waitingBytes = 0;
+  }
+
+  /** The records of a partition that was paused wait in their lanes again, in their order. */
+  void putBack(PartitionStay stay) {
+    for (PendingRecord record : stay.open()) {
+      if (!record.isDone() && !record.isRunning) {
+        record.lane = of(record.lane.key);
+        record.restsFirst |= record.failures > 0;
+        add(record);
+      }
+    }
   }
 
   private void drop(PartitionStay stay, Lane lane) {

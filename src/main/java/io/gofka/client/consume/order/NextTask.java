@@ -15,7 +15,7 @@ interface NextTask {
   /** A partition is about to move: its records wait for no others. */
   default void onMoving(PartitionStay stay) {}
 
-  /** A partition has moved: its records aren't handed over any more. */
+  /** A partition has moved, or is paused: its records aren't handed over any more. */
   default void onMoved(PartitionStay stay) {}
 
   /** A list that is being gathered waits for no more records. */

@@ -62,6 +62,9 @@ public final class PartitionStay {
   /** It is about to move, and its last records were aborted: its offset must not be committed. */
   boolean isAborted;
 
+  /** No records are taken, and those that wait are in no lane, where they would hold up others. */
+  boolean isPaused;
+
   /** The source may have records. */
   boolean hasRecords;
 
@@ -202,7 +205,7 @@ public final class PartitionStay {
    * @param maxAhead records that may be open already
    */
   boolean mayTake(int maxAhead) {
-    return !ending && open.size() <= maxAhead && waitingBytes < MAX_WAITING_BYTES;
+    return !ending && !isPaused && open.size() <= maxAhead && waitingBytes < MAX_WAITING_BYTES;
   }
 
   int runLength() {

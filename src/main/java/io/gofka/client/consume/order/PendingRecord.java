@@ -41,13 +41,13 @@ public final class PendingRecord {
   /** After an abort, it is done without a handler: the policy has skipped it. */
   boolean isSkipped;
 
-  /** After an abort, it doesn't start before this time. */
+  /** After an abort, or a pause of its partition, it doesn't start before this time. */
   long replayAtMs = NEVER;
 
   /** The pause before its next try, when that begins with the end of an abort. */
   long pauseAfterRewindMs;
 
-  /** It has come again after an abort, and its lane hasn't waited for {@link #replayAtMs} yet. */
+  /** It has come again after that, and its lane hasn't waited for {@link #replayAtMs} yet. */
   boolean restsFirst;
 
   private long startedAtMs = NEVER;

@@ -130,7 +130,6 @@ public final class TransactionCycle {
     }
     record.isSkipped = next == NextStep.SKIP;
     if (next == NextStep.TRY_AGAIN) {
-      record.replayAtMs = nowMs + record.pauseMs;
       // Counted from the rewind, so that other records are committed before it aborts them again.
       record.pauseAfterRewindMs = hasSent ? record.pauseMs : 0;
     }

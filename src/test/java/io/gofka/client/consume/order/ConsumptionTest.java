@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.FailurePolicy;
 import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.HandlingRules.Lists;
 import io.gofka.client.consume.order.HandlingRules.Order;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.TopicPartition;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -87,6 +90,66 @@ class ConsumptionTest {
     List<HandlerTask> next = consumption.start(nowMs);
     assertEquals(P1, next.get(0).records.get(0).stay.partition);
     assertEquals(List.of(1L), offsets(next));
+  }
+
+  private Consumption withPolicy(FailurePolicy policy) {
+    return new Consumption(
+        new HandlingRules(Order.KEY, 4, Optional.empty()), HandlerPolicy.of(policy), source);
+  }
+
+  /** Lets one record fail again and again. */
+  private List<Long> pausesOf(FailurePolicy policy) {
+    Consumption consumption = withPolicy(policy);
+    begin(consumption, P0, "a");
+    List<Long> pauses = new ArrayList<>();
+    for (int i = 0; i < 4; i++) {
+      consumption.onFailed(consumption.start(nowMs).get(0), 0, failure, nowMs);
+      pauses.add(consumption.nextMs().orElseThrow() - nowMs);
+      nowMs += pauses.get(i);
+    }
+    logs.clear();
+    return pauses;
+  }
+
+  @Test
+  void pausesBetweenTriesAreThoseOfThePolicy() {
+    FailurePolicy forever = FailurePolicy.retryForever();
+    Duration second = Duration.ofSeconds(1);
+    assertEquals(List.of(1_000L, 1_000L, 1_000L, 1_000L), pausesOf(forever.backoff(second)));
+    assertEquals(
+        List.of(1_000L, 2_000L, 4_000L, 5_000L),
+        pausesOf(FailurePolicy.skip().backoff(second, Duration.ofSeconds(5)).retries(9)));
+    assertEquals(
+        List.of(7L, 14L, 21L, 28L),
+        pausesOf(forever.backoff((n, cause) -> Duration.ofMillis(cause == failure ? 7L * n : 0))));
+    assertTrue(pausesOf(forever.backoff(ChronoUnit.FOREVER.getDuration())).get(0) > 1e12);
+  }
+
+  @Test
+  void backoffFunctionWithoutAnAnswerLeavesTheDefaultPauses() {
+    FailurePolicy wrong =
+        FailurePolicy.retryForever()
+            .backoff((n, cause) -> n == 1 ? null : Duration.ofMillis(-6 / (n - 2)));
+    assertEquals(List.of(200L, 400L, 800L, 1_600L), pausesOf(wrong));
+  }
+
+  @Test
+  void pausedPartitionHoldsUpNoOtherWithTheSameKeyAndKeepsItsBackoff() {
+    Consumption consumption = withPolicy(FailurePolicy.skip().backoff(Duration.ofHours(1)));
+    PartitionStay paused = begin(consumption, P0, "a", "a", "b");
+    List<HandlerTask> tasks = consumption.start(nowMs);
+    consumption.onFailed(tasks.get(0), 0, failure, nowMs);
+    consumption.pause(P0);
+    consumption.onOver(tasks.get(1), 1, nowMs);
+    begin(consumption, P1, "a");
+    HandlerTask other = consumption.start(nowMs).get(0);
+    assertEquals(P1, other.records.get(0).partition());
+    consumption.onOver(other, 1, nowMs);
+    assertEquals(0, committable(consumption, paused));
+
+    consumption.resume(P0);
+    assertEquals(List.of(), consumption.start(nowMs));
+    assertEquals(List.of(0L, 1L), offsets(consumption.start(nowMs + 3_600_000)));
   }
 
   @Test

@@ -18,8 +18,8 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * A group whose members come, go and crash, while partitions grow and move. Checks at each step
- * that order is kept, and that no offset is committed past a record that wasn't handled.
+ * A group whose members come, go and crash, while partitions grow, move, pause and seek. Checks at
+ * each step that order is kept, and that no offset is committed past a record that wasn't handled.
  */
 final class SimulatedGroup {
   private static final int STEPS = 400;
@@ -68,7 +68,7 @@ final class SimulatedGroup {
   }
 
   private void step() {
-    switch (random.nextInt(12)) {
+    switch (random.nextInt(14)) {
       case 0, 1, 2 -> produce();
       case 3 -> members.forEach(this::commit);
       case 4 -> rebalance(random.nextInt(3) == 0);
@@ -83,6 +83,12 @@ final class SimulatedGroup {
         }
       }
       case 7 -> members.forEach(member -> pauseOrResume(member.consumption));
+      case 8 -> members.forEach(member -> member.pauseOrResumeOne(random));
+      case 9 -> {
+        if (random.nextInt(3) == 0) {
+          members.forEach(this::seek);
+        }
+      }
       default -> members.forEach(member -> member.step(random, 0.2, nowMs));
     }
   }
@@ -92,6 +98,18 @@ final class SimulatedGroup {
       consumption.pause();
     } else {
       consumption.resume();
+    }
+  }
+
+  /** What lies before the new position counts as done; what lies behind it is due again. */
+  private void seek(SimulatedMember member) {
+    SimulatedLog log = List.copyOf(logs.values()).get(random.nextInt(logs.size()));
+    if (member.partitions.contains(log.partition)) {
+      long offset = random.nextLong(log.endOffset + 1);
+      handled.put(log.partition, new HashSet<>(log.records.headMap(offset).keySet()));
+      log.committedOffset = offset;
+      member.consumption.onMoved(member.consumption.onMoving(Set.of(log.partition)));
+      member.assign(log);
     }
   }
 
@@ -145,7 +163,7 @@ final class SimulatedGroup {
             }
             commit(member);
           }
-          member.consumption.onMoved(stays);
+          member.consumption.onMoved(stays).forEach(member.consumption::resume);
         }
       }
       members.get(random.nextInt(members.size())).assign(log);
@@ -163,10 +181,15 @@ final class SimulatedGroup {
 
   /** Without further faults, everything is handled and committed. */
   private void settle() {
-    members.clear();
-    SimulatedMember last = new SimulatedMember(this, rules, policy);
-    members.add(last);
-    logs.values().forEach(last::assign);
+    SimulatedMember last =
+        members.isEmpty() ? new SimulatedMember(this, rules, policy) : members.get(0);
+    last.consumption.resume();
+    for (SimulatedLog log : logs.values()) {
+      last.consumption.resume(log.partition);
+      if (!last.partitions.contains(log.partition)) {
+        last.assign(log);
+      }
+    }
     for (int i = 0; i < MAX_SETTLING_STEPS && !isSettled(); i++) {
       last.start(nowMs);
       if (last.isIdle()) {

@@ -1,5 +1,6 @@
 package io.gofka.client.consume.order;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.GofkaException;
@@ -51,11 +52,25 @@ final class SimulatedMember {
     consumption.onRecords(log.partition);
   }
 
+  void pauseOrResumeOne(Random random) {
+    TopicPartition partition = new TopicPartition("t", random.nextInt(group.logs.size()));
+    if (random.nextBoolean()) {
+      consumption.pause(partition);
+    } else {
+      consumption.resume(partition);
+    }
+  }
+
+  private boolean isPaused(PendingRecord record) {
+    return consumption.isKnown(record.stay) && consumption.paused().contains(record.partition());
+  }
+
   void start(long nowMs) {
     List<HandlerTask> tasks;
     do {
       tasks = consumption.start(nowMs);
       for (HandlerTask task : tasks) {
+        task.records.forEach(record -> assertFalse(isPaused(record), "a paused record starts"));
         Running started = new Running(task);
         running.add(started);
         begin(started);

@@ -159,8 +159,18 @@ class TransactionCycleSimulationTest {
       } else if (fault(10)) {
         consumption.pause();
         after(random.nextInt(500), this::resume);
+      } else if (fault(3)) {
+        TopicPartition partition = new TopicPartition("orders", random.nextInt(3));
+        consumption.pause(partition);
+        after(0, this::dispatch);
+        after(random.nextInt(900), () -> resume(partition));
       }
       after(300, this::tick);
+    }
+
+    private void resume(TopicPartition partition) {
+      consumption.resume(partition);
+      dispatch();
     }
 
     private void resume() {

@@ -12,6 +12,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.properties.HasName;
 import com.tngtech.archunit.core.importer.ImportOption.DoNotIncludeTests;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTest;
@@ -366,6 +367,28 @@ class ArchitectureTest {
   private static final String CODECS_OF_LIBRARIES =
       ".*\\.((Json|Jackson3|Kafka|Avro|Protobuf)Codec|(Avro|Protobuf)Format|GeneratedClasses)(\\$.*)?";
 
+  private static final String OF_MICROMETER =
+      "io\\.gofka\\.client\\.(MicrometerMetrics|observe\\.MicrometerMeters)(\\$.*)?";
+  private static final String OF_OPENTELEMETRY =
+      "io\\.gofka\\.client\\.(OpenTelemetryTracing|observe\\.OpenTelemetryTracer)(\\$.*)?";
+
+  @ArchTest
+  static final ArchRule ONLY_ITS_METERS_KNOW_MICROMETER = onlyIn(OF_MICROMETER, "io.micrometer..");
+
+  @ArchTest
+  static final ArchRule ONLY_ITS_TRACER_KNOWS_OPENTELEMETRY =
+      onlyIn(OF_OPENTELEMETRY, "io.opentelemetry..");
+
+  /** No other class needs the library, or one of the classes that need it. */
+  private static ArchRule onlyIn(String names, String library) {
+    return noClasses()
+        .that()
+        .haveNameNotMatching(names)
+        .should()
+        .dependOnClassesThat(
+            resideInAnyPackage(library).or(HasName.Predicates.nameMatching(names)));
+  }
+
   @ArchTest
   static final ArchRule CLIENT_NEEDS_FEW_LIBRARIES =
       noClasses()
@@ -375,6 +398,8 @@ class ArchitectureTest {
           .resideOutsideOfPackage("io.gofka.protocol.codegen..")
           .and()
           .haveNameNotMatching(CODECS_OF_LIBRARIES)
+          .and()
+          .haveNameNotMatching(OF_MICROMETER + "|" + OF_OPENTELEMETRY)
           .should()
           .dependOnClassesThat(OPTIONAL_LIBRARY)
           .as("the client needs no library that is optional in the POM");

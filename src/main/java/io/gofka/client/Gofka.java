@@ -92,6 +92,13 @@ public interface Gofka extends Sender, AutoCloseable {
     Builder properties(Map<String, ?> kafkaProperties);
 
     /**
+     * Records metrics or spans, also of the Streams applications on this client. Call it once with
+     * {@link MicrometerMetrics} and once with {@link OpenTelemetryTracing} for both; of two of a
+     * kind, the later counts.
+     */
+    Builder instrument(Instrumentation instrumentation);
+
+    /**
      * As {@link Gofka#connect(String)}.
      *
      * @throws IllegalArgumentException when a setting is wrong

@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import io.gofka.client.observe.Observer;
 import io.gofka.client.value.CodecWaits;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
@@ -28,6 +29,7 @@ public final class ClientLoop {
   private static final int ANSWER_THREADS = 4;
 
   private final ExecutorService worker = ClientThreads.atMost(1, "gofka-client-worker");
+  private final Observer observer;
   private final Vertx vertx;
   private final Context context;
   private final UserContext own;
@@ -35,13 +37,18 @@ public final class ClientLoop {
   private volatile boolean isClosed;
 
   public ClientLoop(Vertx vertx, Context context) {
-    this(vertx, context, Optional.empty());
+    this(vertx, context, Optional.empty(), Observer.NONE);
   }
 
   /**
    * @param executor of a caller, instead of its Vert.x context; may give {@code null}
    */
-  public ClientLoop(Vertx vertx, Context context, Optional<Supplier<? extends Executor>> executor) {
+  public ClientLoop(
+      Vertx vertx,
+      Context context,
+      Optional<Supplier<? extends Executor>> executor,
+      Observer observer) {
+    this.observer = observer;
     this.vertx = vertx;
     this.context = context;
     this.own = new VertxContext(context);
@@ -66,6 +73,10 @@ public final class ClientLoop {
   /** Whether the calling thread may wait until something is closed. */
   public static boolean mayWait() {
     return CodecWaits.mayBlock() && !HostExecutors.isInTask();
+  }
+
+  public Observer observer() {
+    return observer;
   }
 
   public Vertx vertx() {

@@ -2,6 +2,7 @@ package io.gofka.client.connection;
 
 import io.gofka.client.connection.Authenticator.OtherMechanism;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.observe.Metric;
 import io.gofka.common.Clock;
 import io.gofka.common.ConnectionFailure;
 import io.gofka.common.HostNames;
@@ -77,12 +78,14 @@ final class Connector {
                         : cause))
         .onSuccess(
             opened -> {
+              loop.observer().onConnected(opened::isClosed);
               addresses.onAnswered(address);
               onAnswered();
             })
         .onFailure(
             cause -> {
               long nowMs = Clock.SYSTEM.nowMs();
+              loop.observer().meters().add(Metric.CONNECTIONS_FAILURES, 1);
               addresses.onFailed(address, nowMs);
               outage.onFailed(cause.getMessage(), nowMs).ifPresent(LOG::warn);
             });

@@ -46,7 +46,7 @@ public final class KafkaConnection {
   private long idleTimer;
   private int nextCorrelationId;
   private boolean hasServed;
-  private boolean closed;
+  private volatile boolean closed; // A gauge reads it.
 
   private KafkaConnection(
       Vertx vertx,

@@ -3,6 +3,7 @@ package io.gofka.client.consume;
 import io.gofka.client.ConsumerBuilder.BlockingHandler;
 import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.Task;
+import io.gofka.client.observe.Span;
 import io.gofka.client.send.ForgottenSends;
 import java.util.concurrent.Executor;
 
@@ -48,7 +49,9 @@ final class BlockingHandlers<T> implements Handlers {
     if (consumer.closed().isComplete()) {
       return; // The threads may be gone.
     }
-    threads.execute(() -> context.dispatch(() -> report(run(new TaskCalls<>(task, items)))));
+    threads.execute(
+        () ->
+            context.dispatch(() -> report(run(new TaskCalls<>(task, items, consumer.observer())))));
   }
 
   private void report(Outcome outcome) {
@@ -62,9 +65,11 @@ final class BlockingHandlers<T> implements Handlers {
     RUNNING.set(this);
     try {
       while (calls.hasNext()) {
+        T item = calls.next();
         ForgottenSends watch = ForgottenSends.watch();
-        try {
-          handler.handle(calls.next());
+        Span.Scope span = calls.span().enter();
+        try (span) {
+          handler.handle(item);
         } finally {
           watch.close();
         }

@@ -96,7 +96,8 @@ record Builder<T>(Consumers consumers, ConsumerPlan plan, Items<T> item)
     return consumers.start(
         plan,
         (context, shell) ->
-            new ReactiveHandlers<T>(context, () -> handler, item, shell.outcomes()));
+            new ReactiveHandlers<T>(
+                context, () -> handler, item, shell.outcomes(), shell.observer()));
   }
 
   @Override
@@ -119,7 +120,8 @@ record Builder<T>(Consumers consumers, ConsumerPlan plan, Items<T> item)
                   return each -> calls.run(sender -> handler.apply(each, sender));
                 },
                 item,
-                shell.outcomes()));
+                shell.outcomes(),
+                shell.observer()));
   }
 
   @Override

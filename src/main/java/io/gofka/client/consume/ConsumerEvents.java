@@ -8,6 +8,8 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.HandlerFailure;
 import io.gofka.client.consume.order.NextStep;
+import io.gofka.client.observe.ConsumerObserver;
+import io.gofka.client.observe.Metric;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.common.ApiException;
 import io.gofka.common.Loggers;
@@ -22,6 +24,7 @@ final class ConsumerEvents {
   private static final Logger LOG = Loggers.of(ConsumerEvents.class);
 
   private final ClientLoop loop;
+  private final ConsumerObserver observer;
   private final String name;
   private final UserContext context;
   private final Optional<Consumer<ConsumerEvent>> listener;
@@ -31,18 +34,27 @@ final class ConsumerEvents {
    */
   ConsumerEvents(
       ClientLoop loop,
+      ConsumerObserver observer,
       String name,
       UserContext context,
       Optional<Consumer<ConsumerEvent>> listener) {
     this.loop = loop;
+    this.observer = observer;
     this.name = name;
     this.context = context;
     this.listener = listener;
   }
 
+  ConsumerObserver observer() {
+    return observer;
+  }
+
   /** Completes on the client's loop when the listener has returned, also when it has failed. */
   Future<Void> tell(ConsumerEvent event) {
     log(event);
+    if (event instanceof ConsumerEvent.Assigned || event instanceof ConsumerEvent.Revoked) {
+      observer.meters().add(Metric.CONSUMER_REBALANCES, 1);
+    }
     if (listener.isEmpty()) {
       return Future.succeededFuture();
     }
@@ -64,14 +76,18 @@ final class ConsumerEvents {
             failure.attempt(),
             failure.cause()));
     if (failure.next() == NextStep.SKIP) {
+      observer.meters().add(Metric.CONSUMER_SKIPPED, 1);
       LOG.warn("{}: {}@{} is skipped", name, failure.partition(), failure.offset());
     } else if (failure.next() == NextStep.DEAD_LETTER) {
+      observer.meters().add(Metric.CONSUMER_DEAD_LETTERS, 1);
       LOG.warn(
           "{}: {}@{} goes to {}",
           name,
           failure.partition(),
           failure.offset(),
           policy.deadLetterTopic().orElseThrow());
+    } else if (failure.next() == NextStep.TRY_AGAIN || failure.next() == NextStep.ONE_BY_ONE) {
+      observer.meters().add(Metric.CONSUMER_RETRIES, 1);
     }
   }
 

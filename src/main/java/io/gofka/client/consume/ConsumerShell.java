@@ -16,6 +16,7 @@ import io.gofka.client.consume.order.PendingRecord;
 import io.gofka.client.fetch.FetchListener;
 import io.gofka.client.group.MemberListener;
 import io.gofka.client.group.StartingPoint;
+import io.gofka.client.observe.ConsumerObserver;
 import io.gofka.client.value.Place;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
@@ -66,6 +67,7 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   private final Committing commits;
   private final Positions positions;
   private final TaskStarter tasks;
+  private final LagGauges lags;
   private final long handlersMs;
   private final Promise<Void> closed = Promise.promise();
   private final Health health = new Health();
@@ -97,6 +99,8 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
     this.partitions = cluster.partitions(this);
     this.consumption = new Consumption(rules, plan.policy(), partitions);
     this.waits = new Waits(loop);
+    this.lags =
+        new LagGauges(observer().meters(), some -> partitions.find(some, new Place.Latest()));
     this.positions = new Positions(loop, group, consumption, member, partitions, this::onFailed);
     this.commits =
         guarantee == Guarantee.EXACTLY_ONCE
@@ -120,6 +124,11 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   /** For the handler calls of a task that starts now, with {@link Guarantee#EXACTLY_ONCE}. */
   TransactionalCommits.Calls transactionCalls() {
     return ((TransactionalCommits) commits).calls();
+  }
+
+  @Override
+  public ConsumerObserver observer() {
+    return events.observer();
   }
 
   @Override
@@ -151,6 +160,9 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   private void onTick() {
     long nowMs = Clock.SYSTEM.nowMs();
     commits.maybeCommit(nowMs);
+    if (loop.observer().hasMeters()) {
+      lags.onTick(consumption.nextOffsets(), nowMs);
+    }
     health.stuck = consumption.allStuck(nowMs).stream().map(each -> stuck(each, nowMs)).toList();
     if (!health.stuck.isEmpty()) {
       consumption.stuck(nowMs).forEach(each -> events.tell(stuck(each, nowMs)));
@@ -240,6 +252,14 @@ final class ConsumerShell implements Shell, MemberListener, FetchListener {
   public void onRecords(TopicPartition partition) {
     consumption.onRecords(partition);
     tasks.schedule();
+  }
+
+  @Override
+  public void onAnswered(
+      TopicPartition partition, long endOffset, long highWatermark, long askedAtMs) {
+    if (loop.observer().hasMeters()) {
+      lags.onEnd(partition, endOffset, askedAtMs);
+    }
   }
 
   @Override

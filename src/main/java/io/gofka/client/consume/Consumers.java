@@ -14,6 +14,7 @@ import io.gofka.client.connection.Verticles;
 import io.gofka.client.consume.ConsumerShell.Guarantee;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.group.Subscription;
+import io.gofka.client.observe.ConsumerObserver;
 import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.TypedRecord;
@@ -176,10 +177,15 @@ public final class Consumers {
       long handlersMs) {
     ClusterAccess cluster = access.apply(plan.checked());
     String name = (plan.isQueue() ? "queue " : "group ") + plan.group().orElseThrow();
-    var events = new ConsumerEvents(loop, name, context, plan.listener());
-    return plan.isQueue()
-        ? new QueueShell(loop, plan, rules, cluster, events, handlersMs)
-        : new ConsumerShell(loop, plan, rules, guarantee, cluster, events, handlersMs);
+    var observer =
+        new ConsumerObserver(loop.observer(), plan.group().orElseThrow(), plan.lists().isPresent());
+    var events = new ConsumerEvents(loop, observer, name, context, plan.listener());
+    Shell shell =
+        plan.isQueue()
+            ? new QueueShell(loop, plan, rules, cluster, events, handlersMs)
+            : new ConsumerShell(loop, plan, rules, guarantee, cluster, events, handlersMs);
+    shell.closed().onComplete(end -> observer.meters().close());
+    return shell;
   }
 
   private static IllegalStateException closedFailure() {
@@ -190,7 +196,9 @@ public final class Consumers {
     Handlers deadLetters =
         plan.policy()
             .deadLetterTopic()
-            .<Handlers>map(topic -> new DeadLetters(letters, topic, shell.outcomes()))
+            .<Handlers>map(
+                topic ->
+                    new DeadLetters(letters, topic, shell.outcomes(), loop.observer().tracer()))
             .orElse(handlers);
     loop.run(
         () -> {

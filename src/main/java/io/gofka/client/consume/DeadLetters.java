@@ -4,6 +4,7 @@ import io.gofka.client.Codec;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.consume.order.Task;
+import io.gofka.client.observe.Tracer;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.Loggers;
 import io.smallrye.mutiny.Uni;
@@ -26,10 +27,12 @@ final class DeadLetters implements Handlers {
   }
 
   private final Store store;
+  private final Tracer tracer;
   private final Topic<byte[], byte[]> topic;
   private final Consumer<Outcome> outcomes;
 
-  DeadLetters(Store store, String topic, Consumer<Outcome> outcomes) {
+  DeadLetters(Store store, String topic, Consumer<Outcome> outcomes, Tracer tracer) {
+    this.tracer = tracer;
     this.store = store;
     this.topic = Topic.of(topic, Codec.bytes(), Codec.bytes());
     this.outcomes = outcomes;
@@ -49,7 +52,7 @@ final class DeadLetters implements Handlers {
   @Override
   public void begin(Task task) {
     Uni.createFrom()
-        .deferred(() -> store(task))
+        .deferred(() -> tracer.carriedBy(task.stored(0).headers()).around(() -> store(task)))
         .subscribe()
         .with(
             sent -> outcomes.accept(new Outcome(task, 1, Optional.empty())),

@@ -3,8 +3,12 @@ package io.gofka.client.consume;
 import io.gofka.client.Delivery;
 import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.Task;
+import io.gofka.client.observe.Metric;
+import io.gofka.client.observe.Observation;
+import io.gofka.client.observe.Span;
 import io.gofka.client.queue.AckType;
 import io.gofka.client.value.PreparedSteps;
+import io.gofka.client.value.StoredRecord;
 import io.gofka.common.Loggers;
 import java.util.List;
 import java.util.Optional;
@@ -66,7 +70,7 @@ final class Deliveries<T> implements Handlers {
           ready,
           () -> {
             if (!ended) {
-              deliver(new Waiting(task, items.of(task.stored())));
+              deliver(new Waiting(task, task.stored()));
             }
           });
     }
@@ -74,7 +78,8 @@ final class Deliveries<T> implements Handlers {
 
   @SuppressWarnings("CatchingThrowable")
   private void deliver(Waiting delivery) {
-    try {
+    Span.Scope span = delivery.observation.span().enter();
+    try (span) {
       subscriber.onNext(delivery);
     } catch (Throwable failure) { // Reactive Streams §2.13: such a subscriber has cancelled.
       LOG.error("a subscriber has thrown an exception, and gets no more records", failure);
@@ -101,11 +106,13 @@ final class Deliveries<T> implements Handlers {
   private final class Waiting implements Delivery<T> {
     private final Task task;
     private final T item;
+    private final Observation observation;
     private final AtomicBoolean acknowledged = new AtomicBoolean();
 
-    Waiting(Task task, T item) {
+    Waiting(Task task, List<StoredRecord> records) {
       this.task = task;
-      this.item = item;
+      this.item = items.of(records);
+      this.observation = shell.observer().process(records);
     }
 
     @Override
@@ -116,6 +123,7 @@ final class Deliveries<T> implements Handlers {
     @Override
     public void ack() {
       if (acknowledged.compareAndSet(false, true)) {
+        observation.end(null);
         shell.outcomes().accept(new Outcome(task, task.size(), Optional.empty()));
       }
     }
@@ -134,6 +142,12 @@ final class Deliveries<T> implements Handlers {
       if (!(shell instanceof QueueShell queue)) {
         inGroup.run();
       } else if (acknowledged.compareAndSet(false, true)) {
+        if (type == AckType.RELEASE) {
+          observation.add(Metric.CONSUMER_RETRIES, 1);
+        } else {
+          observation.add(Metric.CONSUMER_SKIPPED, task.size());
+        }
+        observation.end(null);
         queue.acknowledge(task, type);
       }
     }

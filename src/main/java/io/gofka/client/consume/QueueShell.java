@@ -14,6 +14,7 @@ import io.gofka.client.consume.order.HandlerTask;
 import io.gofka.client.consume.order.HandlingRules;
 import io.gofka.client.consume.order.NextStep;
 import io.gofka.client.consume.order.Task;
+import io.gofka.client.observe.ConsumerObserver;
 import io.gofka.client.queue.AckType;
 import io.gofka.client.queue.QueueClient;
 import io.gofka.client.queue.QueueCore;
@@ -89,6 +90,11 @@ final class QueueShell implements Shell, QueueClient.Listener {
     this.client = cluster.queue(this);
     this.waits = new Waits(loop);
     this.reports = new Relay<>(loop.own(), all -> then(() -> all.forEach(Runnable::run)));
+  }
+
+  @Override
+  public ConsumerObserver observer() {
+    return events.observer();
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.gofka.client.consume;
 
 import io.gofka.client.connection.UserContext;
 import io.gofka.client.consume.order.Task;
+import io.gofka.client.observe.ConsumerObserver;
 import io.gofka.common.Clock;
 import io.smallrye.mutiny.Uni;
 import java.util.ArrayDeque;
@@ -22,6 +23,7 @@ final class ReactiveHandlers<T> implements Handlers {
   private final Supplier<Function<? super T, ? extends Uni<?>>> handlers;
   private final Items<T> items;
   private final Consumer<Outcome> outcomes;
+  private final ConsumerObserver observer;
   private final Relay<Job<T>> toContext;
   private final Deque<Job<T>> waiting = new ArrayDeque<>();
 
@@ -34,7 +36,9 @@ final class ReactiveHandlers<T> implements Handlers {
       UserContext context,
       Supplier<Function<? super T, ? extends Uni<?>>> handlers,
       Items<T> items,
-      Consumer<Outcome> outcomes) {
+      Consumer<Outcome> outcomes,
+      ConsumerObserver observer) {
+    this.observer = observer;
     this.context = context;
     this.handlers = handlers;
     this.items = items;
@@ -81,7 +85,7 @@ final class ReactiveHandlers<T> implements Handlers {
     private boolean failed;
 
     Run(Job<T> job) {
-      this.calls = new TaskCalls<>(job.task(), items);
+      this.calls = new TaskCalls<>(job.task(), items, observer);
       this.handler = job.handler();
     }
 
@@ -102,8 +106,13 @@ final class ReactiveHandlers<T> implements Handlers {
     @SuppressWarnings("CatchingThrowable")
     private void call() {
       try {
-        Objects.requireNonNull(
-                handler.apply(calls.next()), "the handler has returned null instead of a Uni")
+        T item = calls.next();
+        calls
+            .span()
+            .around(
+                () ->
+                    Objects.requireNonNull(
+                        handler.apply(item), "the handler has returned null instead of a Uni"))
             .subscribe()
             .with(done -> onContext(this::onDone), failure -> onContext(() -> onFailed(failure)));
       } catch (Throwable failure) { // Without an outcome, the record would be forgotten.

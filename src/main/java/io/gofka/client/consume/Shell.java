@@ -1,6 +1,7 @@
 package io.gofka.client.consume;
 
 import io.gofka.client.ConsumerStatus;
+import io.gofka.client.observe.ConsumerObserver;
 import io.gofka.client.value.Place;
 import io.vertx.core.Future;
 import java.util.Optional;
@@ -12,6 +13,9 @@ import java.util.function.Consumer;
  */
 interface Shell {
   ClusterAccess cluster();
+
+  /** For any thread. */
+  ConsumerObserver observer();
 
   /** Where handlers report, from any thread. */
   Consumer<Outcome> outcomes();

@@ -2,6 +2,10 @@ package io.gofka.client.consume;
 
 import io.gofka.client.consume.order.HandlerTask.Kind;
 import io.gofka.client.consume.order.Task;
+import io.gofka.client.observe.ConsumerObserver;
+import io.gofka.client.observe.Observation;
+import io.gofka.client.observe.Span;
+import io.gofka.client.value.StoredRecord;
 import io.gofka.common.Clock;
 import java.util.List;
 import java.util.Optional;
@@ -16,9 +20,12 @@ final class TaskCalls<T> {
   private final Task task;
   private final Items<T> items;
   private final long endMs = Clock.SYSTEM.nowMs() + MAX_MS;
+  private final ConsumerObserver observer;
+  private Observation call = Observation.NONE;
   private int done;
 
-  TaskCalls(Task task, Items<T> items) {
+  TaskCalls(Task task, Items<T> items, ConsumerObserver observer) {
+    this.observer = observer;
     this.task = task;
     this.items = items;
   }
@@ -31,11 +38,20 @@ final class TaskCalls<T> {
 
   /** For the next call. */
   T next() {
-    return items.of(task.kind() == Kind.LIST ? task.stored() : List.of(task.stored(done)));
+    List<StoredRecord> records =
+        task.kind() == Kind.LIST ? task.stored() : List.of(task.stored(done));
+    call = observer.process(records);
+    return items.of(records);
+  }
+
+  /** Of the call that {@link #next} has begun. */
+  Span span() {
+    return call.span();
   }
 
   /** The call has succeeded. */
   void onDone() {
+    call.end(null);
     done = task.kind() == Kind.LIST ? task.size() : done + 1;
   }
 
@@ -44,6 +60,7 @@ final class TaskCalls<T> {
   }
 
   Outcome failed(Throwable failure) {
+    call.end(failure instanceof CallFailure ? failure.getCause() : failure);
     return new Outcome(task, done, Optional.of(failure));
   }
 }

@@ -1,9 +1,14 @@
 package io.gofka.client.facade;
 
 import io.gofka.client.Gofka;
+import io.gofka.client.Instrumentation;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientThreads;
 import io.gofka.client.connection.Login;
+import io.gofka.client.observe.Meters;
+import io.gofka.client.observe.Observer;
+import io.gofka.client.observe.Tracer;
+import io.gofka.client.value.OwnTypes;
 import io.gofka.common.HostPort;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
@@ -26,6 +31,8 @@ public final class ClientBuilder implements Gofka.Builder {
   private Optional<Vertx> vertx = Optional.empty();
   private ClientSecurity security = ClientSecurity.NONE;
   private Optional<Supplier<? extends Executor>> executor = Optional.empty();
+  private Meters meters = Meters.NONE;
+  private Tracer tracer = Tracer.NONE;
   private boolean leaderOnly;
   private int closeMs = Lifecycle.CLOSE_MS;
 
@@ -70,6 +77,18 @@ public final class ClientBuilder implements Gofka.Builder {
   @Override
   public Gofka.Builder properties(Map<String, ?> kafkaProperties) {
     properties.putAll(kafkaProperties);
+    return this;
+  }
+
+  @Override
+  public Gofka.Builder instrument(Instrumentation instrumentation) {
+    if (Objects.requireNonNull(instrumentation, "instrumentation") instanceof Meters given) {
+      meters = given;
+    } else if (instrumentation instanceof Tracer given) {
+      tracer = given;
+    } else {
+      throw OwnTypes.refuse("Instrumentation", "MicrometerMetrics or OpenTelemetryTracing");
+    }
     return this;
   }
 
@@ -124,6 +143,7 @@ public final class ClientBuilder implements Gofka.Builder {
         shared.orElseGet(ClientThreads::ownVertx),
         shared.isEmpty(),
         executor,
+        new Observer(meters, tracer, config.connections().clientId()),
         config,
         Set.copyOf(given.values().keySet()),
         closeMs);

@@ -17,9 +17,11 @@ import io.gofka.client.consume.ConsumerParts;
 import io.gofka.client.consume.Consumers;
 import io.gofka.client.fetch.Reader;
 import io.gofka.client.group.Subscription;
+import io.gofka.client.observe.Observer;
 import io.gofka.client.send.Producer;
 import io.gofka.client.transaction.Transactions;
 import io.gofka.client.value.Place;
+import io.gofka.client.value.TypedRecord;
 import io.gofka.client.value.TypedTopic;
 import io.gofka.common.Clock;
 import io.gofka.common.HostPort;
@@ -59,11 +61,12 @@ final class GofkaClient implements Gofka {
       Vertx vertx,
       boolean ownsVertx,
       Optional<Supplier<? extends Executor>> executor,
+      Observer observer,
       ClientConfig config,
       Set<String> given,
       int closeMs) {
     ContextInternal context = ((VertxInternal) vertx).createEventLoopContext();
-    this.loop = new ClientLoop(vertx, context, executor);
+    this.loop = new ClientLoop(vertx, context, executor, observer);
     Cluster cluster = new Cluster(loop, bootstrap, config.connections());
     this.producer = new Producer(cluster, config.sending());
     this.transactions = new Transactions(cluster, config.sending(), config.transactions());
@@ -90,10 +93,12 @@ final class GofkaClient implements Gofka {
             new Lifecycle.Parts(
                 ms -> Future.join(consumers.close(ms), parts.dependents().close()).mapEmpty(),
                 this::closeProducers,
-                ms ->
-                    Future.join(reader.close(), admin.close())
-                        .eventually(cluster::close)
-                        .mapEmpty()),
+                ms -> {
+                  observer.meters().close();
+                  return Future.join(reader.close(), admin.close())
+                      .eventually(cluster::close)
+                      .mapEmpty();
+                }),
             closeMs);
   }
 
@@ -163,7 +168,12 @@ final class GofkaClient implements Gofka {
       Topic<K, V> topic, OptionalInt partition, Position from, Optional<Place> to) {
     Multi<KafkaRecord<K, V>> records =
         reader.read(TypedTopic.of(topic), partition, Place.of(from), to);
-    return ifOpen(() -> records);
+    Observer observer = loop.observer();
+    return ifOpen(
+        () ->
+            observer.hasMeters()
+                ? records.invoke(record -> observer.onRead(((TypedRecord<K, V>) record).stored()))
+                : records);
   }
 
   /** Asks when somebody subscribes: the client may be closed by then. */

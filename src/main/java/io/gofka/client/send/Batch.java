@@ -20,6 +20,7 @@ final class Batch {
   private short producerEpoch = RecordBatch.NO_PRODUCER_EPOCH;
   private int baseSequence = RecordBatch.NO_SEQUENCE;
 
+  private int attempts;
   private boolean inFlight;
   private boolean maybeStored;
   private boolean stored;
@@ -104,7 +105,13 @@ final class Batch {
     return baseSequence;
   }
 
+  /** Whether it has left more than once. */
+  boolean isRetried() {
+    return attempts > 1;
+  }
+
   void leave() {
+    attempts++;
     inFlight = true;
     outOfSequence = false;
   }

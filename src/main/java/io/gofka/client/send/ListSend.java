@@ -2,6 +2,7 @@ package io.gofka.client.send;
 
 import io.gofka.client.SentRecord;
 import io.gofka.client.connection.UserContext;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
@@ -81,6 +82,7 @@ final class ListSend {
   private final class Item extends QueuedRecord {
     Item(EncodedRecord content) {
       super(content);
+      observe(shell.observer().send(content.topic(), Span.NONE), Span.NONE);
     }
 
     @Override

@@ -7,6 +7,11 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.UserContext;
+import io.gofka.client.observe.Meters;
+import io.gofka.client.observe.Metric;
+import io.gofka.client.observe.Observation;
+import io.gofka.client.observe.Observer;
+import io.gofka.client.observe.Span;
 import io.gofka.client.send.Effect.AddPartitions;
 import io.gofka.client.send.Effect.Failed;
 import io.gofka.client.send.Effect.LookUp;
@@ -57,6 +62,7 @@ final class ProducerShell {
   private final Outbox outbox;
   private final DraftRecords drafts;
   private final Subscribers subscribers;
+  private final Meters gauges;
   private final Promise<Void> drained = Promise.promise();
   private volatile boolean isClosed;
   private final Queue<RoomRequest> waitingForRoom = new ArrayDeque<>();
@@ -94,6 +100,9 @@ final class ProducerShell {
             () -> loop.context().runOnContext(v -> drain()));
     this.drafts = new DraftRecords(task -> loop.deliver(loop.context(), task), this::onFinished);
     this.subscribers = new Subscribers(loop);
+    this.gauges = observer().meters().open(List.of());
+    gauges.gauge(Metric.BUFFER_USED_BYTES, outbox::heldBytes);
+    gauges.gauge(Metric.BUFFER_LIMIT_BYTES, settings::bufferBytes);
   }
 
   // ---- From any thread
@@ -111,15 +120,33 @@ final class ProducerShell {
     return loop.own();
   }
 
+  Observer observer() {
+    return loop.observer();
+  }
+
   /**
+   * Begins a send.
+   *
+   * @param caller the span at the subscription
    * @throws GofkaException when it can't be encoded
    * @throws IllegalStateException when the client is closed
    */
-  EncodedRecord encode(RecordToSend<?, ?> record) {
+  <R extends QueuedRecord> R encode(
+      RecordToSend<?, ?> record, Span caller, Function<EncodedRecord, R> queued) {
     if (isClosed) {
       throw closed();
     }
-    return record.encodeOrDraft(Clock.SYSTEM.timestampMs());
+    Observation observation = observer().send(caller, record.topic(), record.headers());
+    Span span = observation.span();
+    try {
+      var traced = span == Span.NONE ? record : record.withHeaders(span.writeTo(record.headers()));
+      R encoded = queued.apply(traced.encodeOrDraft(Clock.SYSTEM.timestampMs()));
+      encoded.observe(observation, caller);
+      return encoded;
+    } catch (RuntimeException failure) {
+      observation.end(failure);
+      throw failure;
+    }
   }
 
   /** Takes a record, or refuses it at once: refusals in a queue could fill the heap, too. */
@@ -132,6 +159,7 @@ final class ProducerShell {
   }
 
   private static void refuse(QueuedRecord record, Throwable cause) {
+    record.observation().end(cause);
     record.refuse(cause);
     if (record.scope() != null) {
       record.scope().onFailure(cause);
@@ -324,6 +352,10 @@ final class ProducerShell {
   }
 
   private void send(Send send) {
+    send.batches().stream()
+        .filter(Batch::isRetried)
+        .forEach(
+            batch -> batch.records().get(0).observation().add(Metric.SEND_RETRIES, batch.count()));
     ProduceCall call =
         new ProduceCall(
             send.batches(),
@@ -389,6 +421,7 @@ final class ProducerShell {
             ? new GofkaException.Unavailable(
                 failure.getMessage(), failure.code().orElse(null), false)
             : cause;
+    records.forEach(record -> record.observation().end(told));
     release(records);
     subscribers.tell(
         records,
@@ -404,6 +437,11 @@ final class ProducerShell {
     List<QueuedRecord> records = stored.batch().records();
     String topic = stored.batch().queue().partition().topic();
     int partition = stored.batch().queue().partition().partition();
+    for (int i = 0; i < records.size() && observer().isOn(); i++) {
+      EncodedRecord content = records.get(i).content();
+      long offset = stored.baseOffset() < 0 ? -1 : stored.baseOffset() + i;
+      records.get(i).observation().onStored(content.key(), content.value(), partition, offset);
+    }
     release(records);
     subscribers.tell(
         records,
@@ -462,6 +500,7 @@ final class ProducerShell {
             () -> {
               loop.vertx().cancelTimer(timeout);
               loop.vertx().cancelTimer(timer);
+              gauges.close();
               return connections.close();
             });
   }

@@ -3,6 +3,8 @@ package io.gofka.client.send;
 import io.gofka.client.Header;
 import io.gofka.client.SentRecord;
 import io.gofka.client.connection.UserContext;
+import io.gofka.client.observe.Observation;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -27,6 +29,8 @@ abstract class QueuedRecord {
   private int keyHash;
   private long startedMs;
   private SendScope scope;
+  private Observation observation = Observation.NONE;
+  private Span caller = Span.NONE;
 
   QueuedRecord(EncodedRecord content) {
     setContent(content);
@@ -90,6 +94,22 @@ abstract class QueuedRecord {
 
   final void start(long nowMs) {
     startedMs = nowMs;
+  }
+
+  /**
+   * @param ofCaller is the current span while the answer is told
+   */
+  final void observe(Observation begun, Span ofCaller) {
+    observation = begun;
+    caller = ofCaller;
+  }
+
+  final Observation observation() {
+    return observation;
+  }
+
+  final Span caller() {
+    return caller;
   }
 
   final void belongTo(SendScope owner) {

@@ -104,10 +104,12 @@ public final class SendScope implements Sender {
 
   private void add(QueuedRecord record) {
     if (!count()) {
-      record.refuse(
+      var late =
           new IllegalStateException(
               "the Sender of a transaction is used after its work has ended: make the send part of"
-                  + " the Uni that the work returns"));
+                  + " the Uni that the work returns");
+      record.observation().end(late);
+      record.refuse(late);
       return;
     }
     record.belongTo(this);

@@ -31,7 +31,11 @@ final class SendUni extends AbstractUni<SentRecord> {
     mark.subscribed();
     Answer answer;
     try {
-      answer = new Answer(shell.encode(record), shell.sendersContext(), subscriber);
+      answer =
+          shell.encode(
+              record,
+              shell.observer().tracer().current(subscriber::context),
+              content -> new Answer(content, shell.sendersContext(), subscriber));
     } catch (RuntimeException failure) {
       subscriber.onSubscribe(() -> {});
       subscriber.onFailure(failure);

@@ -3,10 +3,12 @@ package io.gofka.client.send;
 import io.gofka.client.NewRecord;
 import io.gofka.client.SentRecord;
 import io.gofka.client.connection.UserContext;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.netty.util.internal.PlatformDependent;
 import io.smallrye.mutiny.helpers.Subscriptions;
+import io.smallrye.mutiny.subscription.ContextSupport;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
 import java.util.Queue;
 import java.util.concurrent.Flow.Subscription;
@@ -31,6 +33,7 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
   private final Consumer<QueuedRecord> target;
   private final MultiSubscriber<? super SentRecord> subscriber;
   private final UserContext context;
+  private final Span caller;
   private final AtomicLong wanted = new AtomicLong();
 
   private Subscription records;
@@ -56,6 +59,14 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
     this.target = target;
     this.shell = shell;
     this.subscriber = subscriber;
+    this.caller =
+        shell
+            .observer()
+            .tracer()
+            .current(
+                subscriber instanceof ContextSupport has
+                    ? has::context
+                    : io.smallrye.mutiny.Context::empty);
     this.context = shell.callersContext();
   }
 
@@ -74,7 +85,7 @@ final class StreamedSends implements MultiSubscriber<NewRecord>, Subscription {
     }
     Item item;
     try {
-      item = new Item(shell.encode(RecordToSend.of(record)));
+      item = shell.encode(RecordToSend.of(record), caller, Item::new);
     } catch (RuntimeException unusable) {
       records.cancel();
       onFailure(unusable);

@@ -2,6 +2,7 @@ package io.gofka.client.send;
 
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.VertxContext;
+import io.gofka.client.observe.Span;
 import io.gofka.common.Loggers;
 import io.vertx.core.Context;
 import io.vertx.core.internal.ContextInternal;
@@ -62,7 +63,8 @@ final class Subscribers {
   }
 
   private static void tellOne(QueuedRecord record, int place, ObjIntConsumer<QueuedRecord> answer) {
-    try {
+    Span.Scope span = record.caller().enter();
+    try (span) {
       if (record.context() instanceof VertxContext own && root(record) != own.context()) {
         own.dispatch(() -> answer.accept(record, place));
       } else {

@@ -26,13 +26,22 @@ final class UnwatchedSends {
   void send(RecordToSend<?, ?> record) {
     UnwatchedRecord encoded;
     try {
-      encoded = new UnwatchedRecord(shell.encode(record));
+      encoded =
+          shell.encode(
+              record,
+              shell.observer().tracer().current(io.smallrye.mutiny.Context::empty),
+              UnwatchedRecord::new);
     } catch (GofkaException unusable) {
       log(unusable.getMessage());
       return;
     }
     if (encoded.heldBytes() > shell.freeBytes()) {
-      log("a record for " + record.topic() + " was dropped, because the buffer is full");
+      String problem =
+          "a record for " + record.topic() + " was dropped, because the buffer is full";
+      if (shell.observer().isOn()) {
+        encoded.observation().end(new GofkaException.Unavailable(problem, null, false));
+      }
+      log(problem);
     } else {
       shell.add(encoded);
     }

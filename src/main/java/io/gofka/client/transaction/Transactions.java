@@ -3,6 +3,7 @@ package io.gofka.client.transaction;
 import io.gofka.client.Sender;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.observe.Tracer;
 import io.gofka.client.send.SendSettings;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
@@ -50,6 +51,21 @@ public final class Transactions {
       throw new IllegalArgumentException(
           "a transactional id has at most " + Short.MAX_VALUE + " bytes");
     }
+    Tracer tracer = loop.observer().tracer();
+    if (tracer == Tracer.NONE) {
+      return transaction(id, work);
+    }
+    return Uni.createFrom()
+        .context(
+            subscriber ->
+                tracer
+                    .current(() -> subscriber)
+                    .<T>inChild(
+                        "transaction",
+                        span -> transaction(id, tx -> span.around(() -> work.apply(tx)))));
+  }
+
+  private <T> Uni<T> transaction(String id, Function<Sender, Uni<T>> work) {
     return Uni.createFrom()
         .emitter(
             emitter -> {

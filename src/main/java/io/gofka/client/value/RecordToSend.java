@@ -93,6 +93,15 @@ public final class RecordToSend<K, V> implements NewRecord {
     return timestampMs != NOW && timestampMs != timestamp.toEpochMilli();
   }
 
+  public List<Header> headers() {
+    return headers;
+  }
+
+  /** With these headers in place of its own. */
+  public RecordToSend<K, V> withHeaders(List<Header> all) {
+    return new RecordToSend<>(topic, key, value, all, partition, timestampMs);
+  }
+
   public String topic() {
     return topic.name();
   }
@@ -261,6 +270,11 @@ public final class RecordToSend<K, V> implements NewRecord {
         Optional<IntUnaryOperator> partitioner,
         long timestampMs) {
       this(topic, key, value, headers, partition, partitioner, timestampMs, Optional.empty());
+    }
+
+    public EncodedRecord withHeaders(List<Header> all) {
+      return new EncodedRecord(
+          topic, key, value, all, partition, partitioner, timestampMs, finished);
     }
 
     private EncodedRecord with(

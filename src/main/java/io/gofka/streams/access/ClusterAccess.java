@@ -2,6 +2,7 @@ package io.gofka.streams.access;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.Position;
+import io.gofka.client.observe.Observer;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.task.InputOffset;
@@ -74,6 +75,11 @@ public interface ClusterAccess {
 
   /** Once for an instance. */
   Commits commits(String transactionalId, Member member);
+
+  /** The meters and the tracer of the client. */
+  default Observer observer() {
+    return Observer.NONE;
+  }
 
   /** Closes all that it has handed out, without leaving the group. */
   Future<Void> close();

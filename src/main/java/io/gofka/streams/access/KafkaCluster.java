@@ -15,6 +15,7 @@ import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.group.Membership;
 import io.gofka.client.group.StableOffsets;
 import io.gofka.client.group.Subscription;
+import io.gofka.client.observe.Observer;
 import io.gofka.client.send.Producer;
 import io.gofka.client.transaction.Transactions;
 import io.gofka.client.value.Place;
@@ -80,6 +81,11 @@ final class KafkaCluster implements ClusterAccess {
   @Override
   public boolean isReached() {
     return cluster.isReached();
+  }
+
+  @Override
+  public Observer observer() {
+    return cluster.loop().observer();
   }
 
   @Override

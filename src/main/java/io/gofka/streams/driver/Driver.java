@@ -3,6 +3,7 @@ package io.gofka.streams.driver;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Topic;
+import io.gofka.client.observe.Tracer;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
@@ -101,7 +102,8 @@ public final class Driver implements TestDriver, TypedQueries, StateReader {
             new HeapStore(),
             topic -> Optional.of(topics.shape(topic)),
             policy,
-            false);
+            false,
+            Tracer.NONE);
     versions.remove(topology.graph());
     versions.add(topology.graph());
     setup.layout().tasks().forEach(id -> setup.layout().changelogs(id).forEach(this::restore));

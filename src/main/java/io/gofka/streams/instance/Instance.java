@@ -153,6 +153,7 @@ public final class Instance {
             this::stop);
     tasks.start(member, parts, globals::uses);
     topics.onChanged(tasks::onTopicsChanged);
+    TaskMeters.start(access.observer().meters(), topology.name(), working, this::status);
     parts.committer().start();
     parts.committed().start();
     working.when(tasks.ready(), ready::complete);

@@ -150,7 +150,8 @@ final class Opening {
             parts.states().store(),
             parts.topics()::shape,
             layout.topology().policy(),
-            true);
+            true,
+            parts.access().observer().tracer());
     scope.when(
         parts
             .workers()

@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.consume.order.NextStep;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.streams.operator.Element;
 import io.gofka.streams.state.Bytes;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -110,6 +112,7 @@ final class CallQueue {
     private final Supplier<Uni<?>> call;
     private final Bytes key;
     private final StoredRecord origin = task.step.origin();
+    private final Span span = task.span;
     private final long timeMs = stage.timeMs();
     private final Tries tries = new Tries();
     private Entry nextOfKey;
@@ -133,8 +136,9 @@ final class CallQueue {
 
     /** On any thread. A function that returns {@code null} drops the record. */
     Uni<?> call() {
-      Uni<?> uni = call.get();
-      return uni == null ? Uni.createFrom().nullItem() : uni;
+      return span.inChild(
+          "mapAsync",
+          child -> Objects.<Uni<?>>requireNonNullElse(call.get(), Uni.createFrom().nullItem()));
     }
 
     void onAnswer(Object answer, Throwable cause) {
@@ -180,6 +184,11 @@ final class CallQueue {
     @Override
     public Optional<Failure> failedCall() {
       return givenUp;
+    }
+
+    @Override
+    public Span beginSpan() {
+      return span.child("mapAsync result");
     }
 
     @Override

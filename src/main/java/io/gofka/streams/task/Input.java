@@ -2,6 +2,7 @@ package io.gofka.streams.task;
 
 import io.gofka.client.Codec;
 import io.gofka.client.GofkaException;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.streams.operator.Datum;
@@ -272,6 +273,13 @@ final class Input<K, V> {
     @Override
     public Object identity() {
       return record.offset();
+    }
+
+    @Override
+    public Span beginSpan() {
+      return envelope instanceof Envelope.Mark
+          ? Span.NONE
+          : task.setup.tracer().process(task.layout().topology().name(), record);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.gofka.streams.task;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.Header;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.streams.state.Bytes;
 import io.gofka.streams.state.Journal;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The records of a task's open batch. Each is given its partition and checked inside its step. */
 final class Output {
@@ -32,13 +34,15 @@ final class Output {
 
   private final TaskSetup setup;
   private final Journal journal;
+  private final Supplier<Span> span;
   private final Map<LastOf, EncodedRecord> lastValues = new LinkedHashMap<>();
   private List<EncodedRecord> records = new ArrayList<>();
 
   /** Records without a key stay in one partition for a batch, and then go on to the next. */
   private int turn;
 
-  Output(TaskSetup setup, TaskId task, Journal journal) {
+  Output(TaskSetup setup, TaskId task, Journal journal, Supplier<Span> span) {
+    this.span = span;
     this.setup = setup;
     this.journal = journal;
     this.turn = task.partition();
@@ -54,15 +58,17 @@ final class Output {
     return new EncodedRecord(topic, key, value, headers, partition, Optional.empty(), timestampMs);
   }
 
-  void write(EncodedRecord record) {
-    records.add(placed(record));
+  void write(EncodedRecord given) {
+    EncodedRecord record = traced(placed(given));
+    records.add(record);
     journal.onAdded(sizeOf(record));
     journal.onUndo(() -> records.remove(records.size() - 1));
   }
 
-  void writeLast(EncodedRecord record) {
+  void writeLast(EncodedRecord given) {
+    EncodedRecord record = traced(placed(given));
     LastOf key = new LastOf(record.topic(), new Bytes(record.key()));
-    EncodedRecord before = lastValues.put(key, placed(record));
+    EncodedRecord before = lastValues.put(key, record);
     if (before == null) {
       journal.onAdded(sizeOf(record));
       journal.onUndo(() -> lastValues.remove(key));
@@ -111,6 +117,15 @@ final class Output {
         record.value(),
         record.headers(),
         record.timestampMs());
+  }
+
+  /** With the span of the step in its headers, if there is room for that. */
+  private EncodedRecord traced(EncodedRecord record) {
+    if (span.get() == Span.NONE) {
+      return record;
+    }
+    EncodedRecord traced = record.withHeaders(span.get().writeTo(record.headers()));
+    return fits(traced) ? traced : record;
   }
 
   private static int sizeOf(EncodedRecord record) {

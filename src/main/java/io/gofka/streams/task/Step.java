@@ -1,6 +1,7 @@
 package io.gofka.streams.task;
 
 import io.gofka.client.consume.order.NextStep;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.StoredRecord;
 import java.util.Optional;
 
@@ -16,6 +17,11 @@ interface Step {
 
   /** Equal for each try of it. */
   Object identity();
+
+  /** The span of one try, which the runner ends. */
+  default Span beginSpan() {
+    return Span.NONE;
+  }
 
   /** What it changes is in the journal. */
   void run() throws Throwable;

@@ -5,6 +5,7 @@ import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
 import io.gofka.client.consume.DeadLetter;
 import io.gofka.client.consume.order.NextStep;
+import io.gofka.client.observe.Span;
 import io.gofka.client.value.RecordToSend;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
@@ -49,6 +50,20 @@ final class StepRunner {
     retries.remove(step.stage());
     task.step = step;
     task.stage = step.stage();
+    task.span = step.beginSpan();
+    Span.Scope scope = task.span.enter();
+    try (scope) {
+      return run(step, isRetry ? retry : null);
+    } finally {
+      task.span.end();
+      task.span = Span.NONE;
+    }
+  }
+
+  /**
+   * @param retry null for the first try
+   */
+  private boolean run(Step step, Retry retry) {
     if (step.failedCall().isPresent()) {
       return giveUp(step, step.failedCall().get());
     }
@@ -58,7 +73,7 @@ final class StepRunner {
       throw fatal;
     } catch (Throwable failure) { // Also failed assertions, and checked ones of other languages.
       task.journal.undoStep();
-      return onFailure(step, failure, isRetry ? retry.tries() : new Tries());
+      return onFailure(step, failure, retry == null ? new Tries() : retry.tries());
     }
     return finish(step);
   }
@@ -87,6 +102,7 @@ final class StepRunner {
       task.effects.add(new TaskEffect.TopicNeeded(topic));
       return false;
     }
+    task.span.onFailure(cause);
     NextStep next = tries.onFailure(task.setup, cause);
     if (next != NextStep.TRY_AGAIN) {
       return giveUp(step, new Step.Failure(cause, next));

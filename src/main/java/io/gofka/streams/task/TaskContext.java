@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.client.observe.Span;
 import io.gofka.streams.state.BatchedState;
 import io.gofka.streams.state.Journal;
 import io.gofka.streams.topology.Layout;
@@ -36,11 +37,14 @@ final class TaskContext {
 
   Stage stage;
 
+  /** Of the step that runs. What the step writes carries it. */
+  Span span = Span.NONE;
+
   TaskContext(TaskId id, TaskSetup setup, Now now) {
     this.id = id;
     this.setup = setup;
     this.now = now;
-    this.output = new Output(setup, id, journal);
+    this.output = new Output(setup, id, journal, () -> span);
     layout()
         .changelogs(id)
         .forEach(

@@ -1,5 +1,6 @@
 package io.gofka.streams.task;
 
+import io.gofka.client.observe.Tracer;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.streams.state.Store;
 import io.gofka.streams.topology.Layout;
@@ -20,4 +21,5 @@ public record TaskSetup(
     Store store,
     Function<String, Optional<TopicShape>> topics,
     HandlerPolicy policy,
-    boolean hasPauses) {}
+    boolean hasPauses,
+    Tracer tracer) {}

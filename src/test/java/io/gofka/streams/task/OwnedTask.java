@@ -2,6 +2,7 @@ package io.gofka.streams.task;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.gofka.client.observe.Tracer;
 import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
@@ -58,7 +59,8 @@ final class OwnedTask {
                 Optional.of(new TopicShape(partitions, MAX_RECORD_BYTES, false))
                     .filter(shape -> !unknownTopics.contains(topic)),
             topology.policy(),
-            true);
+            true,
+            Tracer.NONE);
     id = new TaskId(topology.subtopologies().get(subtopology).name(), 0);
     setup.layout().inputs(id).keySet().forEach(input -> committed.put(input, InputOffset.at(0)));
     openAgain();

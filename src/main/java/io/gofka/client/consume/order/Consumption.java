@@ -256,6 +256,17 @@ public final class Consumption {
     return Set.copyOf(paused);
   }
 
+  /** The offset of the first record that isn't done, in each partition that is read. */
+  public Map<TopicPartition, Long> nextOffsets() {
+    Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
+    for (PartitionStay stay : stays.values()) {
+      if (stay.hasBegun() && !stay.isAborted) {
+        offsets.put(stay.partition, stay.committable(() -> source.position(stay.partition)));
+      }
+    }
+    return offsets;
+  }
+
   /** How far each partition is done, where the group doesn't have that offset yet. */
   public Map<PartitionStay, Long> uncommitted() {
     Map<PartitionStay, Long> offsets = new LinkedHashMap<>();

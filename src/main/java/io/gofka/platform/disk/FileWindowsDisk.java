@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 /**
  * Keeps the promises of {@link Disk} on Windows, where an open file can't be replaced, keeps its
@@ -28,6 +29,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 final class FileWindowsDisk extends ForwardingDisk {
   private static final String HELD = ".held";
+  private static final Pattern HELD_NAME = Pattern.compile("[0-9a-f-]{36}" + Pattern.quote(HELD));
 
   /** Virus scanners, indexers and our own short reads keep files open for a moment. */
   private static final int MAX_ATTEMPTS = 40;
@@ -114,31 +116,35 @@ final class FileWindowsDisk extends ForwardingDisk {
 
   @Override
   public void rename(String from, String to) throws IOException {
-    retry(
-        () -> {
-          if (!openAt(to).isEmpty()) {
-            String held = newHeldName();
-            whileClosed(to, held, () -> copy(to, held));
-          }
-          whileClosed(from, to, () -> disk.rename(from, to));
-        });
+    retry(() -> renameOnce(from, to));
+  }
+
+  private void renameOnce(String from, String to) throws IOException {
+    synchronized (open) {
+      if (!openAt(to).isEmpty()) {
+        String held = newHeldName();
+        whileClosed(to, held, () -> copy(to, held));
+      }
+      whileClosed(from, to, () -> disk.rename(from, to));
+    }
   }
 
   @Override
   public void delete(String path) throws IOException {
-    boolean folder = disk.isFolder(path);
-    for (String name : folder ? disk.list(path) : List.<String>of()) {
-      delete(path + '/' + name); // One by one, so that others don't wait long for the lock.
+    retry(() -> deleteOnce(path));
+  }
+
+  private void deleteOnce(String path) throws IOException {
+    synchronized (open) {
+      for (String name : openAt(path).stream().map(FileWindowsHandle::name).distinct().toList()) {
+        renameOnce(name, newHeldName());
+      }
+      if (!disk.isFolder(path)) {
+        disk.delete(path);
+        return;
+      }
     }
-    retry(
-        () -> {
-          if (folder || openAt(path).isEmpty()) {
-            disk.delete(path);
-          } else {
-            String held = newHeldName();
-            whileClosed(path, held, () -> disk.rename(path, held));
-          }
-        });
+    disk.delete(path); // Without the lock, because a folder may take long.
   }
 
   @Override
@@ -161,13 +167,10 @@ final class FileWindowsDisk extends ForwardingDisk {
     void run() throws IOException;
   }
 
-  /** Makes a change with the lock, which it doesn't hold between attempts. */
-  private void retry(Change change) throws IOException {
+  private static void retry(Change change) throws IOException {
     for (int attempt = 1; ; attempt++) {
       try {
-        synchronized (open) {
-          change.run();
-        }
+        change.run();
         return;
       } catch (FileSystemException failure) {
         if (failure instanceof NoSuchFileException || attempt == MAX_ATTEMPTS) {
@@ -200,7 +203,7 @@ final class FileWindowsDisk extends ForwardingDisk {
   }
 
   private static boolean isHeld(String name) {
-    return name.endsWith(HELD) && name.indexOf('/') < 0;
+    return HELD_NAME.matcher(name).matches();
   }
 
   private void copy(String from, String held) throws IOException {

@@ -16,7 +16,9 @@ final class FolderFailures {
 
   static StoreException of(Path folder, Throwable cause) {
     String text = String.valueOf(cause.getMessage());
-    if (text.contains("No space left") || text.contains("quota exceeded")) {
+    if (text.contains("No space left")
+        || text.contains("not enough space")
+        || text.contains("quota exceeded")) {
       return full(folder, text, cause);
     }
     return new StoreException(

@@ -45,6 +45,10 @@ final class RocksStore implements Store {
   static final long FIRST_FLUSH_MS = 1_000;
   private static final long FLUSH_INTERVAL_MS = 60_000;
 
+  /** In the words of RocksDB, Unix, Windows and Wine; the status code is that of any I/O error. */
+  private static final List<String> MISSING_FILE =
+      List.of("does not exist", "No such file", "cannot find the file", "File not found");
+
   private static final Logger LOG = Loggers.of(RocksStore.class);
   private static final int LIST = 0;
   private static final long STALL_PAUSE_MS = 2;
@@ -90,7 +94,7 @@ final class RocksStore implements Store {
     } catch (RocksDBException failure) {
       options.close();
       String text = String.valueOf(failure.getMessage());
-      boolean lacksAFile = text.contains("does not exist") || text.contains("No such file");
+      boolean lacksAFile = MISSING_FILE.stream().anyMatch(text::contains);
       throw lacksAFile ? FolderFailures.damaged(path, failure) : explained(path, failure);
     }
     try {

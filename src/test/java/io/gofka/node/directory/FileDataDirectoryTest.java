@@ -15,6 +15,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDataDirectoryTest {
@@ -101,6 +103,7 @@ class FileDataDirectoryTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void fileSystemThatTakesNoFoldersIsNamedAsTheReason() {
     assertEquals(
         "can't be created: the file system doesn't allow new folders in /proc",
@@ -117,6 +120,7 @@ class FileDataDirectoryTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void folderThatCannotBeWrittenIsRefused() {
     // Nobody can create files there, root included.
     Path noPlace = Path.of("/proc/self");
@@ -128,6 +132,7 @@ class FileDataDirectoryTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void userWhoMustNotWriteIsNamedByNumber() throws IOException {
     Object owner = Files.getAttribute(folder, "unix:uid");
     assertEquals(

@@ -21,6 +21,8 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDiskTest {
@@ -35,6 +37,7 @@ class FileDiskTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void readingAfterAWriteNotesNoTimeOfAccess() throws IOException {
     DiskFile file = disk.open(NAME);
     FileTime before = accessed();
@@ -47,6 +50,7 @@ class FileDiskTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void openingAFileAgainLeavesItAlone() throws IOException {
     disk.open(NAME).release();
     Object changed = Files.getAttribute(root.resolve(NAME), "unix:ctime");
@@ -79,6 +83,7 @@ class FileDiskTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
   void fileThatMayNotBeWrittenIsOpenedToReadButNotToWrite() throws IOException {
     disk.createFolder("folder"); // A folder can't be written like a file, not even by root.
     disk.open("folder").release();

@@ -118,6 +118,12 @@ class FileWindowsDiskTest {
   }
 
   @Test
+  void fileOfTheUserIsNotTakenForAHeldOne() throws IOException {
+    real.write("notes.held", new byte[1]);
+    assertEquals(List.of("f", "notes.held"), disk.list(Disk.ROOT));
+  }
+
+  @Test
   void renamingWaitsForAnotherProgramThatHasTheFileOpen() throws IOException {
     Disk scanned =
         StrictDisks.asOnWindows(

@@ -12,6 +12,7 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.node.EarlyStart;
 import io.gofka.node.GofkaNode;
+import io.gofka.node.MemoryLimit;
 import io.gofka.node.NodeStarter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -45,6 +46,8 @@ public final class Main {
   static int run(String... args) {
     if (!isServer(args)) {
       LogStream.useStandardError();
+    } else {
+      MemoryLimit.OF_PROCESS.fitBuffers();
     }
     InputWatch.beginIfAsked();
     boolean plainServer = isPlainServer(args);

@@ -1,6 +1,8 @@
 package io.gofka.cli;
 
+import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
+import io.gofka.node.MemoryLimit;
 import io.gofka.node.NodeStarter;
 import io.gofka.node.RunningNode;
 import io.gofka.node.StartException;
@@ -110,6 +112,7 @@ public final class ServerRunner {
   private OptionalInt start(NodeConfig config) {
     Logger log = logger();
     config.notes().forEach(log::warn);
+    MemoryLimit.OF_PROCESS.warning(HeapShare.HEAP_BYTES).ifPresent(log::warn);
     config.interpretations().forEach(log::info);
     try {
       RunningNode node =

@@ -22,7 +22,7 @@ public final class Machine implements AutoCloseable {
   private static final Machine REAL =
       new Machine(
           Optional.empty(),
-          Runtime.getRuntime().availableProcessors(),
+          MemoryLimit.OF_PROCESS.processors(Runtime.getRuntime().availableProcessors()),
           FileDisks.LOCAL,
           Optional.empty());
 

@@ -9,6 +9,7 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
+import io.netty.util.NettyRuntime;
 import io.netty.util.ReferenceCountUtil;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.nio.channels.ClosedChannelException;
@@ -82,7 +83,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
 
   /** The queue is bounded by the places: tasks of closed connections are skipped. */
   private static Executor threads() {
-    int count = Math.max(1, Runtime.getRuntime().availableProcessors() - 1);
+    int count = Math.max(1, NettyRuntime.availableProcessors() - 1);
     ThreadPoolExecutor pool =
         new ThreadPoolExecutor(
             count,

@@ -44,6 +44,7 @@ import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FileBreakableDisk;
+import io.netty.util.NettyRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
@@ -173,7 +174,7 @@ public final class LogShardVerticle extends VerticleBase {
     inflating =
         vertx.createSharedWorkerExecutor(
             "log-inflating",
-            Runtime.getRuntime().availableProcessors(),
+            NettyRuntime.availableProcessors(),
             MAX_WORK_MINUTES,
             TimeUnit.MINUTES);
     removal = new FileRemovalShell(vertx, MAX_WORK_MINUTES);

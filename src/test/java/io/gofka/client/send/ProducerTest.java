@@ -17,12 +17,16 @@ import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientSettings;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.ScriptedCluster;
+import io.gofka.client.observe.MicrometerMeters;
+import io.gofka.client.observe.Observer;
+import io.gofka.client.observe.Tracer;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.record.compression.Compression;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.MultiSubscriber;
@@ -57,6 +61,7 @@ class ProducerTest {
   private final Vertx vertx = Vertx.vertx();
   private final StoringNodes stored = new StoringNodes();
   private ScriptedCluster nodes;
+  private Observer observer = Observer.NONE;
   private ClientLoop loop;
   private Producer producer;
 
@@ -74,7 +79,8 @@ class ProducerTest {
   }
 
   private Producer producer(Compression compression, int deliveryTimeoutMs) {
-    loop = new ClientLoop(vertx, ((VertxInternal) vertx).createEventLoopContext());
+    var context = ((VertxInternal) vertx).createEventLoopContext();
+    loop = new ClientLoop(vertx, context, Optional.empty(), observer);
     var cluster =
         new Cluster(
             loop,
@@ -167,6 +173,20 @@ class ProducerTest {
     var received = nodes.received(ApiKey.PRODUCE);
     assertEquals(2, received.get(received.size() - 1).nodeId());
     assertEquals(values(2), stored.values("orders", 0));
+  }
+
+  @Test
+  void recordThatIsSentAgainCountsAsOneRetryAndOneRecord() {
+    var registry = new SimpleMeterRegistry();
+    observer = new Observer(new MicrometerMeters(registry), Tracer.NONE, "shop");
+    producer = producer(Compression.NONE, 120_000);
+    stored.refusals.add(ErrorCode.NOT_ENOUGH_REPLICAS);
+
+    producer.send(ORDERS.record("value 0")).await().atMost(LIMIT);
+
+    assertEquals(1, registry.get("gofka.client.send.retries").counter().count());
+    assertEquals(1, registry.get("gofka.client.send.records").counter().count());
+    assertEquals(0, registry.get("gofka.client.send.failures").counter().count());
   }
 
   @Test

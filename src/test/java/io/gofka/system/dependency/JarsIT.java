@@ -32,7 +32,8 @@ class JarsIT {
               + "|zstd-jni)-[0-9].*\\.jar");
 
   private static final Pattern BROUGHT_BY_USERS =
-      Pattern.compile("org/rocksdb/|librocksdbjni|tools/jackson/|org/apache/kafka/");
+      Pattern.compile(
+          "org/rocksdb/|librocksdbjni|tools/jackson/|org/apache/kafka/|io/micrometer/|io/opentelemetry/");
 
   private static final String PUBLIC = "io/gofka/testing/";
   private static final String MOVED = PUBLIC + "shaded/";

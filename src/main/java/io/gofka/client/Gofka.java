@@ -96,7 +96,9 @@ public interface Gofka extends Sender, AutoCloseable {
      * {@link MicrometerMetrics} and once with {@link OpenTelemetryTracing} for both; of two of a
      * kind, the later counts.
      */
-    Builder instrument(Instrumentation instrumentation);
+    default Builder instrument(Instrumentation instrumentation) {
+      throw new UnsupportedOperationException("this builder has no instrumentation");
+    }
 
     /**
      * As {@link Gofka#connect(String)}.

@@ -181,8 +181,8 @@ public interface Gofka extends Sender, AutoCloseable {
   /**
    * Ends everything: consumers finish the records they are at and commit, buffered records are
    * sent, connections are closed. After 30 seconds, what is left is given up. Waits for it, except
-   * on an event loop and in a handler, where {@link #closed()} tells when it is done. May be called
-   * again.
+   * on an event loop, in a handler and in an answer on its executor, where {@link #closed()} tells
+   * when it is done. May be called again.
    */
   @Override
   void close();

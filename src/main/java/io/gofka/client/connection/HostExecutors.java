@@ -121,7 +121,7 @@ final class HostExecutors {
 
   private record Step(Captured context, Runnable task) {}
 
-  /** Tasks that run one after the other. Those who add them bound their number. */
+  /** Tasks that run one after the other. */
   private final class Line {
     /** The first one is running, or has a turn. */
     private final Queue<Step> steps = new ArrayDeque<>();

@@ -20,6 +20,7 @@ import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /**
  * Decides what a member of a share group fetches, hands to its handlers and acknowledges. Events go
@@ -231,9 +232,11 @@ public final class QueueCore {
     return stuck;
   }
 
-  /** The oldest task, if it has run for a minute or more. */
+  /** The oldest task that runs or waits for its next try, if it began a minute ago or more. */
   public Optional<QueueTask> oldestStuck(long nowMs) {
-    return running.stream().findFirst().filter(task -> nowMs - task.begunAtMs >= STUCK_MS);
+    return Stream.concat(running.stream().limit(1), resting.stream().map(Rest::failed))
+        .min(Comparator.comparingLong(task -> task.begunAtMs))
+        .filter(task -> nowMs - task.begunAtMs >= STUCK_MS);
   }
 
   // ---- decisions

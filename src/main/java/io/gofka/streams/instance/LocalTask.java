@@ -131,7 +131,7 @@ final class LocalTask implements Opening.Listener {
     released = done;
     role = Role.LEAVING;
     instance.waitFor(
-        running == null ? Future.succeededFuture() : running.finish(),
+        running == null ? Future.succeededFuture() : running.finish(FINISH_MS),
         FINISH_MS,
         () -> {
           if (role == Role.LEAVING && released == done) {

@@ -71,6 +71,8 @@ final class RunningTask {
   /** {@code null} until it is to be given away. */
   private Promise<Void> finished;
 
+  private long finishAtMs;
+
   RunningTask(
       Task task,
       Set<TopicPartition> changelogs,
@@ -136,9 +138,13 @@ final class RunningTask {
     wake();
   }
 
-  /** Takes no more input. Completes when all that it has done is committed, or it is closed. */
-  Future<Void> finish() {
+  /**
+   * Takes no more input. Completes when all that it has done is committed, when it is closed, or
+   * when the pause of a call shows that there is no commit within this time.
+   */
+  Future<Void> finish(long withinMs) {
     if (finished == null) {
+      finishAtMs = scope.now().nowMs() + withinMs;
       finished = Promise.promise();
       reading.end();
       parts.committer().onLeaving(id);
@@ -220,7 +226,9 @@ final class RunningTask {
     hasTurn = false;
     if (isWoken || outcome.hasMore()) {
       wake();
-    } else if (wasLast && sealed == null && !outcome.hasSomething()) {
+    } else if (wasLast
+        && sealed == null
+        && (!outcome.hasSomething() || outcome.callsPauseUntilMs() > finishAtMs)) {
       finished.tryComplete();
     } else {
       alarm.set(Math.min(outcome.wakeAtMs(), scope.now().nowMs() + TURN_EVERY_MS));

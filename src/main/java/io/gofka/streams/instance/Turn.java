@@ -38,6 +38,7 @@ record Turn(
       List<TaskEffect> effects,
       boolean hasMore,
       long wakeAtMs,
+      long callsPauseUntilMs,
       boolean hasSomething,
       long batchBytes,
       List<Long> waitingBytes,
@@ -67,6 +68,7 @@ record Turn(
         hasMore || sealed.isPresent(),
         // A time that had passed already is that of a step which can't be done in this mode.
         task.wakeAtMs() < began.nowMs() ? Long.MAX_VALUE : task.wakeAtMs(),
+        task.callsPauseUntilMs(),
         task.hasSomething(now.nowMs()) || (isCommitDue && sealed.isEmpty()),
         task.batchBytes(),
         inputs.stream().map(task::waitingBytes).toList(),

@@ -74,6 +74,10 @@ final class CallQueue {
     return pausing.stream().mapToLong(entry -> entry.againAtMs).min().orElse(Long.MAX_VALUE);
   }
 
+  long pausesUntilMs() {
+    return pausing.stream().mapToLong(entry -> entry.againAtMs).max().orElse(Long.MIN_VALUE);
+  }
+
   boolean isEmpty() {
     return queue.isEmpty();
   }

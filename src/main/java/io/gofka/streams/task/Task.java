@@ -281,6 +281,14 @@ public final class Task {
     return sealedEntries == null && calling.stream().allMatch(stage -> stage.calls.isEmpty());
   }
 
+  /** It can't be sealed before this time, because a call waits for its next try. */
+  public long callsPauseUntilMs() {
+    return calling.stream()
+        .mapToLong(stage -> stage.calls.pausesUntilMs())
+        .max()
+        .orElse(Long.MIN_VALUE);
+  }
+
   /** Ends the open batch, and begins the next. Only if it {@link #canSeal}. */
   public SealedBatch seal(Now now) {
     if (!canSeal()) {

@@ -17,6 +17,7 @@ import io.gofka.client.queue.ShareRequest.Range;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicIdPartition;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -83,6 +84,19 @@ class QueueCoreTest {
 
     assertAcknowledges(new Range(0, 2, AckType.ACCEPT));
     assertTrue(request.maxRecords() > 3, "fast handlers get records ahead");
+  }
+
+  @Test
+  void recordInALongPauseOfItsPolicyIsStuck() {
+    start(Order.KEY, 1, HandlerPolicy.of(FailurePolicy.skip().backoff(Duration.ofHours(1))));
+    QueueTask task = deliver(1).get(0);
+    core.onFailed(task, new IllegalStateException("test"), nowMs);
+    assertEquals(Optional.empty(), core.oldestStuck(nowMs));
+
+    nowMs += 60_000;
+    decide();
+
+    assertEquals(Optional.of(task), core.oldestStuck(nowMs));
   }
 
   @Test

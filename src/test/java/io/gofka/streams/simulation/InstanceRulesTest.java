@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Codec;
+import io.gofka.client.ConsumerStatus;
 import io.gofka.client.FailurePolicy;
 import io.gofka.client.NewRecord;
 import io.gofka.client.Position;
@@ -36,6 +37,7 @@ import io.gofka.streams.state.StoredState;
 import io.gofka.streams.topology.Description;
 import io.gofka.streams.topology.Topology;
 import io.smallrye.mutiny.Uni;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -302,6 +304,21 @@ class InstanceRulesTest {
     pass(6);
     assertEquals(0, open.get());
     assertTrue(running.closed().subscribeAsCompletionStage().isDone());
+  }
+
+  @Test
+  void longPauseOfACallDoesNotHoldUpClosing() {
+    app.onFailure(FailurePolicy.retryForever().backoff(Duration.ofDays(1)));
+    app.stream(IN)
+        .<String>mapAsync(1, value -> Uni.createFrom().failure(new IllegalStateException("test")))
+        .to(OUT);
+    send(0, "a");
+    RunningStreams running = start(app);
+    assertEquals(StreamsStatus.Phase.STUCK, running.status().tasks().get(0).phase());
+
+    running.close();
+    pass(1);
+    assertEquals(ConsumerStatus.State.CLOSED, running.status().state());
   }
 
   @Test

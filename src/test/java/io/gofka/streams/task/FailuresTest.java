@@ -39,6 +39,7 @@ import io.smallrye.mutiny.Uni;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -106,6 +107,17 @@ class FailuresTest {
     assertEquals(StreamsStatus.Phase.RUNNING, task.status().phase());
     assertEquals(Long.MAX_VALUE, task.task.wakeAtMs());
     assertEquals(1, task.take(TaskEffect.Warning.class).size());
+  }
+
+  @Test
+  void pausesAreThoseOfThePolicy() {
+    app.onFailure(FailurePolicy.retryForever().backoff((n, cause) -> Duration.ofHours(n)));
+    var task = withABadRecord();
+    for (long pauseMs : List.of(3_600_000, 7_200_000)) {
+      task.runAndCommit();
+      assertEquals(task.now().nowMs() + pauseMs, task.task.wakeAtMs());
+      task.pass(pauseMs);
+    }
   }
 
   @Test

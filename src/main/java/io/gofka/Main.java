@@ -8,6 +8,7 @@ import io.gofka.cli.MemoryWatch;
 import io.gofka.cli.ServerRunner;
 import io.gofka.cli.launch.ClassDataArchive;
 import io.gofka.common.HostNames;
+import io.gofka.common.OperatingSystem;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.node.EarlyStart;
@@ -16,6 +17,7 @@ import io.gofka.node.MemoryLimit;
 import io.gofka.node.NodeStarter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
@@ -94,8 +96,14 @@ public final class Main {
   /** JSON is UTF-8. People read in the charset of their terminal, which the stream knows. */
   @SuppressWarnings("DefaultCharset")
   private static PrintWriter writer(PrintStream stream, String... args) {
-    return List.of(args).contains(CommandError.JSON_OPTION)
-        ? new PrintWriter(stream, true, StandardCharsets.UTF_8)
+    if (List.of(args).contains(CommandError.JSON_OPTION)) {
+      return new PrintWriter(stream, true, StandardCharsets.UTF_8);
+    }
+    // A writer of Java 17 doesn't ask it, and a Windows console has another charset than files.
+    String console =
+        System.getProperty(stream == System.err ? "sun.stderr.encoding" : "sun.stdout.encoding");
+    return OperatingSystem.isWindows() && console != null && Charset.isSupported(console)
+        ? new PrintWriter(stream, true, Charset.forName(console))
         : new PrintWriter(stream, true);
   }
 }

@@ -5,7 +5,8 @@ import java.io.InputStream;
 
 /**
  * Ends this process together with the one that has started it: that one holds the other end of the
- * standard input, which the system closes when it is gone, however it ended.
+ * standard input, which the system closes when it is gone, however it ended. A byte from it asks
+ * for a clean stop, as SIGTERM does, which Windows doesn't have.
  */
 public final class InputWatch {
   /** Option for the JVM of a process that should end when its standard input does. */
@@ -28,7 +29,7 @@ public final class InputWatch {
     try {
       InputStream input = StandardStreams.in();
       while (input.read() >= 0) {
-        // Only the end matters.
+        new Thread(() -> System.exit(0), "asked-to-stop").start(); // This one goes on watching.
       }
     } catch (IOException broken) {
       // The same as its end.

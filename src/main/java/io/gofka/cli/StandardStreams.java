@@ -1,12 +1,16 @@
 package io.gofka.cli;
 
+import io.gofka.common.OperatingSystem;
 import java.io.BufferedOutputStream;
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.reflect.Method;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -14,7 +18,7 @@ import java.util.Optional;
 
 /**
  * Standard input and output as bytes. They tell their errors, which {@code System.out} hides. What
- * they are connected to is known on Linux.
+ * each is connected to is known on Linux; elsewhere only whether both are a terminal.
  */
 public final class StandardStreams {
   private static final int BUFFER_BYTES = 64 << 10;
@@ -24,7 +28,26 @@ public final class StandardStreams {
   private StandardStreams() {}
 
   public static InputStream in() {
-    return new FileInputStream(FileDescriptor.in);
+    InputStream in = new FileInputStream(FileDescriptor.in);
+    return codePage().map(charset -> ConsoleText.typed(in, charset)).orElse(in);
+  }
+
+  /** Of a Windows console; other terminals take UTF-8. */
+  private static Optional<Charset> codePage() {
+    return OperatingSystem.isWindows() ? terminal().map(Console::charset) : Optional.empty();
+  }
+
+  /** From Java 22 on, there can be a console without a terminal. */
+  private static Optional<Console> terminal() {
+    Optional<Console> console = Optional.ofNullable(System.console());
+    try {
+      Method isTerminal = Console.class.getMethod("isTerminal");
+      return console.isPresent() && (Boolean) isTerminal.invoke(console.get())
+          ? console
+          : Optional.empty();
+    } catch (ReflectiveOperationException before22) {
+      return console;
+    }
   }
 
   /** Whether somebody types the input. */
@@ -38,16 +61,21 @@ public final class StandardStreams {
   }
 
   private static boolean isTerminal(int descriptor) {
-    return kind(descriptor).filter(kind -> kind.matches("/dev/(pts/|tty|console).*")).isPresent();
+    return kind(descriptor)
+        .map(kind -> kind.matches("/dev/(pts/|tty|console).*"))
+        .orElseGet(() -> terminal().isPresent());
   }
 
-  /** Whether the input is known not to be typed. */
-  public static boolean isRedirected() {
-    return kind(0).isPresent() && !isTyped();
+  /** The keys that end a typed input. */
+  public static String endOfInput() {
+    return OperatingSystem.isWindows() ? "Ctrl-Z with Enter" : "Ctrl-D";
   }
 
   public static OutputStream out() {
-    return new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_BYTES);
+    OutputStream out = new FileOutputStream(FileDescriptor.out);
+    return codePage()
+        .map(charset -> ConsoleText.shown(out, charset))
+        .orElseGet(() -> new BufferedOutputStream(out, BUFFER_BYTES));
   }
 
   /**
@@ -61,8 +89,17 @@ public final class StandardStreams {
             () -> String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT).contains("pipe"));
   }
 
-  /** The same when the error isn't known. */
+  /**
+   * The same when the error isn't known: where the kind isn't either, a line end shows it again.
+   */
   static boolean isPipe() {
+    if (kind(1).isEmpty()) {
+      try {
+        new FileOutputStream(FileDescriptor.out).write('\n');
+      } catch (IOException again) {
+        return isClosedPipe(again);
+      }
+    }
     return kind(1).filter(kind -> kind.startsWith("pipe:")).isPresent();
   }
 

@@ -19,6 +19,9 @@ public final class ConnectionFailure {
               "connection refused", "connection refused",
               "connection reset", "connection reset",
               "broken pipe", "connection reset",
+              "forcibly closed by the remote host", "connection reset",
+              "established connection was aborted", "connection reset",
+              "operation timed out", "no answer",
               "connection timed out", "no answer",
               "no route to host", "no route to host",
               "network is unreachable", "network is unreachable"));

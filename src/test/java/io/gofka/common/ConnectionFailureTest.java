@@ -22,6 +22,9 @@ class ConnectionFailureTest {
           recvAddress(..) failed with error(-104): Connection reset by peer | connection reset
           connection timed out after 5000 ms: /10.0.0.1:9092 | no answer
           finishConnect(..) failed with error(-113): No route to host: /10.0.0.1:9092 | no route to host
+          An existing connection was forcibly closed by the remote host | connection reset
+          An established connection was aborted by the software in your host machine | connection reset
+          Operation timed out                               | no answer
           the certificate is not trusted                    | the certificate is not trusted
           """)
   void wordsOfLibrariesAreLeftOut(String message, String told) {

@@ -76,7 +76,7 @@ public final class FileDemoFolder implements AutoCloseable {
   private static void deleteIfAbandoned(Path folder) {
     try (FileChannel channel = lock(folder.resolve(LOCK))) {
       if (channel != null) {
-        delete(folder);
+        delete(folder, channel);
       }
     } catch (IOException inUse) {
       // It belongs to another user, or a node of it is just ending: then the next demo deletes it.
@@ -117,14 +117,15 @@ public final class FileDemoFolder implements AutoCloseable {
   /** Call it when all nodes have ended. */
   @Override
   public void close() throws IOException {
-    if (!kept) {
-      delete(path);
+    try (lock) {
+      if (!kept) {
+        delete(path, lock);
+      }
     }
-    lock.close();
   }
 
   /** Follows no links. The lock's file is the last one: a deletion that breaks off is repeated. */
-  private static void delete(Path folder) throws IOException {
+  private static void delete(Path folder, FileChannel locked) throws IOException {
     Path lock = folder.resolve(LOCK);
     Files.walkFileTree(
         folder,
@@ -151,6 +152,7 @@ public final class FileDemoFolder implements AutoCloseable {
           public FileVisitResult postVisitDirectory(Path visited, IOException failure)
               throws IOException {
             if (visited.equals(folder)) {
+              locked.close(); // Windows can keep the name of an open file, and so its folder.
               Files.deleteIfExists(lock);
             }
             Files.deleteIfExists(visited);

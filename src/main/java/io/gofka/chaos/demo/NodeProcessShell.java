@@ -2,6 +2,7 @@ package io.gofka.chaos.demo;
 
 import io.gofka.chaos.demo.Processes.State;
 import io.gofka.common.Clock;
+import io.gofka.dashboard.call.Refused;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -10,11 +11,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The process of one node. It ends with this one: it reads its standard input, which ends when this
- * process does. Its methods block for some milliseconds, {@link #awaitReady} for longer.
+ * process does. A byte on that input asks it to stop cleanly. Its methods block for some
+ * milliseconds, {@link #awaitReady} for longer.
  */
 final class NodeProcessShell {
   /** A paused process can't see that this one is gone; this shell lets it go on then. */
@@ -23,10 +26,14 @@ final class NodeProcessShell {
 
   /**
    * Ctrl-C and a closed terminal reach all processes that belong to it. This one ends the nodes
-   * then, in the right order.
+   * then, in the right order. On Windows, Java gives each process a hidden console of its own.
    */
   private static final List<String> WITHOUT_TERMINAL =
       List.of("/bin/sh", "-c", "trap '' INT HUP; exec \"$@\"", "sh");
+
+  /** Others, such as KAFKA_LISTENERS, would take precedence over the node's file. */
+  private static final Pattern KEPT_VARIABLES =
+      Pattern.compile("(?i)PATH|HOME|LANG|TZ|TMPDIR|SystemRoot|TEMP|TMP|USERPROFILE");
 
   private static final long POLL_MS = 20;
   private static final long START_LIMIT_MS = 180_000;
@@ -36,6 +43,7 @@ final class NodeProcessShell {
   private final List<String> command;
   private final Path log;
   private final String readyText;
+  private final boolean hasSignals;
   private Process process;
   private Process pause;
   private long logStart;
@@ -45,10 +53,14 @@ final class NodeProcessShell {
    * @param command ends when its standard input does
    * @param log gets its output, which is appended
    * @param readyText what it prints when it serves clients
+   * @param hasSignals whether the system has them, and {@code /bin/sh}
    */
-  NodeProcessShell(String name, List<String> command, Path log, String readyText) {
+  NodeProcessShell(
+      String name, List<String> command, Path log, String readyText, boolean hasSignals) {
     this.name = name;
-    this.command = Stream.concat(WITHOUT_TERMINAL.stream(), command.stream()).toList();
+    this.command =
+        hasSignals ? Stream.concat(WITHOUT_TERMINAL.stream(), command.stream()).toList() : command;
+    this.hasSignals = hasSignals;
     this.log = log;
     this.readyText = readyText;
   }
@@ -76,8 +88,7 @@ final class NodeProcessShell {
         new ProcessBuilder(command)
             .redirectErrorStream(true)
             .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-    // Variables such as KAFKA_LISTENERS would take precedence over the node's file.
-    builder.environment().keySet().retainAll(List.of("PATH", "HOME", "LANG", "TZ", "TMPDIR"));
+    builder.environment().keySet().removeIf(KEPT_VARIABLES.asMatchPredicate().negate());
     process = builder.start();
   }
 
@@ -135,6 +146,11 @@ final class NodeProcessShell {
 
   synchronized void pause() throws IOException {
     expect(State.RUNNING);
+    if (!hasSignals) {
+      throw new Refused(
+          name
+              + " was not paused: that takes SIGSTOP, which Windows doesn't have. Cut its links instead, or kill it.");
+    }
     Process shell =
         new ProcessBuilder("/bin/sh", "-c", PAUSE, Long.toString(process.pid()))
             .redirectError(ProcessBuilder.Redirect.DISCARD)
@@ -183,7 +199,7 @@ final class NodeProcessShell {
     }
   }
 
-  /** Begins to end the process, by SIGTERM or SIGKILL. It can't be started again. */
+  /** Begins to end the process, cleanly or by killing it. It can't be started again. */
   synchronized void beginEnd(boolean cleanly) throws InterruptedException {
     closed = true;
     if (state() == State.ENDED) {
@@ -191,13 +207,22 @@ final class NodeProcessShell {
     }
     if (cleanly) {
       endPause();
-      process.toHandle().destroy(); // Not the method of the process, which closes its input, too.
+      askToStop();
     } else {
       process.destroyForcibly();
     }
   }
 
-  /** Waits until the process is gone; after the given time it gets SIGKILL. */
+  private void askToStop() {
+    try {
+      process.getOutputStream().write('\n');
+      process.getOutputStream().flush();
+    } catch (IOException gone) {
+      // It has ended by itself.
+    }
+  }
+
+  /** Waits until the process is gone; after the given time it is killed. */
   synchronized void awaitEnd(long patienceMs) throws InterruptedException {
     if (process != null) {
       process.waitFor(patienceMs, TimeUnit.MILLISECONDS);

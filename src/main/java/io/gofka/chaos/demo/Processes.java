@@ -26,10 +26,10 @@ public interface Processes {
 
   State state(String node);
 
-  /** Sends SIGKILL; completes when the process is gone. A paused one can be killed, too. */
+  /** Ends the process at once; completes when it is gone. A paused one can be killed, too. */
   Future<Void> kill(String node);
 
-  /** Sends SIGSTOP to a running node. */
+  /** Sends SIGSTOP to a running node. On Windows it fails with a refusal for the user. */
   Future<Void> pause(String node);
 
   /** Sends SIGCONT to a paused node. */

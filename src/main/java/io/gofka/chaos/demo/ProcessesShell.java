@@ -1,6 +1,7 @@
 package io.gofka.chaos.demo;
 
 import io.gofka.common.Clock;
+import io.gofka.common.OperatingSystem;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -55,7 +56,12 @@ public final class ProcessesShell implements Processes, AutoCloseable {
       command.addAll(List.of("server", "--config", config.toString()));
       nodes.put(
           node.name(),
-          new NodeProcessShell(node.name(), command, home.resolve("node.log"), readyText));
+          new NodeProcessShell(
+              node.name(),
+              command,
+              home.resolve("node.log"),
+              readyText,
+              !OperatingSystem.isWindows()));
     }
     brokers = plan.brokers().stream().map(node -> nodes.get(node.name())).toList();
   }

@@ -7,6 +7,7 @@ import io.gofka.chaos.demo.ProcessesShell;
 import io.gofka.chaos.traffic.ShopShell;
 import io.gofka.cli.ServerRunner;
 import io.gofka.common.Loggers;
+import io.gofka.common.OperatingSystem;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.StartException;
 import io.gofka.node.config.NodeConfigReader;
@@ -123,7 +124,8 @@ final class DemoShell implements AutoCloseable {
     }
     ended = true;
     try {
-      if (data.isPresent()) {
+      // Windows deletes no folder in which the visualizer has a file open.
+      if (data.isPresent() || OperatingSystem.isWindows()) {
         stopVisualizer();
       }
       if (processes != null) {

@@ -23,7 +23,7 @@ public final class Passwords {
   @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal.
   static Optional<String> typed(String question) {
     Console console = System.console();
-    if (console == null || StandardStreams.isRedirected()) {
+    if (console == null || !StandardStreams.isTyped()) {
       return Optional.empty();
     }
     char[] password = console.readPassword("%s: ", question);

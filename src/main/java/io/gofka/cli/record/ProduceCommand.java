@@ -141,7 +141,7 @@ public final class ProduceCommand implements Callable<Integer> {
     warnOfIdleOptions(report);
     if (file == null && !connection.json() && StandardStreams.isTyped()) {
       String each = whole ? "All that you type is one record" : "Each line is a record";
-      spec.commandLine().getErr().println(each + "; Ctrl-D ends.");
+      spec.commandLine().getErr().println(each + "; " + StandardStreams.endOfInput() + " ends.");
     }
     try {
       reader = reader(in);

@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -49,7 +50,7 @@ public final class HomeDirectory {
     if (!path.startsWith(SIGN)) {
       return path;
     }
-    if (!path.equals(SIGN) && !path.startsWith("~/")) {
+    if (!path.equals(SIGN) && !path.startsWith("~/") && !path.startsWith(SIGN + File.separator)) {
       throw new IllegalArgumentException(
           "a full path: ~ is only supported for the home directory of the user who runs Gofka, as"
               + " in ~/data; for a folder of that name, write ./"
@@ -64,7 +65,7 @@ public final class HomeDirectory {
               + " directory");
     }
     String home = System.getProperty("user.home", "");
-    if (!home.startsWith("/")) {
+    if (!new File(home).isAbsolute()) {
       throw new IllegalArgumentException(
           "a full path: the user who runs Gofka has no home directory");
     }

@@ -22,7 +22,7 @@ public final class BindFailure {
     if (isPortInUse(cause)) {
       return Optional.of(IN_USE + " by another process.");
     }
-    if (message.contains("cannot assign requested address")) {
+    if (message.contains("assign requested address")) { // "Can't" on macOS, "Cannot" elsewhere.
       return Optional.of("this machine has no such address.");
     }
     if (message.contains("permission denied")) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.chaos.demo.Processes.State;
+import io.gofka.dashboard.call.Refused;
 import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,9 +25,17 @@ class NodeProcessShellTest {
   private NodeProcessShell node;
 
   private void start(String script) throws Exception {
+    start(script, true);
+  }
+
+  private void start(String script, boolean hasSignals) throws Exception {
     node =
         new NodeProcessShell(
-            "broker-1", List.of("/bin/sh", "-c", script), folder.resolve("node.log"), "ready");
+            "broker-1",
+            List.of("/bin/sh", "-c", script),
+            folder.resolve("node.log"),
+            "ready",
+            hasSignals);
     node.start();
   }
 
@@ -85,6 +94,28 @@ class NodeProcessShellTest {
     start("echo first; echo why; exit 1");
     String message = assertThrows(IllegalStateException.class, node::awaitReady).getMessage();
     assertEquals("broker-1 did not start:\nfirst\nwhy", message);
+  }
+
+  @Test
+  void withoutSignalsAPauseIsRefusedByNameAndAKillWorks() throws Exception {
+    start("echo ready; read -r end", false);
+    assertEquals(
+        "broker-1 was not paused: that takes SIGSTOP, which Windows doesn't have. Cut its links instead, or kill it.",
+        assertThrows(Refused.class, node::pause).getMessage());
+    assertEquals(State.RUNNING, node.state());
+    node.kill();
+    node.start();
+    node.awaitReady();
+    assertEquals(State.RUNNING, node.state());
+  }
+
+  @Test
+  void cleanEndIsAskedForOnTheInputAlsoOfAPausedNode() throws Exception {
+    start("read -r end && echo stopped");
+    node.pause();
+    node.beginEnd(true);
+    node.awaitEnd(20_000);
+    assertEquals("stopped\n", Files.readString(folder.resolve("node.log")));
   }
 
   @Test

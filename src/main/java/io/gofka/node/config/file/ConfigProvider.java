@@ -47,7 +47,8 @@ record ConfigProvider(String name, Kind kind, Optional<String> limit) {
       require(limit.map(variable::matches).orElse(true), variable);
       return Optional.ofNullable(environment.get(variable)).orElseThrow(() -> unset(variable));
     }
-    String[] parts = target.split(":", 2);
+    // The colon of a drive, as in C:/secrets:name, belongs to the path.
+    String[] parts = target.split("(?<!^[A-Za-z]):|:(?![/\\\\])", 2);
     if (parts.length < 2 || parts[0].isEmpty()) {
       throw new IllegalArgumentException(
           "its reference must have the form ${" + name + ":PATH:NAME}");

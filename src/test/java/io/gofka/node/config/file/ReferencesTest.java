@@ -3,6 +3,7 @@ package io.gofka.node.config.file;
 import static io.gofka.platform.config.BrokerClusterKeys.BROKER_RACK;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.node.config.ConfigFiles;
@@ -119,6 +120,16 @@ class ReferencesTest {
     NodeConfig config = NodeConfigReader.read(file, Map.of("PATH", System.getenv("PATH")));
 
     assertEquals(Optional.of(kafkas.toString().trim()), config.kafka().text("ssl.key.password"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Q:/no/file:key, Q:/no/file", "Q:\\none:a:b, Q:\\none", "Q:key, Q"})
+  void colonOfADriveBelongsToThePath(String target, String file) {
+    var provider = new ConfigProvider("file", ConfigProvider.Kind.FILE, Optional.empty());
+    assertEquals(
+        Path.of(file) + ": the file doesn't exist",
+        assertThrows(IllegalArgumentException.class, () -> provider.value(target, Map.of()))
+            .getMessage());
   }
 
   @Test

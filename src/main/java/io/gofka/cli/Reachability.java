@@ -53,6 +53,8 @@ final class Reachability {
     if (failure instanceof UnknownHostException) {
       return "unknown host";
     }
-    return String.valueOf(failure.getMessage()).replace("Connection refused", "connection refused");
+    // Windows appends the name of a system call.
+    return String.valueOf(failure.getMessage())
+        .replaceFirst("Connection refused.*", "connection refused");
   }
 }

@@ -76,6 +76,20 @@ class DemoIT {
   }
 
   @Test
+  void nodesOfADemoThatKeepsItsDataStopCleanly() throws Exception {
+    Path temporary = TestFolders.create("demo-kept");
+    Path data = temporary.resolve("data");
+    try (Demo demo =
+        Demo.start(temporary, "--controllers=1", "--brokers=1", "--empty", "--data=" + data)) {
+      demo.bootstrap();
+      demo.process().terminate();
+      demo.process().await(LIMIT);
+    }
+    String log = Files.readString(data.resolve("broker-1/node.log"));
+    assertTrue(log.contains("Gofka has stopped"), log);
+  }
+
+  @Test
   void nodesEndWithAKilledDemoAndTheNextOneDeletesItsFolder() throws Exception {
     Path temporary = TestFolders.create("demo-killed");
     try (Demo demo = Demo.start(temporary, "--controllers", "1", "--brokers", "1", "--empty")) {

@@ -1,5 +1,6 @@
 package io.gofka.system.process;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,8 @@ public final class ForkedProcess implements AutoCloseable {
 
   /** How often a late process is compared with its limit; its end is seen at once. */
   private static final long POLL_MS = 500;
+
+  private static final File NO_INPUT = ProcessBuilder.Redirect.DISCARD.file();
 
   /** What must not outlive a test run that is interrupted. */
   private static final Set<Process> RUNNING = ConcurrentHashMap.newKeySet();
@@ -62,7 +65,7 @@ public final class ForkedProcess implements AutoCloseable {
       var builder = new ProcessBuilder(command);
       builder.environment().putAll(environment);
       builder.redirectOutput(out.toFile()).redirectError(err.toFile());
-      builder.redirectInput(in == null ? new java.io.File("/dev/null") : in.toFile());
+      builder.redirectInput(in == null ? NO_INPUT : in.toFile());
       return new ForkedProcess(command, builder.start(), out, err);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -77,7 +80,7 @@ public final class ForkedProcess implements AutoCloseable {
       builder.environment().putAll(environment);
       builder.redirectErrorStream(true);
       builder.redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
-      builder.redirectInput(new java.io.File("/dev/null"));
+      builder.redirectInput(NO_INPUT);
       return new ForkedProcess(command, builder.start(), log, log);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -1572,6 +1572,27 @@
         <test.compiler.level>4</test.compiler.level>
       </properties>
     </profile>
+    <!-- For macOS and Windows: tests that need nothing of Linux. -->
+    <profile>
+      <id>portable</id>
+      <properties>
+        <surefire.includes>io/gofka/BuildFilesTest,io/gofka/chaos/demo/*Test,io/gofka/common/*Test,io/gofka/log/segment/*Test,io/gofka/protocol/record/*Test,io/gofka/testing/GofkaClusterTest</surefire.includes>
+        <it.test>PortableIT</it.test>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <gofka.all>true</gofka.all>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Without tests, what only system tests need isn't fetched either. -->
     <profile>
       <id>without-tests</id>

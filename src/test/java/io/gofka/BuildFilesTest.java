@@ -35,7 +35,8 @@ class BuildFilesTest {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
         String name = file.getFileName().toString();
-        if (REFUSED_BY_WINDOWS.matcher(name).matches() || !seen.add(name.toLowerCase(Locale.ROOT))) {
+        if (REFUSED_BY_WINDOWS.matcher(name).matches()
+            || !seen.add(name.toLowerCase(Locale.ROOT))) {
           refused.add(file);
         } else if (Files.isDirectory(file) && !NOT_CHECKED_IN.contains(name)) {
           collectRefused(file, refused);

@@ -62,7 +62,9 @@ public final class FileSettings {
     } catch (NoSuchFileException missing) {
       problem = "the file doesn't exist";
     } catch (AccessDeniedException denied) {
-      problem = "this user is not allowed to read it";
+      // Windows gives this failure for a directory, too.
+      problem =
+          Files.isDirectory(file) ? "it is a directory" : "this user is not allowed to read it";
     } catch (IOException unreadable) {
       problem = Files.isDirectory(file) ? "it is a directory" : "it can't be read: " + unreadable;
     }

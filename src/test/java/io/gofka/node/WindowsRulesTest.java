@@ -10,6 +10,7 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +41,8 @@ import org.junit.jupiter.api.Timeout;
 class WindowsRulesTest {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int RECORDS = 8;
+  private static final String A = Path.of("/a").toAbsolutePath().toString();
+  private static final String B = Path.of("/b").toAbsolutePath().toString();
 
   private final MovableClock clock = new MovableClock();
   private final StrictDisks disks = new StrictDisks(clock);
@@ -63,9 +66,9 @@ class WindowsRulesTest {
   void start() throws Exception {
     Map<String, String> settings =
         Map.of(
-            "server.data_dir", "/a",
+            "server.data_dir", A,
             "http.port", "0",
-            "kafka.log.dirs", "/a,/b",
+            "kafka.log.dirs", A + "," + B,
             "kafka.auto.create.topics.enable", "false",
             "kafka.log.segment.delete.delay.ms", "1",
             "kafka.log.cleaner.backoff.ms", "20",
@@ -176,8 +179,8 @@ class WindowsRulesTest {
             task -> new Thread(task).start());
     try {
       fill(topics);
-      move("moved", "/a");
-      move("moved", "/b");
+      move("moved", A);
+      move("moved", B);
       admin.deleteRecords(Map.of(partition("cut"), RecordsToDelete.beforeOffset(5))).all().get();
       admin.deleteTopics(List.of("deleted")).all().get();
       create("deleted", "delete");
@@ -192,12 +195,12 @@ class WindowsRulesTest {
       Await.until(
           "deleted folders are gone",
           LIMIT,
-          () -> stored("/a/logs", "/b/logs").stream().noneMatch(name -> name.contains("-0.")));
+          () -> stored(A + "/logs", B + "/logs").stream().noneMatch(name -> name.contains("-0.")));
     } finally {
       done.set(true);
     }
     reading.get();
-    assertTrue(stored("/a/metadata").stream().anyMatch(name -> name.endsWith(".snapshot")));
+    assertTrue(stored(A + "/metadata").stream().anyMatch(name -> name.endsWith(".snapshot")));
 
     stop();
     start();
@@ -213,14 +216,14 @@ class WindowsRulesTest {
     for (String topic : topics) {
       create(topic, "delete");
       fill(List.of(topic));
-      move(topic, "/b");
+      move(topic, B);
     }
-    assertTrue(stored("/b/logs").containsAll(List.of("Orders-0", "con-0", longest + "-0")));
+    assertTrue(stored(B + "/logs").containsAll(List.of("Orders-0", "con-0", longest + "-0")));
     admin.deleteTopics(List.of("Orders", "AUX.x")).all().get();
     create("Orders", "delete");
     create("AUX.x", "delete");
     fill(List.of("Orders", "AUX.x"));
-    move("ORDERS", "/a");
+    move("ORDERS", A);
 
     admin.close(Duration.ZERO);
     await(machine.kill());

@@ -552,6 +552,35 @@
               </artifactItems>
             </configuration>
           </execution>
+          <!-- What a program with the client's jar may have of its own: Vert.x 4, and the oldest Mutiny of Quarkus 3. -->
+          <execution>
+            <id>copy-older-libraries</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <skip>${skipITs}</skip>
+              <outputDirectory>${project.build.directory}/clients/older-libraries</outputDirectory>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.vertx</groupId>
+                  <artifactId>vertx-core</artifactId>
+                  <version>4.1.4</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.netty</groupId>
+                  <artifactId>netty-all</artifactId>
+                  <version>4.1.68.Final</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.smallrye.reactive</groupId>
+                  <artifactId>mutiny</artifactId>
+                  <version>2.1.0</version>
+                </artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
           <!-- Clients of older lines, each in a JVM of its own with the libraries of its day. -->
           <execution>
             <id>copy-kafka3-client</id>
@@ -1020,6 +1049,7 @@
                   <artifact>at.yawk.lz4:lz4-java</artifact>
                   <excludes>
                     <exclude>**/*JNI*</exclude>
+                    <exclude>**/*Unsafe*</exclude>
                     <exclude>net/jpountz/util/*/*/*</exclude>
                   </excludes>
                 </filter>
@@ -1179,16 +1209,21 @@
             <configuration>
               <outputFile>${project.build.directory}/relocated/${client.name}.jar</outputFile>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <minimizeJar>true</minimizeJar>
               <artifactSet>
                 <includes>
                   <include>${project.groupId}:${project.artifactId}</include>
                   <include>at.yawk.lz4:lz4-java</include>
+                  <include>com.fasterxml.jackson.core:jackson-core</include>
                   <include>io.netty:*</include>
                   <include>io.vertx:vertx-core</include>
                   <include>io.vertx:vertx-core-logging</include>
                 </includes>
                 <excludes>
                   <exclude>io.netty:*-epoll</exclude>
+                  <exclude>io.netty:netty-codec-compression</exclude>
+                  <exclude>io.netty:netty-codec-http3</exclude>
+                  <exclude>io.netty:netty-codec-socks</exclude>
                   <exclude>io.netty:netty-tcnative-classes</exclude>
                 </excludes>
               </artifactSet>
@@ -1204,21 +1239,63 @@
                     <include>io/gofka/schema/**</include>
                     <include>io/gofka/streams/**</include>
                   </includes>
-                  <!-- What only nodes and the command line use. JarsIT fails if the rest refers to any of it. -->
+                  <!--
+                    What only nodes and the command line use. ClientJarIT fails if the rest refers to any of it. The plugin
+                    rewrites slashes and backslashes, so no regular expression has one.
+                  -->
                   <excludes>
                     <exclude>io/gofka/client/balance/**</exclude>
+                    <exclude>io/gofka/client/facade/NeedsSharedVertx.class</exclude>
                     <exclude>io/gofka/client/inspect/**</exclude>
                     <exclude>io/gofka/schema/manage/**</exclude>
                     <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
-                    <exclude>%regex[io/gofka/protocol/message/\w+(Record|Key|Value|Command|Reply)\b.*]</exclude>
-                    <exclude>%regex[io/gofka/protocol/message/\w*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
-                    <exclude>%regex[io/gofka/protocol/message/(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|Envelope|StreamsGroupHeartbeat|UpdateRaftVoter|Vote)Re(quest|sponse).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|Envelope|StreamsGroupHeartbeat|UpdateRaftVoter|Vote)Re(quest|sponse).*]</exclude>
+                  </excludes>
+                </filter>
+                <!-- Only for the text of the Apache License, which the jars of Vert.x and Netty lack. -->
+                <filter>
+                  <artifact>com.fasterxml.jackson.core:jackson-core</artifact>
+                  <includes>
+                    <include>META-INF/LICENSE</include>
+                  </includes>
+                </filter>
+                <!-- The client is no server, and speaks only TCP and HTTP/1.1. Vert.x loads the classes after ?! even then. -->
+                <filter>
+                  <artifact>io.netty:*</artifact>
+                  <excludes>
+                    <exclude>io/netty/handler/codec/http/cookie/**</exclude>
+                    <exclude>io/netty/handler/codec/http/multipart/**</exclude>
+                    <exclude>%regex[io.netty.handler.codec.http.websocketx.(?!WebSocket(ClientHandshaker[0-9]*|HandshakeException|Version)[.]).+]</exclude>
+                    <exclude>%regex[io.netty.handler.codec.http2.(?!Http2(Error|Headers)[.$]).+]</exclude>
+                    <exclude>%regex[io.netty.handler.codec.quic.(?!QuicChannel[.]).+]</exclude>
                   </excludes>
                 </filter>
                 <filter>
+                  <artifact>io.vertx:vertx-core</artifact>
+                  <excludes>
+                    <exclude>io/vertx/core/http/impl/http3/**</exclude>
+                    <exclude>io/vertx/core/net/impl/quic/**</exclude>
+                    <exclude>%regex[io.vertx.core.http.impl.http2.(?!Http2ClientChannelInitializer).+]</exclude>
+                    <exclude>%regex[io.vertx.core.(http|net).impl..*(Http.*Server|NetServer|ServerWebSocket).*]</exclude>
+                  </excludes>
+                </filter>
+                <!-- These two load classes by name. -->
+                <filter>
+                  <artifact>io.vertx:vertx-core-logging</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
+                </filter>
+                <filter>
                   <artifact>at.yawk.lz4:lz4-java</artifact>
+                  <includes>
+                    <include>**</include>
+                  </includes>
                   <excludes>
                     <exclude>**/*JNI*</exclude>
+                    <exclude>**/*Unsafe*</exclude>
                     <exclude>net/jpountz/util/*/*/*</exclude>
                   </excludes>
                 </filter>
@@ -1249,6 +1326,10 @@
                   <pattern>net.jpountz.</pattern>
                   <shadedPattern>io.gofka.shaded.net.jpountz.</shadedPattern>
                 </relocation>
+                <relocation>
+                  <pattern>io.gofka.client.facade.NeedsSharedVertx</pattern>
+                  <shadedPattern>java.lang.Deprecated</shadedPattern>
+                </relocation>
                 <!-- As above: the version of Vert.x, and its system properties. -->
                 <relocation>
                   <pattern>META-INF/vertx/</pattern>
@@ -1260,6 +1341,9 @@
                 </relocation>
               </relocations>
               <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <manifestEntries>
                     <Implementation-Title>${project.name}</Implementation-Title>

@@ -2,6 +2,7 @@ package io.gofka.client;
 
 import io.gofka.client.facade.Bridge;
 import io.gofka.client.facade.ClientBuilder;
+import io.gofka.client.facade.NeedsSharedVertx;
 import io.smallrye.common.annotation.CheckReturnValue;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
@@ -20,7 +21,8 @@ import java.util.regex.Pattern;
  * and share it; it may be used from any thread.
  *
  * <p>Answers arrive on the Vert.x context that subscribed; without one, on an event loop of the
- * client, which must not be blocked. {@link Builder#executor} chooses other threads.
+ * client, which must not be blocked. {@link Builder#executor} chooses other threads. The jar {@code
+ * gofka-client} has a Vert.x of its own, which sees no context of the application's.
  */
 public interface Gofka extends Sender, AutoCloseable {
   /**
@@ -45,7 +47,10 @@ public interface Gofka extends Sender, AutoCloseable {
      * Uses this Vert.x. Default: the one on whose context {@link #connect()} is called; without
      * one, a new Vert.x that is closed with the client. Closing a Vert.x closes its clients, after
      * the {@code stop()} of its verticles; undeploying a verticle closes none.
+     *
+     * <p>Not for the jar {@code gofka-client}: use {@link #callerExecutor} there.
      */
+    @NeedsSharedVertx
     Builder vertx(Vertx vertx);
 
     /**
@@ -74,7 +79,10 @@ public interface Gofka extends Sender, AutoCloseable {
      * which the client reaches it, unless the options have an empty host name verification
      * algorithm. A certificate that is refused, by either side, fails what is asked with {@link
      * GofkaException.AccessDenied}.
+     *
+     * <p>Not for the jar {@code gofka-client}: use the JDK's types or {@link #properties} there.
      */
+    @NeedsSharedVertx
     Builder tls(ClientSSLOptions options);
 
     /**
@@ -191,12 +199,22 @@ public interface Gofka extends Sender, AutoCloseable {
   @CheckReturnValue
   Uni<Void> closed();
 
-  /** For APIs that take a {@code Future}, such as verticles: subscribes at once. */
+  /**
+   * For APIs that take a {@code Future}, such as verticles: subscribes at once. With the jar {@code
+   * gofka-client}, use {@code Future.fromCompletionStage(uni.subscribeAsCompletionStage())}
+   * instead.
+   */
+  @NeedsSharedVertx
   static <T> Future<T> toFuture(Uni<T> uni) {
     return Bridge.toFuture(uni);
   }
 
-  /** For APIs that return a {@code Future}, such as Vert.x clients: calls once per subscription. */
+  /**
+   * For APIs that return a {@code Future}, such as Vert.x clients: calls once per subscription.
+   * With the jar {@code gofka-client}, use {@code Uni.createFrom().completionStage(() ->
+   * call().toCompletionStage())} instead.
+   */
+  @NeedsSharedVertx
   static <T> Uni<T> toUni(Supplier<Future<T>> call) {
     return Bridge.toUni(call);
   }

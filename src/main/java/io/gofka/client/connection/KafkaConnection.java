@@ -15,6 +15,7 @@ import io.gofka.protocol.message.ApiVersionsResponse;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.lang.module.ModuleDescriptor;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -194,7 +195,11 @@ public final class KafkaConnection {
 
   /** The protocol allows only letters, digits, dots and dashes here. */
   private static String softwareVersion() {
-    String version = KafkaConnection.class.getPackage().getImplementationVersion();
+    ModuleDescriptor module = KafkaConnection.class.getModule().getDescriptor();
+    String version =
+        module == null
+            ? KafkaConnection.class.getPackage().getImplementationVersion()
+            : module.rawVersion().orElse(null);
     return version == null ? "dev" : version.replaceAll("[^a-zA-Z0-9.-]", "-");
   }
 

@@ -7,6 +7,7 @@ import io.gofka.client.value.CodecWaits;
 import io.gofka.client.value.PreparingCodec;
 import io.gofka.client.value.RecordContext;
 import io.gofka.common.Clock;
+import io.gofka.common.OptionalLibrary;
 import io.gofka.schema.SchemaCache.Entry;
 import io.gofka.schema.WireFormat;
 import io.gofka.schema.language.ParsedSchema;
@@ -60,8 +61,7 @@ public final class RegistryCodec<S, T> implements SchemaCodec<T>, PreparingCodec
    * @throws IllegalStateException when it is missing
    */
   public static void requireLibrary(String codec, String oneOfItsClasses, String artifact) {
-    if (RegistryCodec.class.getResource("/" + oneOfItsClasses.replace('.', '/') + ".class")
-        == null) {
+    if (!OptionalLibrary.isPresent(oneOfItsClasses)) {
       throw new IllegalStateException(
           codec + " needs a library: add " + artifact + " to the dependencies");
     }

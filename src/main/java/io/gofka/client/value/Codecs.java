@@ -2,6 +2,7 @@ package io.gofka.client.value;
 
 import io.gofka.client.Codec;
 import io.gofka.client.CodecContext;
+import io.gofka.common.OptionalLibrary;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
@@ -78,15 +79,13 @@ public final class Codecs {
    */
   public static <T> Codec<T> json(Class<T> type) {
     Objects.requireNonNull(type, "type");
-    try {
-      return new JsonCodec<>(type);
-    } catch (NoClassDefFoundError missing) {
+    if (!OptionalLibrary.isPresent("com.fasterxml.jackson.databind.ObjectMapper")) {
       throw new IllegalStateException(
           "Codec.json needs Jackson: add com.fasterxml.jackson.core:jackson-databind to the"
               + " dependencies, and com.fasterxml.jackson.datatype:jackson-datatype-jsr310 for"
-              + " java.time",
-          missing);
+              + " java.time");
     }
+    return new JsonCodec<>(type);
   }
 
   /** Goes by the names of classes, so that no Jackson is loaded but that of the mapper. */

@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.OptionalLibrary;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.FileChannel;
@@ -76,12 +77,9 @@ public final class StateFolder implements AutoCloseable {
           "State in a folder needs at least %s bytes of memory (8 MiB), not %s."
               .formatted(MIN_MEMORY_BYTES, memoryBytes));
     }
-    try {
-      Class.forName("org.rocksdb.RocksDB", false, StateFolder.class.getClassLoader());
-    } catch (ClassNotFoundException missing) {
+    if (!OptionalLibrary.isPresent("org.rocksdb.RocksDB")) {
       throw new IllegalStateException(
-          "State in a folder needs RocksDB, which isn't on the class path. Add org.rocksdb:rocksdbjni, 10.1 or later, to your dependencies, or leave stateIn out to keep the state on the heap.",
-          missing);
+          "State in a folder needs RocksDB, which isn't on the class path. Add org.rocksdb:rocksdbjni, 10.1 or later, to your dependencies, or leave stateIn out to keep the state on the heap.");
     }
   }
 

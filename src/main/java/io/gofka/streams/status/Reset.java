@@ -106,7 +106,8 @@ public final class Reset implements Plan {
             admin.offsets(topic, Position.earliest()),
             admin.offsets(topic, Position.latest()),
             admin.planDeleteTopic(topic))
-        .with((first, end, plan) -> new Deletion(topic, sum(end) - sum(first), plan));
+        .asTuple() // The first Mutiny of Quarkus 3 has no with().
+        .map(all -> new Deletion(topic, sum(all.getItem2()) - sum(all.getItem1()), all.getItem3()));
   }
 
   private static long sum(Map<Integer, Long> offsets) {

@@ -21,6 +21,10 @@ final class BuiltJars {
     return artifact("-testing");
   }
 
+  static Path client() {
+    return GofkaProcess.jar().resolveSibling("gofka-client-" + version() + ".jar");
+  }
+
   static String version() {
     try (var fat = new JarFile(GofkaProcess.jar().toFile())) {
       return fat.getManifest().getMainAttributes().getValue("Implementation-Version");

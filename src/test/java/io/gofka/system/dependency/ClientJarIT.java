@@ -1,0 +1,197 @@
+package io.gofka.system.dependency;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaMethod;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.Java;
+import io.gofka.testing.GofkaCluster;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What {@code gofka-client} holds, and a program that has it beside a Vert.x of its own. */
+class ClientJarIT {
+  private static final long MAX_BYTES = 8_000_000;
+
+  private static final Pattern CONTENTS =
+      Pattern.compile(
+          "io/gofka/(client|common|protocol|schema|streams|shaded)/.*\\.class|module-info\\.class"
+              + "|META-INF/(MANIFEST\\.MF|LICENSE.*|NOTICE|gofka-client/.*)");
+  private static final Pattern PUBLIC = Pattern.compile(".*/io/gofka/(client|streams)/[^/]+");
+  private static final Pattern CLASS_NAME = Pattern.compile("io/(gofka|netty|vertx)/[\\w/$-]+");
+
+  /** Names all messages, and loads only those that are read. */
+  private static final String API_KEYS = "io/gofka/protocol/ApiKey.class";
+
+  private static final Pattern DECLARED = Pattern.compile("(?s)<dependency>.*?<artifactId>(.*?)<");
+  private static final String OF_MUTINY = "smallrye-common-annotation|jctools-core";
+  private static final String VERTX_5 = "vertx-core|vertx-core-logging|netty-(?!.*epoll).*";
+  private static final String AVRO = "avro|jackson-annotations|jackson-databind";
+
+  private static final String RESULTS = "[gzip, snappy, lz4, zstd]\n400 letters\n";
+  private static final String NO_AVRO =
+      "AvroCodec needs a library: add org.apache.avro:avro to the dependencies\n";
+
+  @TempDir static Path project;
+  private static String pom;
+  private static GofkaCluster cluster;
+
+  @BeforeAll
+  static void compileAndStart() throws IOException {
+    pom = Files.readString(BuiltJars.client().resolveSibling("poms/gofka-client.pom"));
+    Path source = project.resolve("ClientProject.java");
+    try (InputStream text = ClientJarIT.class.getResourceAsStream("ClientProject.java")) {
+      Files.copy(text, source);
+    }
+    Path descriptor =
+        Files.writeString(
+            project.resolve("module-info.java"),
+            "module shop { requires io.gofka.client; requires io.vertx.core; requires org.apache.avro; }");
+    String modules = path(libraries(OF_MUTINY, VERTX_5, AVRO));
+    String[] javac = {"-p", modules, "-d", classes(), source.toString(), descriptor.toString()};
+    assertEquals(
+        0, ToolProvider.findFirst("javac").orElseThrow().run(System.out, System.err, javac));
+    cluster = GofkaCluster.start();
+  }
+
+  @AfterAll
+  static void stop() {
+    if (cluster != null) {
+      cluster.close();
+    }
+  }
+
+  @Test
+  void jarIsSmallAndHasNothingOfANodeOrThatCouldMeetTheLibrariesOfAProject() throws IOException {
+    try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
+      assertEquals(
+          List.of(),
+          jar.stream()
+              .filter(entry -> !entry.isDirectory() && !CONTENTS.matcher(entry.getName()).matches())
+              .toList());
+    }
+    long bytes = Files.size(BuiltJars.client());
+    assertTrue(bytes < MAX_BYTES, bytes + " bytes");
+  }
+
+  @Test
+  void ourClassesReferToNothingThatTheBuildLeavesOut() throws IOException {
+    Set<String> missing = new TreeSet<>();
+    try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
+      for (JarEntry entry : jar.stream().toList()) {
+        String name = entry.getName();
+        if (name.matches("io/gofka/(?!shaded/).*\\.class") && !name.equals(API_KEYS)) {
+          CLASS_NAME
+              .matcher(new String(jar.getInputStream(entry).readAllBytes(), ISO_8859_1))
+              .results()
+              .filter(used -> jar.getEntry(used.group() + ".class") == null)
+              .forEach(used -> missing.add(used.group() + " for " + name));
+        }
+      }
+    }
+    assertEquals(Set.of(), missing);
+  }
+
+  @Test
+  void methodsWithTypesOfVertxAreDeprecated() throws IOException {
+    JavaClasses types;
+    try (JarFile jar = new JarFile(BuiltJars.client().toFile())) {
+      types = new ClassFileImporter().withImportOption(file -> file.matches(PUBLIC)).importJar(jar);
+    }
+    assertEquals(
+        Map.of("tls", true, "toFuture", true, "toUni", true, "vertx", true),
+        types.stream()
+            .flatMap(type -> type.getMethods().stream())
+            .filter(method -> method.getModifiers().contains(JavaModifier.PUBLIC))
+            .filter(method -> method.getAllInvolvedRawTypes().toString().contains(".shaded."))
+            .collect(
+                Collectors.toMap(
+                    JavaMethod::getName, method -> method.isAnnotatedWith(Deprecated.class))));
+  }
+
+  @Test
+  void programRunsBesideVertx4AndTheFirstMutinyOfQuarkus3() {
+    Path older = Path.of(System.getProperty("gofka.clients", "target/clients"), "older-libraries");
+    String jars = path(libraries().filter(jar -> !jar.contains("mutiny-")), older + "/*");
+
+    assertEquals(RESULTS + NO_AVRO, run("four", "-cp", jars, "shop.ClientProject"));
+  }
+
+  @Test
+  void programRunsBesideVertx5() {
+    String jars = path(libraries(OF_MUTINY, VERTX_5, AVRO));
+
+    assertEquals(RESULTS + "fragile\n", run("five", "-cp", jars, "shop.ClientProject"));
+  }
+
+  /** The JVM doesn't start if two of the modules have the same package. */
+  @Test
+  void programRunsOnTheModulePathBesideVertxAndTheJarForTests() {
+    String jars = path(libraries(OF_MUTINY, VERTX_5, AVRO), BuiltJars.testing().toString());
+
+    assertEquals(
+        RESULTS + "fragile\n",
+        run(
+            "modules",
+            "-p",
+            jars,
+            "--add-modules=io.gofka.testing",
+            "-m",
+            "shop/shop.ClientProject"));
+  }
+
+  /** What the client's POM declares, and the artifacts that match. */
+  private static Stream<String> libraries(String... more) {
+    List<String> artifacts = new ArrayList<>(List.of(more));
+    DECLARED.matcher(pom).results().forEach(declared -> artifacts.add(declared.group(1)));
+    Pattern jars = Pattern.compile("(" + String.join("|", artifacts) + ")-[0-9].*\\.jar");
+    return Stream.of(Java.testClassPath().split(File.pathSeparator))
+        .filter(jar -> jars.matcher(Path.of(jar).getFileName().toString()).matches())
+        .filter(jar -> !jar.contains("tools" + File.separator + "jackson"));
+  }
+
+  private static String path(Stream<String> libraries, String... more) {
+    return Stream.of(
+            Stream.of(classes(), BuiltJars.client().toString()), libraries, Stream.of(more))
+        .flatMap(entries -> entries)
+        .collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static String classes() {
+    return project.resolve("classes").toString();
+  }
+
+  private static String run(String name, String... launch) {
+    List<String> command =
+        Java.command("200m", List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    command.addAll(List.of(launch));
+    command.addAll(List.of(name, cluster.registryUrl(), cluster.bootstrap()));
+    ForkedProcess.Result result = ForkedProcess.run(command, Duration.ofMinutes(2));
+    assertEquals(0, result.exitCode(), result::all);
+    return result.out();
+  }
+}

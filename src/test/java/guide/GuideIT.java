@@ -38,6 +38,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.RemoveMembersFromConsumerGroupOptions;
@@ -406,9 +407,9 @@ class GuideIT {
   }
 
   @Test
-  void settingsOfTheExampleAreAccepted() {
+  void settingsOfTheExampleAreAccepted() throws Exception {
     Vertx vertx = Vertx.vertx();
-    try (Gofka configured = Configuring.connect(vertx, "secret")) {
+    try (Gofka configured = Configuring.connect(vertx, SSLContext.getDefault(), "secret")) {
       assertTrue(configured.admin() != null);
     } finally {
       vertx.close().await();

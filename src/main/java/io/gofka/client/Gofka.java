@@ -15,6 +15,9 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /**
  * The connection to one Kafka cluster: sends, consumes, reads, administers. Make one per cluster
@@ -86,11 +89,46 @@ public interface Gofka extends Sender, AutoCloseable {
     Builder tls(ClientSSLOptions options);
 
     /**
+     * Encrypts with the keys and the trust of a context, such as one of Spring's {@code SslBundle}
+     * or Quarkus' TLS registry. A broker's certificate must be for the name by which the client
+     * reaches it, unless the property {@code ssl.endpoint.identification.algorithm} is empty.
+     */
+    Builder tls(SSLContext context);
+
+    /**
+     * The same for certificates that change: asks at each new connection, on a thread that may be
+     * blocked.
+     */
+    Builder tls(Supplier<SSLContext> contexts);
+
+    /**
+     * The same with what {@link SSLContext#init} takes.
+     *
+     * @param keys null for no client certificate
+     * @param trust null for the JVM's CAs
+     */
+    Builder tls(KeyManager[] keys, TrustManager[] trust);
+
+    /**
      * Logs in by SASL, with the strongest mechanism that the broker offers of SCRAM-SHA-512,
      * SCRAM-SHA-256 and PLAIN; PLAIN only over TLS. A login that is refused fails what is asked
      * with {@link GofkaException.AccessDenied}.
      */
     Builder login(String user, String password);
+
+    /**
+     * The same for a password that changes: subscribes at each login, on a thread that may be
+     * blocked, and waits up to 15 seconds. While the {@code Uni} fails or is slow, its last item
+     * serves. Once a login has succeeded, one that is refused is tried again for a minute.
+     */
+    Builder login(String user, Uni<String> password);
+
+    /**
+     * Logs in by OAUTHBEARER, and gets the token as {@link #login(String, Uni)} gets a password; so
+     * the {@code Uni} should keep a token that is costly to get. For OAuth's client credentials,
+     * Kafka's settings in {@link #properties} are enough.
+     */
+    Builder bearerToken(Uni<String> token);
 
     /**
      * Settings by the names that they have in Kafka's own clients, such as {@code linger.ms}.

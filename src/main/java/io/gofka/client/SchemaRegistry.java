@@ -1,6 +1,7 @@
 package io.gofka.client;
 
 import io.gofka.client.registry.RegistryHandle;
+import io.smallrye.mutiny.Uni;
 import java.nio.file.Path;
 import java.time.Duration;
 import javax.net.ssl.TrustManagerFactory;
@@ -29,6 +30,9 @@ public interface SchemaRegistry extends AutoCloseable {
   SchemaRegistry login(String user, String password);
 
   SchemaRegistry bearerToken(String token);
+
+  /** A token that changes: asks for each request, as {@link Gofka.Builder#bearerToken} does. */
+  SchemaRegistry bearerToken(Uni<String> token);
 
   /** For {@code https}: a PEM file with the CAs. Default: those of the JVM. */
   SchemaRegistry trust(Path certificates);

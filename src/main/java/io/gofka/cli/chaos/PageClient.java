@@ -2,10 +2,10 @@ package io.gofka.cli.chaos;
 
 import io.gofka.cli.CommandError;
 import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Login;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonObject;
-import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.TrustOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -16,8 +16,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 
@@ -46,7 +46,7 @@ final class PageClient {
             .connectTimeout(CONNECT_TIME);
     security
         .tls()
-        .map(ClientSSLOptions::getTrustOptions)
+        .flatMap(ClientTls::trust)
         .map(PageClient::trusting)
         .ifPresent(builder::sslContext);
     this.http = builder.build();
@@ -139,12 +139,11 @@ final class PageClient {
     if (method.equals("POST")) {
       request.header("Content-Type", "application/json");
     }
-    sender
-        .map(given -> (given.user() + ':' + given.password()).getBytes(StandardCharsets.UTF_8))
-        .ifPresent(
-            both ->
-                request.header(
-                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(both)));
+    try {
+      sender.ifPresent(given -> request.header("Authorization", given.authorization().join()));
+    } catch (CompletionException noToken) {
+      throw new Failure("NOT_LOGGED_IN", noToken.getCause().getMessage());
+    }
     HttpResponse<String> response;
     try {
       response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());

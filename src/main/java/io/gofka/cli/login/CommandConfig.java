@@ -2,6 +2,10 @@ package io.gofka.cli.login;
 
 import io.gofka.client.connection.Login;
 import io.gofka.client.facade.ClientBuilder;
+import io.gofka.client.security.JaasLogin;
+import io.gofka.client.security.SaslProperties;
+import io.gofka.client.security.SslProperties;
+import io.gofka.client.security.WrongSetting;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -10,7 +14,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.Set;
 import java.util.TreeMap;
 
 /**
@@ -22,8 +25,8 @@ public final class CommandConfig {
   static final CommandConfig NONE = new CommandConfig("", Map.of());
 
   private static final String PROTOCOL = "security.protocol";
-  private static final String MECHANISM = "sasl.mechanism";
-  private static final String JAAS = "sasl.jaas.config";
+  private static final String MECHANISM = SaslProperties.MECHANISM;
+  private static final String JAAS = SaslProperties.JAAS;
   private static final String BOOTSTRAP = "bootstrap.servers";
   private static final String PAGE = "gofka.page";
   static final List<String> PROTOCOLS = List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
@@ -74,7 +77,7 @@ public final class CommandConfig {
     return values.keySet().stream()
         .anyMatch(
             name ->
-                name.matches(".*\\.(password|key|jaas.config)")
+                name.matches(".*\\.(password|secret|key|jaas.config)")
                     || RegistryLogin.isSecret(name, values.get(name)));
   }
 
@@ -86,15 +89,14 @@ public final class CommandConfig {
   Map<String, String> with(
       Bootstrap bootstrap,
       Optional<SslProperties> tls,
-      Optional<Login> login,
+      Map<String, String> login,
       Optional<String> page) {
     Map<String, String> all = new TreeMap<>(values);
     all.keySet().removeIf(CommandConfig::isAboutSecurity);
     all.put(BOOTSTRAP, bootstrap.text());
-    all.put(PROTOCOL, (login.isPresent() ? "SASL_" : "") + (tls.isPresent() ? "SSL" : "PLAINTEXT"));
+    all.put(PROTOCOL, (login.isEmpty() ? "" : "SASL_") + (tls.isPresent() ? "SSL" : "PLAINTEXT"));
     tls.map(SslProperties::forAnyFolder).ifPresent(all::putAll);
-    login.map(JaasLogin::text).ifPresent(text -> all.put(JAAS, text));
-    login.flatMap(Login::mechanism).ifPresent(name -> all.put(MECHANISM, name));
+    all.putAll(login);
     page.ifPresent(address -> all.put(PAGE, address));
     return all;
   }
@@ -130,7 +132,11 @@ public final class CommandConfig {
     if (!protocol().endsWith("SSL")) {
       return Optional.empty();
     }
-    refuseOthers("ssl.", SslProperties.names());
+    for (String name : values.keySet()) {
+      if (name.startsWith("ssl.") && !SslProperties.names().contains(name)) {
+        throw mistake(name + " is not supported by this command line");
+      }
+    }
     return Optional.of(new SslProperties(values));
   }
 
@@ -150,29 +156,25 @@ public final class CommandConfig {
     return upper;
   }
 
-  Optional<Login> login() {
+  /** Whether the file itself says that a login goes without TLS. */
+  boolean logsInWithoutTls() {
+    return protocol().equals("SASL_PLAINTEXT");
+  }
+
+  /**
+   * @param only the mechanism that takes the place of the file's
+   */
+  Optional<Login> login(Optional<String> only) {
     if (!protocol().startsWith("SASL_")) {
       return Optional.empty();
     }
-    var unused = mechanism(); // The better message for OAUTHBEARER and GSSAPI.
-    refuseOthers("sasl.", Set.of(MECHANISM, JAAS));
-    String jaas =
-        value(JAAS).orElseThrow(() -> mistake(JAAS + " is missing; add it, or give --user"));
-    return Optional.of(
-        JaasLogin.parse(jaas)
-            .orElseThrow(
-                () ->
-                    mistake(
-                        JAAS
-                            + " must be Kafka's ScramLoginModule or PlainLoginModule, followed by:"
-                            + " required username=\"…\" password=\"…\";")));
-  }
-
-  private void refuseOthers(String prefix, Set<String> known) {
-    for (String name : values.keySet()) {
-      if (name.startsWith(prefix) && !known.contains(name)) {
-        throw mistake(name + " is not supported by this command line");
-      }
+    Optional<String> own = mechanism(); // The better message for GSSAPI.
+    try {
+      return Optional.of(
+          SaslProperties.read(values, only.or(() -> own), Optional.empty())
+              .orElseThrow(() -> mistake(JAAS + " is missing; add it, or give --user")));
+    } catch (WrongSetting wrong) {
+      throw mistake(wrong.getMessage());
     }
   }
 

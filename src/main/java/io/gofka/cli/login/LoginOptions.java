@@ -2,6 +2,9 @@ package io.gofka.cli.login;
 
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Login;
+import io.gofka.client.security.JaasLogin;
+import io.gofka.client.security.SaslProperties;
+import io.gofka.client.security.SslProperties;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -28,6 +31,7 @@ public final class LoginOptions {
   private static final String DEFAULT_BOOTSTRAP = "127.0.0.1:9092";
   private static final String USER = "--user";
   private static final String PASSWORD_FILE = "--password-file";
+  private static final String TOKEN_FILE = "--token-file";
   private static final String MECHANISM = "--sasl-mechanism";
   private static final String TLS = "--tls";
   private static final String CA = "--tls-ca";
@@ -44,6 +48,12 @@ public final class LoginOptions {
       paramLabel = "FILE",
       description = "File with the password. Default: GOFKA_PASSWORD, or it is asked for.")
   private String passwordFile;
+
+  @Option(
+      names = TOKEN_FILE,
+      paramLabel = "FILE",
+      description = "Log in by OAUTHBEARER with the token that this file has at that moment.")
+  private String tokenFile;
 
   @Option(
       names = MECHANISM,
@@ -169,7 +179,7 @@ public final class LoginOptions {
     private static ClientSecurity security(
         Optional<SslProperties> tls, Supplier<Optional<Login>> login) {
       ClientSecurity encrypted =
-          tls.map(SslProperties::options)
+          tls.map(SslProperties::checked)
               .map(ClientSecurity.NONE::withTls)
               .orElse(ClientSecurity.NONE);
       return login.get().map(encrypted::withLogin).orElse(encrypted);
@@ -178,10 +188,29 @@ public final class LoginOptions {
     /** All that is given, as the file of a profile. May ask for the password. */
     public Map<String, String> asProperties() {
       Optional<SslProperties> tls = clusterTls();
-      tls.ifPresent(SslProperties::options); // Its files are checked before they are relied on.
-      Map<String, String> all = config.with(bootstrap(), tls, clusterLogin(), page());
+      tls.ifPresent(SslProperties::checked); // Its files are checked before they are relied on.
+      Map<String, String> login = clusterLogin().map(this::asProperties).orElse(Map.of());
+      Map<String, String> all = config.with(bootstrap(), tls, login, page());
       registry().writeTo(all);
       return all;
+    }
+
+    private Map<String, String> asProperties(Login login) {
+      Map<String, String> sasl = new HashMap<>();
+      if (login.isBearer()) {
+        sasl.putAll(tokenFile().orElseGet(config::values));
+        sasl.keySet().removeIf(name -> !name.startsWith("sasl."));
+      } else {
+        sasl.put(SaslProperties.JAAS, JaasLogin.text(login));
+      }
+      login.mechanism().ifPresent(name -> sasl.put(SaslProperties.MECHANISM, name));
+      return sasl;
+    }
+
+    /** The option as Kafka's property. */
+    private Optional<Map<String, String>> tokenFile() {
+      return value(TOKEN_FILE)
+          .map(file -> Map.of(SaslProperties.URL, Path.of(file).toUri().toString()));
     }
 
     private Optional<SslProperties> clusterTls() {
@@ -203,6 +232,12 @@ public final class LoginOptions {
       if (protocol.startsWith("SASL_") && login.isEmpty()) {
         throw new IllegalArgumentException(
             "An address with %s:// needs a login: give %s".formatted(protocol, USER));
+      }
+      boolean wantsPlaintext = protocol.equals("SASL_PLAINTEXT") || config.logsInWithoutTls();
+      if (login.filter(Login::isBearer).isPresent() && clusterTls().isEmpty() && !wantsPlaintext) {
+        throw new IllegalArgumentException(
+            "A token needs TLS: give %s or %s, or write SASL_PLAINTEXT:// before the address"
+                .formatted(TLS, CA));
       }
       return login;
     }
@@ -228,14 +263,37 @@ public final class LoginOptions {
     private Optional<Login> login() {
       Optional<String> only =
           value(MECHANISM).map(name -> CommandConfig.mechanism(MECHANISM, name));
-      Optional<Login> login =
-          value(USER)
-              .map(name -> new Login(name, password(name, PASSWORD_FILE, PASSWORD_VARIABLE)))
-              .or(config::login);
+      Optional<Login> login = ownLogin(only).or(() -> config.login(only));
       if (login.isEmpty() && (only.isPresent() || options.apply(PASSWORD_FILE).isPresent())) {
         throw new IllegalArgumentException("A login needs " + USER + " or the variable GOFKA_USER");
       }
-      return login.map(found -> only.or(config::mechanism).map(found::withMechanism).orElse(found));
+      return login;
+    }
+
+    /** That of the options, or else of the variables. */
+    private Optional<Login> ownLogin(Optional<String> only) {
+      boolean hasOption = options.apply(USER).or(() -> options.apply(TOKEN_FILE)).isPresent();
+      Function<String, Optional<String>> given = hasOption ? options : this::value;
+      Optional<String> user = given.apply(USER);
+      boolean isBearer = given.apply(TOKEN_FILE).isPresent();
+      if (!isBearer && user.isEmpty()) {
+        return Optional.empty();
+      }
+      if ((isBearer && user.isPresent())
+          || only.filter(name -> name.equals(Login.BEARER) != isBearer).isPresent()) {
+        throw new IllegalArgumentException(
+            "Give either %s with a mechanism for passwords, or %s".formatted(USER, TOKEN_FILE));
+      }
+      if (isBearer) {
+        return SaslProperties.read(
+            tokenFile().orElseThrow(), Optional.of(Login.BEARER), Optional.empty());
+      }
+      return Optional.of(
+          new Login(
+              user.get(),
+              password(user.get(), PASSWORD_FILE, PASSWORD_VARIABLE),
+              only.or(config::mechanism).filter(name -> !name.equals(Login.BEARER)),
+              false));
     }
 
     String password(String name, String fileOption, String variable) {

@@ -1,9 +1,9 @@
 package io.gofka.cli.login;
 
 import io.gofka.client.connection.ClientSecurity;
-import io.gofka.client.connection.Login;
+import io.gofka.client.connection.ClientTls;
+import io.gofka.client.security.SslProperties;
 import io.gofka.schema.rest.RegistryAddress;
-import io.vertx.core.net.ClientSSLOptions;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -42,7 +42,7 @@ public final class RegistryLogin {
 
   @Option(
       names = SAME_LOGIN,
-      description = "Send it the user and password of the cluster, and trust the same CA.")
+      description = "Send it the login of the cluster, and trust the same CA.")
   private boolean sameLogin;
 
   @Option(names = USER, paramLabel = "USER", description = "Log in there as this user.")
@@ -132,14 +132,13 @@ public final class RegistryLogin {
         String[] both = values.get(USER_KEY).split(":", 2);
         address = address.withLogin(both[0], both.length > 1 ? both[1] : "");
       } else if (isSame && cluster.get().login().isPresent() && isSafe(address)) {
-        Login login = cluster.get().login().get();
-        address = address.withLogin(login.user(), login.password());
+        address = address.withAuthorization(cluster.get().login().get()::authorization);
       }
-      Optional<ClientSSLOptions> tls =
+      Optional<ClientTls> tls =
           values.containsKey(CA_KEY)
               ? Optional.of(ownTls())
               : isSame || url().isEmpty() ? cluster.get().tls() : Optional.empty();
-      return tls.map(ClientSSLOptions::getTrustOptions).map(address::withTrust).orElse(address);
+      return tls.flatMap(ClientTls::trust).map(address::withTrust).orElse(address);
     }
 
     /** Nodes refuse a password that comes over plain HTTP from another machine. */
@@ -152,11 +151,11 @@ public final class RegistryLogin {
                       || String.valueOf(uri.getHost()).matches("localhost|127\\.[\\d.]+|\\[::1]"));
     }
 
-    private ClientSSLOptions ownTls() {
+    private ClientTls ownTls() {
       String password = "ssl.truststore.password";
       SslProperties tls = new SslProperties(Map.of());
       tls.replace("ssl.truststore", CA, values.get(CA_KEY));
-      return tls.with(password, Optional.ofNullable(values.get(TLS_PREFIX + password))).options();
+      return tls.with(password, Optional.ofNullable(values.get(TLS_PREFIX + password))).checked();
     }
   }
 }

@@ -50,6 +50,7 @@ final class Authenticator {
   private final SecureRandom random = new SecureRandom();
   private String mechanism;
   private Salting salting;
+  private String saltedText;
   private Future<byte[]> saltedPassword;
 
   Authenticator(ClientLoop loop, Login login, boolean isEncrypted) {
@@ -70,13 +71,23 @@ final class Authenticator {
    * @return the time in ms after which the connection must log in again; 0 for never
    */
   Future<Long> logIn(Channel channel, String with) {
+    return Future.fromCompletionStage(login.secret().get(), loop.context())
+        .recover(cause -> Future.failedFuture(withoutSecret(channel, (ClientException) cause)))
+        .compose(secret -> logIn(channel, with, secret));
+  }
+
+  private ClientException withoutSecret(Channel channel, ClientException cause) {
+    return new ClientException(cause.kind(), denied(channel, cause.getMessage()).getMessage());
+  }
+
+  private Future<Long> logIn(Channel channel, String with, String secret) {
     return channel
         .exchange(
             new Call<>(
                 ApiKey.SASL_HANDSHAKE,
                 version -> new SaslHandshakeRequest().mechanism(with),
                 SaslHandshakeResponse.class))
-        .compose(answer -> new Attempt(channel, with, answer.mechanisms()).after(answer))
+        .compose(answer -> new Attempt(channel, with, secret, answer.mechanisms()).after(answer))
         .map(SaslAuthenticateResponse::sessionLifetimeMs)
         .recover(cause -> Future.failedFuture(typed(channel, cause)));
   }
@@ -99,10 +110,11 @@ final class Authenticator {
         Kind.LOGIN_REFUSED, channel.address() + ": " + login.user() + " can't log in: " + why);
   }
 
-  private Future<byte[]> salted(Salting wanted) {
-    if (!wanted.equals(salting) || saltedPassword.failed()) {
+  private Future<byte[]> salted(Salting wanted, String password) {
+    if (!wanted.equals(salting) || !password.equals(saltedText) || saltedPassword.failed()) {
       salting = wanted;
-      saltedPassword = loop.offload(() -> wanted.apply(login.password()));
+      saltedText = password;
+      saltedPassword = loop.offload(() -> wanted.apply(password));
     }
     return saltedPassword;
   }
@@ -117,11 +129,13 @@ final class Authenticator {
   private final class Attempt {
     private final Channel channel;
     private final String with;
+    private final String secret;
     private final List<String> offered;
 
-    Attempt(Channel channel, String with, List<String> offered) {
+    Attempt(Channel channel, String with, String secret, List<String> offered) {
       this.channel = channel;
       this.with = with;
+      this.secret = secret;
       this.offered = offered;
     }
 
@@ -131,7 +145,8 @@ final class Authenticator {
         case NONE ->
             Scram.named(with)
                 .map(this::scram)
-                .orElseGet(() -> send("\0" + login.user() + "\0" + login.password()));
+                .orElseGet(
+                    () -> login.isBearer() ? bearer() : send("\0" + login.user() + "\0" + secret));
         case UNSUPPORTED_SASL_MECHANISM -> throw chooseAnother();
         case ILLEGAL_SASL_STATE -> throw noLogins(channel);
         default -> throw denied(channel, error.toString());
@@ -161,10 +176,22 @@ final class Authenticator {
       return usable.stream().filter(name -> offered.contains(name) && !name.equals(with)).toList();
     }
 
+    /** Kafka refuses a token by a challenge, and fails the login after its answer (RFC 7628). */
+    private Future<SaslAuthenticateResponse> bearer() {
+      StringBuilder message = new StringBuilder("n,,\1auth=Bearer " + secret + "\1");
+      login.extensions().forEach((name, value) -> message.append(name + "=" + value + "\1"));
+      return send(message + "\1")
+          .compose(
+              answer ->
+                  answer.authBytes().isReadable()
+                      ? send("\1").transform(end -> Future.failedFuture(refusal(text(answer))))
+                      : Future.succeededFuture(answer));
+    }
+
     private Future<SaslAuthenticateResponse> scram(Scram scram) {
       ScramClient client = new ScramClient(scram, login, Scram.randomText(random));
       return send(client.first())
-          .compose(challenge -> salted(client.onServerFirst(text(challenge))))
+          .compose(challenge -> salted(client.onServerFirst(text(challenge)), secret))
           .compose(
               salted ->
                   send(client.last(salted))
@@ -196,15 +223,19 @@ final class Authenticator {
       if (error == ErrorCode.NONE) {
         return answer;
       }
+      throw refusal(Objects.requireNonNullElse(answer.errorMessage(), error.toString()));
+    }
+
+    private ClientException refusal(String why) {
+      login.secret().onRefused(secret);
       String hint =
           others().isEmpty()
               ? ""
               : "; if the user has a password only for "
                   + String.join(" or ", others())
                   + ", choose that with sasl.mechanism";
-      throw denied(
-          channel,
-          shown(Objects.requireNonNullElse(answer.errorMessage(), error.toString())) + hint);
+      return denied(
+          channel, shown(login.isBearer() ? why.replace(secret, "[hidden]") : why) + hint);
     }
   }
 }

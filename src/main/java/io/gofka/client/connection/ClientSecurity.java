@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param relay takes the place of connections, and knows who the client is
  */
 public record ClientSecurity(
-    Optional<ClientSSLOptions> tls, Optional<Login> login, Optional<Relay> relay) {
+    Optional<ClientTls> tls, Optional<Login> login, Optional<Relay> relay) {
   public static final ClientSecurity NONE = through(Optional.empty());
 
   /** Without TLS and login. */
@@ -23,7 +23,11 @@ public record ClientSecurity(
     if (own.getHostnameVerificationAlgorithm() == null) {
       own.setHostnameVerificationAlgorithm("HTTPS");
     }
-    return new ClientSecurity(Optional.of(own), login, relay);
+    return withTls(new ClientTls.Options(own));
+  }
+
+  public ClientSecurity withTls(ClientTls other) {
+    return new ClientSecurity(Optional.of(other), login, relay);
   }
 
   public ClientSecurity withLogin(Login other) {

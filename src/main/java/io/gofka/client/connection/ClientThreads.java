@@ -4,12 +4,16 @@ import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.spi.VertxThreadFactory;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -57,6 +61,25 @@ public final class ClientThreads {
         TimeUnit.SECONDS,
         new SynchronousQueue<>(),
         named(name));
+  }
+
+  /** Calls on one of the threads. After the time, it fails and interrupts the work. */
+  @SuppressWarnings("CatchingThrowable")
+  static <T> CompletableFuture<T> callWithin(ExecutorService threads, long ms, Callable<T> work) {
+    CompletableFuture<T> done = new CompletableFuture<>();
+    Future<?> task =
+        threads.submit(
+            () -> {
+              try {
+                done.complete(work.call());
+              } catch (Throwable failure) { // Whatever it is: somebody waits for the outcome.
+                done.completeExceptionally(failure);
+              }
+            });
+    var unused =
+        done.orTimeout(ms, TimeUnit.MILLISECONDS)
+            .whenComplete((result, failure) -> task.cancel(failure instanceof TimeoutException));
+    return done;
   }
 
   private static ThreadFactory named(String name) {

@@ -39,6 +39,9 @@ final class Connector {
   private final NetClient net;
   private final HostNames names;
   private final Optional<Authenticator> authenticator;
+  private final Optional<ClientSSLOptions> tlsOptions;
+  private final Optional<TlsHandshakes> handshakes;
+  private final Rotation rotation;
   private Future<Void> tlsFiles = Future.failedFuture("not read yet");
 
   Connector(ClientLoop loop, ClientSettings settings, NodeAddresses addresses) {
@@ -57,6 +60,14 @@ final class Connector {
     ClientSecurity security = settings.security();
     this.authenticator =
         security.login().map(login -> new Authenticator(loop, login, security.tls().isPresent()));
+    this.tlsOptions =
+        security.tls().map(tls -> tls instanceof ClientTls.Options own ? own.options() : null);
+    this.handshakes =
+        security
+            .tls()
+            .map(tls -> tls instanceof ClientTls.Changing changing ? changing : null)
+            .map(tls -> new TlsHandshakes(loop, tls, settings.connectTimeoutMs()));
+    this.rotation = new Rotation(security);
   }
 
   /** Connects to an address, after the pause that its last failure demands. */
@@ -75,11 +86,12 @@ final class Connector {
                 Future.failedFuture(
                     cause instanceof OtherMechanism
                         ? new ClientException(Kind.UNREACHABLE, cause.getMessage())
-                        : cause))
+                        : rotation.onFailed(address, cause, Clock.SYSTEM.nowMs())))
         .onSuccess(
             opened -> {
               loop.observer().onConnected(opened::isClosed);
               addresses.onAnswered(address);
+              rotation.onAccepted(address);
               onAnswered();
             })
         .onFailure(
@@ -121,6 +133,9 @@ final class Connector {
   }
 
   private static ClientException notConnected(HostPort address, Throwable cause) {
+    if (cause instanceof ClientException typed) {
+      return typed;
+    }
     Optional<String> refusal = TlsFailure.refusal(cause);
     if (refusal.isPresent()) {
       return new ClientException(Kind.TLS_REFUSED, address + ": " + refusal.get());
@@ -134,12 +149,11 @@ final class Connector {
 
   /** Otherwise a missing file would look like a node that can't be reached. */
   private Future<Void> checkTlsFiles() {
-    Optional<ClientSSLOptions> tls = settings.security().tls();
-    if (tls.isEmpty()) {
+    if (tlsOptions.isEmpty()) {
       return Future.succeededFuture();
     }
     if (tlsFiles.failed()) {
-      tlsFiles = loop.offload(() -> load(tls.get())).mapEmpty();
+      tlsFiles = loop.offload(() -> load(tlsOptions.get())).mapEmpty();
     }
     return tlsFiles;
   }
@@ -154,9 +168,7 @@ final class Connector {
       }
       return true;
     } catch (Exception unusable) {
-      throw new ClientException(
-          Kind.TLS_REFUSED,
-          "the client's keys or certificates can't be read: " + unusable.getMessage());
+      throw TlsHandshakes.unreadable(unusable.getMessage());
     }
   }
 
@@ -170,15 +182,21 @@ final class Connector {
             .setHost(address.host()) // The certificate must be for this name.
             .setPort(address.port())
             .setTimeout(settings.connectTimeoutMs());
-    settings.security().tls().ifPresent(tls -> options.setSsl(true).setSslOptions(tls));
-    Future<NetSocket> connected = net.connect(options);
+    tlsOptions.ifPresent(tls -> options.setSsl(true).setSslOptions(tls));
+    Future<NetSocket> connected = net.connect(options).compose(socket -> encrypt(socket, address));
     return found.size() == 1
         ? connected
         : connected.recover(
             cause ->
-                TlsFailure.refusal(cause).isPresent()
+                TlsFailure.refusal(cause).isPresent() || Failures.isDenied(cause)
                     ? connected
                     : connect(address, found.subList(1, found.size())));
+  }
+
+  private Future<NetSocket> encrypt(NetSocket socket, HostPort address) {
+    return handshakes.isEmpty()
+        ? Future.succeededFuture(socket)
+        : handshakes.get().encrypt(socket, address.host());
   }
 
   /**

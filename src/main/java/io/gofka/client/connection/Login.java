@@ -1,48 +1,85 @@
 package io.gofka.client.connection;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.common.Scram;
+import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
- * A user and its password.
+ * A user and its password, or a bearer token.
  *
+ * @param user with a bearer token, only a name for messages
  * @param mechanism the only one to use; empty for the strongest that a broker offers
  * @param isToken whether these are the id and the HMAC of a delegation token
+ * @param extensions sent with a bearer token (KIP-342)
  */
-public record Login(String user, String password, Optional<String> mechanism, boolean isToken) {
+public record Login(
+    String user,
+    Secret secret,
+    Optional<String> mechanism,
+    boolean isToken,
+    Map<String, String> extensions) {
   public static final String PLAIN = "PLAIN";
+  public static final String BEARER = "OAUTHBEARER";
 
-  /** The strongest first. */
+  /** Those for passwords with the strongest first, and that for tokens. */
   public static final List<String> MECHANISMS =
-      List.of(Scram.SHA_512.mechanism(), Scram.SHA_256.mechanism(), PLAIN);
+      List.of(Scram.SHA_512.mechanism(), Scram.SHA_256.mechanism(), PLAIN, BEARER);
 
   public Login {
     requireText(user, "user");
-    requireText(password, "password");
+  }
+
+  public Login(String user, String password, Optional<String> mechanism, boolean isToken) {
+    this(user, new Secret.Fixed(requireText(password, "password")), mechanism, isToken, Map.of());
   }
 
   public Login(String user, String password) {
     this(user, password, Optional.empty(), false);
   }
 
-  private static void requireText(String text, String name) {
+  public static Login bearer(Secret token, Map<String, String> extensions) {
+    return new Login("the client", token, Optional.of(BEARER), false, extensions);
+  }
+
+  public static String requireText(String text, String name) {
     if (Objects.requireNonNull(text, name).isEmpty() || text.indexOf('\0') >= 0) {
       throw new IllegalArgumentException(
           "the " + name + " of a login must not be empty or contain the character 0");
     }
+    return text;
   }
 
   public Login withMechanism(String only) {
-    return new Login(user, password, Optional.of(only), isToken);
+    return new Login(user, secret, Optional.of(only), isToken, extensions);
+  }
+
+  public boolean isBearer() {
+    return mechanism.equals(Optional.of(BEARER));
+  }
+
+  boolean canChange() {
+    return secret instanceof ChangingSecret;
+  }
+
+  /** The value of HTTP's header Authorization. */
+  public CompletableFuture<String> authorization() {
+    return secret.get().thenApply(text -> isBearer() ? "Bearer " + text : basic(text));
+  }
+
+  private String basic(String password) {
+    return "Basic " + Base64.getEncoder().encodeToString((user + ':' + password).getBytes(UTF_8));
   }
 
   /** The mechanisms to choose from, the strongest first. PLAIN sends the password itself. */
   List<String> mechanisms(boolean isEncrypted) {
-    return mechanism
-        .map(List::of)
-        .orElse(MECHANISMS.stream().filter(name -> isEncrypted || !name.equals(PLAIN)).toList());
+    int usable = MECHANISMS.indexOf(isEncrypted ? BEARER : PLAIN);
+    return mechanism.map(List::of).orElse(MECHANISMS.subList(0, usable));
   }
 
   /** Without the password. */

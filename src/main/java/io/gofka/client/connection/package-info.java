@@ -12,6 +12,9 @@
  *   <li>{@link io.gofka.client.connection.Remedy} is the table of what to do about each error code
  *       in an answer; {@link io.gofka.client.connection.Failures} turns what remains into the
  *       exceptions that users see.
+ *   <li>{@link io.gofka.client.connection.ClientSecurity} is TLS and login. Certificates and each
+ *       {@link io.gofka.client.connection.Secret} are asked for at each new connection; {@code
+ *       Rotation} says how long new ones may be refused.
  * </ul>
  *
  * <p>Everything happens on the {@link io.gofka.client.connection.ClientLoop} of the client. Users'

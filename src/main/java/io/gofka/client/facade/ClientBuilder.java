@@ -4,15 +4,19 @@ import io.gofka.client.Gofka;
 import io.gofka.client.Instrumentation;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientThreads;
+import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Login;
 import io.gofka.client.observe.Meters;
 import io.gofka.client.observe.Observer;
 import io.gofka.client.observe.Tracer;
+import io.gofka.client.security.Secrets;
 import io.gofka.client.value.OwnTypes;
 import io.gofka.common.HostPort;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.ClientSSLOptions;
+import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -23,6 +27,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import javax.net.ssl.KeyManager;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 
 /** Reads the settings of a client, and opens it. */
 public final class ClientBuilder implements Gofka.Builder {
@@ -64,8 +71,45 @@ public final class ClientBuilder implements Gofka.Builder {
   }
 
   @Override
+  public Gofka.Builder tls(SSLContext context) {
+    Objects.requireNonNull(context, "context");
+    return tls(() -> context);
+  }
+
+  @Override
+  public Gofka.Builder tls(Supplier<SSLContext> contexts) {
+    Objects.requireNonNull(contexts, "contexts");
+    return security(security.withTls(new ClientTls.Contexts(contexts, true)));
+  }
+
+  @Override
+  public Gofka.Builder tls(KeyManager[] keys, TrustManager[] trust) {
+    return tls(
+        () -> {
+          try {
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(keys, trust, null);
+            return context;
+          } catch (GeneralSecurityException unusable) {
+            throw new IllegalArgumentException(unusable);
+          }
+        });
+  }
+
+  @Override
   public Gofka.Builder login(String user, String password) {
     return security(security.withLogin(new Login(user, password)));
+  }
+
+  @Override
+  public Gofka.Builder login(String user, Uni<String> password) {
+    Login login = new Login(user, Secrets.password(password), Optional.empty(), false, Map.of());
+    return security(security.withLogin(login));
+  }
+
+  @Override
+  public Gofka.Builder bearerToken(Uni<String> token) {
+    return security(security.withLogin(Login.bearer(Secrets.token(token), Map.of())));
   }
 
   /** Instead of {@link #tls} and {@link #login}, with delegation tokens and PLAIN without TLS. */

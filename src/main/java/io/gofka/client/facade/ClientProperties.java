@@ -16,6 +16,7 @@ final class ClientProperties {
   static Map<String, List<Property<?>>> sections() {
     Map<String, List<Property<?>>> sections = new LinkedHashMap<>();
     sections.put("Connections", ConnectionProperties.ALL);
+    sections.put("TLS and login", SecurityProperties.ALL);
     sections.put("Sending", SendProperties.ALL);
     sections.put("Consuming and reading", FetchProperties.ALL);
     sections.put("Groups", GroupProperties.ALL);
@@ -31,7 +32,9 @@ final class ClientProperties {
         .values()
         .forEach(
             (name, value) -> {
-              if (!accepted.contains(name) && !OtherProperties.isAlwaysSo(name, value)) {
+              if (!accepted.contains(name)
+                  && !SecurityProperties.covers(name)
+                  && !OtherProperties.isAlwaysSo(name, value)) {
                 given.mistake(
                     name, OtherProperties.instead(name).orElseGet(() -> unknown(accepted, name)));
               }

@@ -4,10 +4,8 @@ import static io.gofka.client.facade.Property.duration;
 import static io.gofka.client.facade.Property.number;
 import static io.gofka.client.facade.Property.text;
 
-import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientSettings;
 import io.gofka.client.connection.ClientSettings.Pauses;
-import io.gofka.client.connection.Login;
 import java.util.List;
 
 /** The properties behind {@link ClientSettings}. */
@@ -84,19 +82,6 @@ final class ConnectionProperties {
           "When no known broker has answered for this time, the client begins again with the"
               + " addresses that it was given.");
 
-  private static final Property<String> MECHANISM =
-      text(
-          "sasl.mechanism",
-          "",
-          "The only mechanism for a login: SCRAM-SHA-512, SCRAM-SHA-256 or, over TLS, PLAIN."
-              + " Default: the first of these that the broker offers.");
-
-  private static final Property<String> PROTOCOL =
-      text(
-          "security.protocol",
-          "",
-          "Not needed. If it is given, it must agree with the use of tls and login.");
-
   static final List<Property<?>> ALL =
       List.of(
           CLIENT_ID,
@@ -109,9 +94,7 @@ final class ConnectionProperties {
           RECONNECT_PAUSE,
           LONGEST_RECONNECT_PAUSE,
           METADATA_MAX_AGE,
-          REBOOTSTRAP,
-          MECHANISM,
-          PROTOCOL);
+          REBOOTSTRAP);
 
   private ConnectionProperties() {}
 
@@ -133,33 +116,7 @@ final class ConnectionProperties {
         given.read(METADATA_MAX_AGE),
         given.read(REBOOTSTRAP),
         given.read(MAX_IDLE),
-        security(given));
-  }
-
-  private static ClientSecurity security(GivenProperties given) {
-    ClientSecurity security = given.security();
-    String transport = security.tls().isPresent() ? "SSL" : "PLAINTEXT";
-    String protocol = (security.login().isPresent() ? "SASL_" : "") + transport;
-    String said = given.read(PROTOCOL);
-    if (!said.isEmpty() && !said.equalsIgnoreCase(protocol)) {
-      given.mistake(
-          PROTOCOL.name(),
-          "follows from tls(options) and login(user, password), which make it " + protocol);
-    }
-    String mechanism = given.read(MECHANISM);
-    if (mechanism.isEmpty()) {
-      return security;
-    }
-    if (!Login.MECHANISMS.contains(mechanism)) {
-      given.mistake(MECHANISM.name(), "must be one of " + String.join(", ", Login.MECHANISMS));
-    } else if (security.login().isEmpty()) {
-      given.mistake(MECHANISM.name(), "needs login(user, password)");
-    } else if (mechanism.equals(Login.PLAIN) && security.tls().isEmpty()) {
-      given.mistake(MECHANISM.name(), "PLAIN needs tls(options), because it sends the password");
-    } else {
-      return security.withLogin(security.login().get().withMechanism(mechanism));
-    }
-    return security;
+        SecurityProperties.read(given));
   }
 
   /** As in Kafka, the longest pause wins when the first one is longer. */

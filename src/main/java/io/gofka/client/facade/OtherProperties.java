@@ -19,9 +19,6 @@ final class OtherProperties {
           "check.crcs", List.of("true"),
           "exclude.internal.topics", List.of("true"));
 
-  private static final String SECURITY =
-      "belongs to the builder: tls(options), login(user, password)";
-
   private static final String LEAVE_OUT = "isn't needed: leave it out";
 
   private static final Map<String, String> INSTEAD = new LinkedHashMap<>();
@@ -68,7 +65,8 @@ final class OtherProperties {
         "can't be used: the client loads no classes of Kafka's",
         "interceptor.classes",
         "metric.reporters",
-        "config.providers");
+        "config.providers",
+        "security.providers");
     put("can't be used: the client needs a broker", "bootstrap.controllers");
     put(
         LEAVE_OUT,
@@ -107,8 +105,6 @@ final class OtherProperties {
 
   /** What to do instead; empty when Kafka's clients have no such setting. */
   static Optional<String> instead(String name) {
-    return name.matches("(ssl|sasl|security)\\..+")
-        ? Optional.of(SECURITY)
-        : Optional.ofNullable(INSTEAD.get(name));
+    return Optional.ofNullable(INSTEAD.get(name));
   }
 }

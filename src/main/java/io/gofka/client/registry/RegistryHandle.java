@@ -1,8 +1,11 @@
 package io.gofka.client.registry;
 
 import io.gofka.client.SchemaRegistry;
+import io.gofka.client.connection.Login;
+import io.gofka.client.security.Secrets;
 import io.gofka.client.value.OwnTypes;
 import io.gofka.schema.rest.RegistryAddress;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.PemTrustOptions;
 import io.vertx.core.net.TrustOptions;
@@ -10,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -58,6 +62,12 @@ public final class RegistryHandle implements SchemaRegistry {
   @Override
   public SchemaRegistry bearerToken(String token) {
     return with(old -> old.withToken(Objects.requireNonNull(token, "token")));
+  }
+
+  @Override
+  public SchemaRegistry bearerToken(Uni<String> token) {
+    Login login = Login.bearer(Secrets.token(token), Map.of());
+    return with(old -> old.withAuthorization(login::authorization));
   }
 
   @Override

@@ -141,6 +141,13 @@ public final class FileTls implements AutoCloseable {
     }
   }
 
+  /** For a client's new connection, instead of {@link #watch}: looks at the files first. Blocks. */
+  public synchronized TlsMaterial latest() {
+    look(now());
+    look(now()); // A change is used at the second look.
+    return current;
+  }
+
   public TlsMaterial current() {
     return current;
   }

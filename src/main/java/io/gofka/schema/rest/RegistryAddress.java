@@ -9,6 +9,9 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,9 +31,9 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
 
   /**
    * @param url without a login, and without a slash at its end
-   * @param authorization the value of that header
+   * @param authorization gives the value of that header, for each request
    */
-  public record Server(String url, Optional<String> authorization) {
+  public record Server(String url, Optional<Supplier<CompletionStage<String>>> authorization) {
     @Override
     public String toString() {
       return url;
@@ -54,7 +57,7 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
         return new Server(
             URI.create(parts.group(1) + url).toString(),
             Optional.ofNullable(parts.group(2))
-                .map(login -> basic(URLDecoder.decode(login.replace("+", "%2B"), UTF_8))));
+                .map(login -> fixed(basic(URLDecoder.decode(login.replace("+", "%2B"), UTF_8)))));
       }
     } catch (IllegalArgumentException quotesTheText) {
       // Refused below, without the text, which may have a password.
@@ -71,7 +74,7 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
   }
 
   public RegistryAddress withLogin(String user, String password) {
-    return authorized(basic(user + ":" + password));
+    return withAuthorization(fixed(basic(user + ":" + password)));
   }
 
   /**
@@ -81,7 +84,7 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
     if (!bearerToken.strip().matches("[\\x21-\\x7e]+")) {
       throw new IllegalArgumentException("a bearer token must be ASCII text without spaces");
     }
-    return authorized("Bearer " + bearerToken.strip());
+    return withAuthorization(fixed("Bearer " + bearerToken.strip()));
   }
 
   public RegistryAddress withTrust(TrustOptions trusted) {
@@ -92,7 +95,11 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
     return new RegistryAddress(servers, trust, newTimeoutMs);
   }
 
-  private RegistryAddress authorized(String header) {
+  private static Supplier<CompletionStage<String>> fixed(String header) {
+    return () -> CompletableFuture.completedFuture(header);
+  }
+
+  public RegistryAddress withAuthorization(Supplier<CompletionStage<String>> header) {
     List<Server> all = servers.stream().map(s -> new Server(s.url(), Optional.of(header))).toList();
     return new RegistryAddress(all, trust, timeoutMs);
   }

@@ -71,7 +71,7 @@ final class RegistryConnection implements Transport {
   private Future<Object> send(Request request, int index, int attempts) {
     Server server = address.servers().get(index);
     Future<HttpClientRequest> connected =
-        Future.succeededFuture().compose(start -> client().request(options(server, request)));
+        authorization(server).compose(login -> client().request(options(server, request, login)));
     return connected
         .compose(open -> exchange(server, open, request))
         .onSuccess(answer -> preferred = index)
@@ -107,7 +107,15 @@ final class RegistryConnection implements Transport {
     return client;
   }
 
-  private RequestOptions options(Server server, Request request) {
+  private Future<Optional<String>> authorization(Server server) {
+    return server
+        .authorization()
+        .map(header -> Future.fromCompletionStage(header.get(), loop).map(Optional::of))
+        .orElse(Future.succeededFuture(Optional.empty()))
+        .recover(cause -> Future.failedFuture(cause.getCause() == null ? cause : cause.getCause()));
+  }
+
+  private RequestOptions options(Server server, Request request, Optional<String> login) {
     RequestOptions options =
         new RequestOptions()
             .setMethod(request.method)
@@ -117,7 +125,7 @@ final class RegistryConnection implements Transport {
             .putHeader("Accept", Forms.MEDIA_TYPE + ", application/json")
             .putHeader(RestApi.TAKES_ALL_FIELDS, "true")
             .putHeader("Content-Type", Forms.MEDIA_TYPE);
-    server.authorization().ifPresent(login -> options.putHeader("Authorization", login));
+    login.ifPresent(header -> options.putHeader("Authorization", header));
     return options;
   }
 

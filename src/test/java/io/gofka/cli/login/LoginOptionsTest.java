@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.connection.ClientSecurity;
+import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Login;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +50,8 @@ class LoginOptionsTest {
     ClientSecurity security = given(options, variables).security();
 
     assertEquals(Optional.of(new Login("ann", " one")), security.login());
-    assertEquals("https", security.tls().orElseThrow().getHostnameVerificationAlgorithm());
+    ClientTls.Stores tls = (ClientTls.Stores) security.tls().orElseThrow();
+    assertEquals("HTTPS", tls.engine("a").getSSLParameters().getEndpointIdentificationAlgorithm());
     assertEquals(
         Optional.of(new Login("bob", "two")), given(Map.of(), variables).security().login());
     assertEquals(ClientSecurity.NONE, given(Map.of(), Map.of("GOFKA_TLS", "false")).security());
@@ -103,6 +105,22 @@ class LoginOptionsTest {
       assertTrue(message.contains(mistake.getValue()), message);
       assertFalse(message.contains("hush"), message);
     }
+  }
+
+  @Test
+  void profileKeepsTheFileOfAToken() throws IOException {
+    String token = file("one\n");
+    Map<String, String> options = Map.of("--token-file", token, "--tls", "true");
+    Map<String, String> home = Map.of("HOME", folder.toString(), "GOFKA_USER", "bob");
+    Profiles.of(home).add("prod", given(options, home).asProperties());
+    Login login = given(Map.of("--profile", "prod"), home).security().login().orElseThrow();
+
+    assertEquals("Bearer one", login.authorization().join());
+    Files.delete(Path.of(token));
+    assertEquals("Bearer one", login.authorization().join());
+    LoginOptions.Given open = given(Map.of("--token-file", token), Map.of());
+    String message = assertThrows(IllegalArgumentException.class, open::security).getMessage();
+    assertTrue(message.startsWith("A token needs TLS"), message);
   }
 
   @Test

@@ -97,7 +97,14 @@ class ProfilesTest {
     RegistryLogin.Given registry = given.registry();
     var address = registry.address(registry.url().orElse("https://broker"), given::security);
 
-    String sent = address.servers().get(0).authorization().orElse("Basic ").substring(6);
+    String sent =
+        address
+            .servers()
+            .get(0)
+            .authorization()
+            .map(header -> header.get().toCompletableFuture().join())
+            .orElse("Basic ")
+            .substring(6);
     assertEquals(user, new String(Base64.getDecoder().decode(sent), UTF_8).split(":", -1)[0]);
   }
 

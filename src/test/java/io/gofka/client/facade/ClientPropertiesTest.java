@@ -109,7 +109,7 @@ class ClientPropertiesTest {
     wrong.put("batch.size", "64k");
     wrong.put("group.id", "billing");
     wrong.put("acks", "1");
-    wrong.put("ssl.truststore.location", "ca.jks");
+    wrong.put("ssl.engine.factory.class", "x.Y");
     wrong.put("request.timeout.ms", null);
     wrong.put("fetch.max.wait.ms", 1.5);
     wrong.put("max.in.flight.requests.per.connection", 6);
@@ -122,10 +122,10 @@ class ClientPropertiesTest {
           group.id belongs to a consumer: group(name, position)
           linger.sm is unknown; did you mean linger.ms?
           nonsense is unknown
-          ssl.truststore.location belongs to the builder: tls(options), login(user, password)
           fetch.max.wait.ms must be a whole number, at least 0, not 1.5
           request.timeout.ms must be a whole number, at least 1, not null
           max.in.flight.requests.per.connection must be a whole number from 1 to 5, not 6
+          ssl.engine.factory.class is not supported; tls(context) takes any SSLContext
           batch.size must be a whole number, at least 0, not 64k
           compression.type must be one of none, gzip, snappy, lz4, zstd, not rar""",
         refusal(wrong));
@@ -162,6 +162,7 @@ class ClientPropertiesTest {
     TreeSet<String> unknown = new TreeSet<>(kafkasSettings().keySet());
     names.forEach(unknown::remove);
     unknown.removeIf(name -> OtherProperties.instead(name).isPresent());
+    unknown.removeIf(SecurityProperties::covers);
     unknown.removeIf(name -> name.startsWith("internal."));
     assertEquals(new TreeSet<>(), unknown);
 

@@ -22,6 +22,8 @@ class ClientSettingsPageTest {
       are in ms. The defaults are Kafka's, except those of `client.id`, `isolation.level`, `sasl.mechanism` and
       `security.protocol`; most programs need no others.
 
+      It also takes `ssl.*` for [TLS](client.md#tls) and `sasl.*` for the [login](client.md#login).
+
       Kafka's clients have more settings. Those have [another place here](client.md#configuration), or none: the error of
       `connect()` says what to do instead.
       """;

@@ -10,9 +10,20 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** An issuer of bearer tokens on this machine. */
 public final class TestIssuer implements AutoCloseable {
+  public static final String SECRET = "hush +one";
+
+  /** The bodies of the requests at {@code /token}. */
+  public final List<String> tokenRequests = new CopyOnWriteArrayList<>();
+
+  public volatile long tokenSeconds = 3_600;
+  public volatile boolean givesTokens = true;
+
   private final HttpServer server;
   private volatile TestKey key = TestKey.create("first", "EC", 256);
 
@@ -31,6 +42,7 @@ public final class TestIssuer implements AutoCloseable {
       case "/.well-known/openid-configuration" ->
           send(exchange, 200, JsonObject.of("issuer", url(), "jwks_uri", url() + "/keys").encode());
       case "/keys" -> send(exchange, 200, TestKey.keySet(key).encode());
+      case "/token" -> giveToken(exchange);
       case "/large" -> send(exchange, 200, " ".repeat(KeyDownload.MAX_BYTES + 1));
       case "/page" -> send(exchange, 200, "<html>");
       case "/silent" -> exchange.sendResponseHeaders(200, 10);
@@ -38,6 +50,22 @@ public final class TestIssuer implements AutoCloseable {
         exchange.getResponseHeaders().add("Location", url() + "/keys");
         send(exchange, 302, "moved");
       }
+    }
+  }
+
+  /** By client credentials, to any client with {@link #SECRET}. */
+  private void giveToken(HttpExchange exchange) throws IOException {
+    tokenRequests.add(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+    String basic = exchange.getRequestHeaders().getFirst("Authorization").split(" ", 2)[1];
+    String[] login = new String(Base64.getDecoder().decode(basic), UTF_8).split(":", 2);
+    if (!givesTokens) {
+      send(exchange, 503, "<html>");
+    } else if (login[1].equals(SECRET)) {
+      String token = token(login[0], tokenSeconds);
+      send(exchange, 200, JsonObject.of("access_token", token).encode());
+    } else {
+      var error = JsonObject.of("error", "invalid_client", "error_description", "not " + login[1]);
+      send(exchange, 401, error.encode());
     }
   }
 
@@ -61,7 +89,8 @@ public final class TestIssuer implements AutoCloseable {
   public String token(String user, long seconds) {
     long now = System.currentTimeMillis() / 1000;
     return key.sign(
-        "ES256", JsonObject.of("iss", url(), "aud", "kafka", "sub", user, "exp", now + seconds));
+        "ES256",
+        JsonObject.of("iss", url(), "aud", "kafka", "sub", user, "iat", now, "exp", now + seconds));
   }
 
   @Override

@@ -1,9 +1,8 @@
-package io.gofka.cli.login;
+package io.gofka.client.security;
 
-import io.gofka.common.tls.FileTls;
+import io.gofka.client.connection.ClientTls;
 import io.gofka.common.tls.TlsException;
 import io.gofka.common.tls.TlsSettings;
-import io.vertx.core.net.ClientSSLOptions;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -15,11 +14,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The properties {@code ssl.*} of Kafka's clients, and the options that take their place. */
-final class SslProperties {
+public final class SslProperties {
   private final Map<String, String> values;
   private final Map<String, String> optionNames = new HashMap<>();
 
-  SslProperties(Map<String, String> values) {
+  public SslProperties(Map<String, String> values) {
     this.values = new HashMap<>(values);
     if ("TLSv1.2".equals(values.get("ssl.protocol"))) {
       this.values.put("ssl.enabled.protocols", "TLSv1.2");
@@ -27,7 +26,7 @@ final class SslProperties {
   }
 
   /** Those that are understood. The type of a store is recognised from its content. */
-  static Set<String> names() {
+  public static Set<String> names() {
     Set<String> names = new HashSet<>(TlsSettings.NAMES);
     names.addAll(List.of("ssl.protocol", "ssl.keystore.type", "ssl.truststore.type"));
     return names;
@@ -37,19 +36,19 @@ final class SslProperties {
    * @param store {@code ssl.keystore} or {@code ssl.truststore}
    * @param files separated by commas
    */
-  void replace(String store, String option, String files) {
+  public void replace(String store, String option, String files) {
     values.keySet().removeIf(name -> name.startsWith(store));
     values.put(store + ".location", files);
     optionNames.put(store + ".location", option);
   }
 
-  SslProperties with(String name, Optional<String> value) {
+  public SslProperties with(String name, Optional<String> value) {
     value.ifPresent(given -> values.put(name, given));
     return this;
   }
 
   /** The properties, with absolute paths. */
-  Map<String, String> forAnyFolder() {
+  public Map<String, String> forAnyFolder() {
     Map<String, String> own = new HashMap<>(values);
     own.keySet().retainAll(names());
     own.replaceAll((name, value) -> name.endsWith(".location") ? absolute(value) : value);
@@ -63,16 +62,20 @@ final class SslProperties {
         .collect(Collectors.joining(","));
   }
 
-  /** Reads the files. */
-  ClientSSLOptions options() {
-    TlsSettings settings =
+  /** Doesn't read the files yet. */
+  public ClientTls.Stores stores() {
+    return new ClientTls.Stores(
         new TlsSettings(
             name -> Optional.ofNullable(values.get(name)),
-            name -> optionNames.getOrDefault(name, name));
+            name -> optionNames.getOrDefault(name, name)));
+  }
+
+  /** Reads the files. */
+  public ClientTls checked() {
+    ClientTls.Stores stores = stores();
     try {
-      return FileTls.load(settings, "The command")
-          .applyTo(new ClientSSLOptions())
-          .setHostnameVerificationAlgorithm(settings.verifiesHostNames() ? "https" : "");
+      stores.load();
+      return stores;
     } catch (TlsException unusable) {
       throw new IllegalArgumentException("TLS can't be used: " + unusable.getMessage(), unusable);
     }

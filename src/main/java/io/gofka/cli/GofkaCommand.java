@@ -127,7 +127,8 @@ public final class GofkaCommand implements Callable<Integer> {
     err.println(message);
     where.setUsageHelpWidth(ONE_LINE);
     err.println(oneLine(where.getHelp().fullSynopsis()).strip());
-    err.println("Try '" + where.getCommandSpec().qualifiedName() + " --help'.");
+    String help = where.getCommandSpec().qualifiedName() + " --help";
+    err.println("Try " + ProgramFile.call(help.substring(help.indexOf(' ') + 1)) + ".");
     err.flush();
     return USAGE;
   }

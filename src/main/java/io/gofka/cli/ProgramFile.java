@@ -27,6 +27,11 @@ public final class ProgramFile {
     return oneWord(script().orElse("gofka"));
   }
 
+  /** A whole call in quotes, for a message. */
+  public static String call(String arguments) {
+    return "'" + command() + " " + arguments + "'";
+  }
+
   private static String oneWord(String path) {
     return path.contains(" ") ? '"' + path + '"' : path;
   }

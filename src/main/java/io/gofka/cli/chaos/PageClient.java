@@ -1,6 +1,7 @@
 package io.gofka.cli.chaos;
 
 import io.gofka.cli.CommandError;
+import io.gofka.cli.ProgramFile;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientTls;
 import io.gofka.client.connection.Login;
@@ -160,7 +161,9 @@ final class PageClient {
           NO_PAGE,
           "There is no page at "
               + page
-              + ". Start a cluster with 'gofka demo', or name the page of a node with --page.");
+              + ". Start a cluster with "
+              + ProgramFile.call("demo")
+              + ", or name the page of a node with --page.");
     } catch (InterruptedException ending) {
       Thread.currentThread().interrupt();
       throw new Failure("INTERRUPTED", "The command was interrupted.");

@@ -38,7 +38,8 @@ public final class CompletionCommand implements Callable<Integer> {
 
   /** What the command line has of these options is passed on to the command that lists names. */
   private static final String CONNECTION_OPTIONS =
-      "profile user password-file sasl-mechanism tls-ca tls-cert tls-key command-config registry";
+      "profile user password-file token-file sasl-mechanism tls-ca tls-cert tls-key command-config"
+          + " registry";
 
   @Spec private CommandSpec spec;
 

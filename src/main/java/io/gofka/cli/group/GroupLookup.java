@@ -1,6 +1,7 @@
 package io.gofka.cli.group;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.cli.ProgramFile;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.GroupDescription;
@@ -43,7 +44,7 @@ final class GroupLookup {
               + SimilarName.among(names, name)
                   .or(() -> SimilarName.among(commands, name).map(near -> "gofka groups " + near))
                   .map(near -> "; did you mean '" + near + "'?")
-                  .orElse("; 'gofka groups' lists all"),
+                  .orElse("; " + ProgramFile.call("groups") + " lists all"),
           UNKNOWN);
     }
   }

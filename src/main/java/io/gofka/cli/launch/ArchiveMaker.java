@@ -25,7 +25,7 @@ public final class ArchiveMaker {
   private static final String TRAINING_RUN = "io.gofka.TrainingRun";
   private static final String WORK_SUFFIX = ".work";
 
-  /** Each Java and each installation has its own, of some 50 MB. */
+  /** Each Java and each installation has its own, of some 60 MB. */
   private static final int MAX_ARCHIVES = 4;
 
   private static final long STEP_LIMIT_MINUTES = 10;
@@ -37,7 +37,7 @@ public final class ArchiveMaker {
   static void start(Path archive) throws IOException {
     ProcessBuilder maker =
         java(archive.getParent(), ArchiveMaker.class.getName(), archive.toString());
-    if (Files.isExecutable(NICE)) {
+    if (NICE.isAbsolute() && Files.isExecutable(NICE)) { // On Windows, that path has no drive.
       maker.command().add(0, NICE.toString());
     }
     // The user's settings, logins and agents have no place in the training run.

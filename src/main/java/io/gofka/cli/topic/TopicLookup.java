@@ -1,6 +1,7 @@
 package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.cli.ProgramFile;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.Topic;
@@ -70,11 +71,11 @@ public final class TopicLookup {
         name,
         SimilarName.among(names, name)
             .or(() -> SimilarName.among(commands, name).map(near -> "gofka topics " + near)),
-        "create it with 'gofka topics create " + name + "'");
+        "create it with " + ProgramFile.call("topics create " + name));
   }
 
   static String missingToDelete(String name, List<String> names) {
-    return missing(name, SimilarName.among(names, name), "'gofka topics' lists all");
+    return missing(name, SimilarName.among(names, name), ProgramFile.call("topics") + " lists all");
   }
 
   private static String missing(String name, Optional<String> similar, String otherwise) {

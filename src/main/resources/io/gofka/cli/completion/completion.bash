@@ -6,7 +6,8 @@ _gofka() {
   for word in $REPLY; do
     case "$word" in
       @files)
-        compopt -o filenames 2>/dev/null || continue
+        type compopt >/dev/null 2>&1 || continue
+        compopt -o filenames 2>/dev/null
         while IFS= read -r name; do
           [[ -n $name ]] && COMPREPLY+=("$name")
         done <<<"$(compgen -f -- "$current")"

@@ -55,7 +55,7 @@ set "_word=%~1"
 if not defined _word set "_word=server"
 set "_word=%_word:"=%"
 set "_collector=-XX:+UseSerialGC"
-set "_options=-XX:TieredStopAtLevel=1 -XX:-UsePerfData"
+set "_options=-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=4 -XX:-UsePerfData"
 set _own=%GOFKA_OPTS%
 if "%_word%"=="demo" set "_options=-XX:TieredStopAtLevel=1"
 rem These may run long enough for the second compiler to pay.

@@ -11,7 +11,9 @@ import java.util.concurrent.TimeoutException;
 
 /** The topics, clients and schema that a new demo begins with, by the calls of its dashboard. */
 final class DemoTraffic {
-  private static final long LIMIT_MS = 30_000;
+  /** As long as a node may take to start: on a busy machine, the first calls are as slow. */
+  private static final long LIMIT_MS = 180_000;
+
   private static final long PAUSE_MS = 100;
 
   private static final String ORDER =

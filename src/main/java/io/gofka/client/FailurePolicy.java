@@ -47,10 +47,18 @@ public interface FailurePolicy {
   }
 
   /** Pauses so long between two tries. No pause costs the membership, or holds up closing. */
-  FailurePolicy backoff(Duration pause);
+  default FailurePolicy backoff(Duration pause) {
+    return backoff(pause, pause);
+  }
 
   /** Pauses for {@code first}, then twice as long each time, up to {@code max}. */
-  FailurePolicy backoff(Duration first, Duration max);
+  default FailurePolicy backoff(Duration first, Duration max) {
+    if (first.isNegative() || max.compareTo(first) < 0 || (first.isZero() && !max.isZero())) {
+      throw new IllegalArgumentException(
+          "pauses can't begin with " + first + " and double up to " + max);
+    }
+    return backoff((attempt, failure) -> HandlerPolicy.doubled(first, max, attempt));
+  }
 
   /**
    * Pauses for as long as a function says. It is called on a thread of the client, and must not
@@ -59,7 +67,9 @@ public interface FailurePolicy {
    *
    * @param pause gets the number of the try that has failed, from 1 on, and its failure
    */
-  FailurePolicy backoff(BiFunction<Integer, Throwable, Duration> pause);
+  default FailurePolicy backoff(BiFunction<Integer, Throwable, Duration> pause) {
+    throw new UnsupportedOperationException("this policy has no backoff");
+  }
 
   /** Tries so many times again; 0 is never. */
   FailurePolicy retries(int times);

@@ -11,6 +11,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.net.ClientSSLOptions;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -66,7 +67,10 @@ public interface Gofka extends Sender, AutoCloseable {
      * order. Threads of the client run what it rejects, what it leaves when it is shut down, and
      * what it hasn't begun within 30 seconds.
      */
-    Builder executor(Executor executor);
+    default Builder executor(Executor executor) {
+      Objects.requireNonNull(executor, "executor");
+      return callerExecutor(() -> executor);
+    }
 
     /**
      * As {@link #executor}, with an executor for each subscription and start, such as the current
@@ -75,7 +79,9 @@ public interface Gofka extends Sender, AutoCloseable {
      * @param ofCaller called on the thread that subscribes or starts; where it returns {@code
      *     null}, threads of the client are used
      */
-    Builder callerExecutor(Supplier<? extends Executor> ofCaller);
+    default Builder callerExecutor(Supplier<? extends Executor> ofCaller) {
+      throw new UnsupportedOperationException("this builder takes no executor");
+    }
 
     /**
      * Encrypts, and trusts what the options say. A broker's certificate must be for the name by
@@ -93,13 +99,17 @@ public interface Gofka extends Sender, AutoCloseable {
      * or Quarkus' TLS registry. A broker's certificate must be for the name by which the client
      * reaches it, unless the property {@code ssl.endpoint.identification.algorithm} is empty.
      */
-    Builder tls(SSLContext context);
+    default Builder tls(SSLContext context) {
+      throw new UnsupportedOperationException("this builder takes no SSLContext");
+    }
 
     /**
      * The same for certificates that change: asks at each new connection, on a thread that may be
      * blocked.
      */
-    Builder tls(Supplier<SSLContext> contexts);
+    default Builder tls(Supplier<SSLContext> contexts) {
+      throw new UnsupportedOperationException("this builder takes no SSLContext");
+    }
 
     /**
      * The same with what {@link SSLContext#init} takes.
@@ -107,7 +117,9 @@ public interface Gofka extends Sender, AutoCloseable {
      * @param keys null for no client certificate
      * @param trust null for the JVM's CAs
      */
-    Builder tls(KeyManager[] keys, TrustManager[] trust);
+    default Builder tls(KeyManager[] keys, TrustManager[] trust) {
+      throw new UnsupportedOperationException("this builder takes no key and trust managers");
+    }
 
     /**
      * Logs in by SASL, with the strongest mechanism that the broker offers of SCRAM-SHA-512,
@@ -121,14 +133,18 @@ public interface Gofka extends Sender, AutoCloseable {
      * blocked, and waits up to 15 seconds. While the {@code Uni} fails or is slow, its last item
      * serves. Once a login has succeeded, one that is refused is tried again for a minute.
      */
-    Builder login(String user, Uni<String> password);
+    default Builder login(String user, Uni<String> password) {
+      throw new UnsupportedOperationException("this builder takes no password that changes");
+    }
 
     /**
      * Logs in by OAUTHBEARER, and gets the token as {@link #login(String, Uni)} gets a password; so
      * the {@code Uni} should keep a token that is costly to get. For OAuth's client credentials,
      * Kafka's settings in {@link #properties} are enough.
      */
-    Builder bearerToken(Uni<String> token);
+    default Builder bearerToken(Uni<String> token) {
+      throw new UnsupportedOperationException("this builder takes no token");
+    }
 
     /**
      * Settings by the names that they have in Kafka's own clients, such as {@code linger.ms}.
@@ -172,8 +188,10 @@ public interface Gofka extends Sender, AutoCloseable {
    *
    * @throws IllegalArgumentException when there is no topic, or two have the same name
    */
-  <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(
-      Collection<? extends Topic<? extends K, ? extends V>> topics);
+  default <K, V> ConsumerBuilder<KafkaRecord<K, V>> consume(
+      Collection<? extends Topic<? extends K, ? extends V>> topics) {
+    throw new UnsupportedOperationException("this client takes no list of topics");
+  }
 
   /**
    * The same for all topics whose whole name matches, those that are created later included.

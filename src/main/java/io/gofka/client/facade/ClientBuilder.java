@@ -54,12 +54,6 @@ public final class ClientBuilder implements Gofka.Builder {
   }
 
   @Override
-  public Gofka.Builder executor(Executor fixed) {
-    Objects.requireNonNull(fixed, "executor");
-    return callerExecutor(() -> fixed);
-  }
-
-  @Override
   public Gofka.Builder callerExecutor(Supplier<? extends Executor> ofCaller) {
     executor = Optional.of(Objects.requireNonNull(ofCaller, "ofCaller"));
     return this;

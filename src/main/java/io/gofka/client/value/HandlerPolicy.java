@@ -87,20 +87,6 @@ public record HandlerPolicy(
   }
 
   @Override
-  public FailurePolicy backoff(Duration pause) {
-    return backoff(pause, pause);
-  }
-
-  @Override
-  public FailurePolicy backoff(Duration first, Duration max) {
-    if (first.isNegative() || max.compareTo(first) < 0 || (first.isZero() && !max.isZero())) {
-      throw new IllegalArgumentException(
-          "pauses can't begin with " + first + " and double up to " + max);
-    }
-    return backoff((attempt, failure) -> doubled(first, max, attempt));
-  }
-
-  @Override
   public FailurePolicy backoff(BiFunction<Integer, Throwable, Duration> pause) {
     Objects.requireNonNull(pause, "pause");
     return new HandlerPolicy(end, deadLetterTopic, retries, noRetriesFor, Optional.of(pause));

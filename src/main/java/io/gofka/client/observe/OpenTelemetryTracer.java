@@ -17,8 +17,9 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import io.smallrye.mutiny.subscription.UniEmitter;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -225,7 +226,11 @@ public final class OpenTelemetryTracer implements Tracer, Instrumentation {
             if (all.isEmpty()) {
               return headers;
             }
-            Collection<String> replaced = propagator.fields();
+            Set<String> replaced = new HashSet<>();
+            all.forEach(written -> replaced.add(written.name()));
+            if (replaced.contains("traceparent")) {
+              replaced.add("tracestate"); // It belongs to the trace that is replaced.
+            }
             all.addAll(0, headers.stream().filter(old -> !replaced.contains(old.name())).toList());
             return List.copyOf(all);
           },

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * {@link TransactionCycle} with handlers that fail before and after they send, transactions that
- * fail, and partitions that move away and come back.
+ * fail, seeks, pauses, and partitions that move away and come back.
  */
 class TransactionCycleSimulationTest {
   private static final int SEEDS = Amount.of("gofka.simulation.cycles", 150, 20_000);
@@ -66,6 +66,11 @@ class TransactionCycleSimulationTest {
     private final Set<StoredRecord> bad = new HashSet<>();
     private final Map<StoredRecord, Integer> failuresLeft = new HashMap<>();
     private final List<Output> committed = new ArrayList<>();
+    private final List<StoredRecord> belowCommitted = new ArrayList<>();
+
+    /** Where the next commit begins: at the last one, or where a seek has gone. */
+    private final Map<TopicPartition, Long> firstUncommitted = new HashMap<>();
+
     private final FailurePolicy policy;
     private final int policyKind;
     private final Consumption consumption;
@@ -140,7 +145,28 @@ class TransactionCycleSimulationTest {
     }
 
     private void assign(TopicPartition partition) {
-      begin(consumption.onAssigned(partition), logs.get(partition).committedOffset);
+      beginAnew(consumption.onAssigned(partition), logs.get(partition).committedOffset);
+    }
+
+    private void beginAnew(PartitionStay stay, long offset) {
+      firstUncommitted.put(stay.partition, offset);
+      begin(stay, offset);
+    }
+
+    /** Forward or back, to an offset that is found a moment later. */
+    private void seek(TopicPartition partition) {
+      if (consumption.stay(partition).isPresent()) {
+        consumption.onMoved(consumption.onMoving(Set.of(partition)));
+        PartitionStay stay = consumption.onAssigned(partition);
+        after(0, this::dispatch);
+        after(
+            random.nextInt(40),
+            () -> {
+              if (consumption.isCurrent(stay)) {
+                beginAnew(stay, random.nextLong(logs.get(partition).endOffset + 1));
+              }
+            });
+      }
     }
 
     private void begin(PartitionStay stay, long offset) {
@@ -164,6 +190,9 @@ class TransactionCycleSimulationTest {
         consumption.pause(partition);
         after(0, this::dispatch);
         after(random.nextInt(900), () -> resume(partition));
+      }
+      if (fault(3)) {
+        after(random.nextInt(300), () -> seek(new TopicPartition("orders", random.nextInt(3))));
       }
       after(300, this::tick);
     }
@@ -297,14 +326,21 @@ class TransactionCycleSimulationTest {
         return;
       }
       committed.addAll(own.outputs);
-      offsets.forEach((stay, offset) -> logs.get(stay.partition).committedOffset = offset);
+      offsets.forEach(
+          (stay, offset) -> {
+            SimulatedLog log = logs.get(stay.partition);
+            log.committedOffset = offset;
+            long first = firstUncommitted.put(stay.partition, offset);
+            belowCommitted.addAll(log.records.subMap(first, offset).values());
+          });
       logs.values().forEach(this::check);
       cycle.onCommitted();
     }
 
     private void check(SimulatedLog log) {
       List<Output> expected =
-          log.records.headMap(log.committedOffset).values().stream()
+          belowCommitted.stream()
+              .filter(record -> record.partition() == log.partition.partition())
               .filter(record -> policyKind != 1 || !bad.contains(record))
               .map(record -> new Output(record, bad.contains(record)))
               .toList();

@@ -15,6 +15,7 @@ import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import java.time.Duration;
@@ -174,6 +175,25 @@ class ExecutorTest {
       consumer.close();
       assertEquals(0, answer(kafka.admin().lag(topic.name())).records());
       assertEquals(Set.of("gofka-answers"), threads);
+    }
+  }
+
+  @Test
+  void consumerIsClosedAndCommittedAlsoWhereMutinyForbidsBlocking() {
+    try (Gofka kafka = Gofka.connect(cluster.bootstrap())) {
+      kafka.sendAndForget(topic.record("v"));
+      RunningConsumer consumer =
+          kafka.consume(topic).group(topic.name(), earliest()).start(r -> note(r.offset()));
+      awaitInOrder(1);
+      Thread caller = Thread.currentThread();
+      Infrastructure.setCanCallerThreadBeBlockedSupplier(() -> Thread.currentThread() != caller);
+      try {
+        consumer.close();
+      } finally {
+        Infrastructure.resetCanCallerThreadBeBlockedSupplier();
+      }
+      assertEquals(State.CLOSED, consumer.status().state());
+      assertEquals(0, answer(kafka.admin().lag(topic.name())).records());
     }
   }
 

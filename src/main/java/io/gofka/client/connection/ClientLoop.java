@@ -2,6 +2,7 @@ package io.gofka.client.connection;
 
 import io.gofka.client.observe.Observer;
 import io.gofka.client.value.CodecWaits;
+import io.gofka.common.Clock;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -52,7 +53,7 @@ public final class ClientLoop {
     this.vertx = vertx;
     this.context = context;
     this.own = new VertxContext(context);
-    this.executors = executor.map(ofCaller -> new HostExecutors(ofCaller, context));
+    this.executors = executor.map(ofCaller -> new HostExecutors(ofCaller, context, Clock.SYSTEM));
   }
 
   /** This loop, for what the client asks itself. */
@@ -72,7 +73,7 @@ public final class ClientLoop {
 
   /** Whether the calling thread may wait until something is closed. */
   public static boolean mayWait() {
-    return CodecWaits.mayBlock() && !HostExecutors.isInTask();
+    return !CodecWaits.isOnEventLoop() && !HostExecutors.isInTask();
   }
 
   public Observer observer() {

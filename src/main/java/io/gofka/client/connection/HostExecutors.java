@@ -31,7 +31,7 @@ final class HostExecutors {
   private static final long MAX_TURN_MS = 10;
 
   /** An executor that hasn't begun a turn for so long has probably dropped it. */
-  private static final long MAX_WAIT_MS = 30_000;
+  static final long MAX_WAIT_MS = 30_000;
 
   private static final long CHECK_MS = 500;
 
@@ -43,6 +43,7 @@ final class HostExecutors {
 
   private final Supplier<? extends Executor> ofCaller;
   private final Context loop;
+  private final Clock clock;
 
   /** At most one thread for each line. */
   private final Executor spare = ClientThreads.oneForEachTask("gofka-answers");
@@ -54,7 +55,8 @@ final class HostExecutors {
   private final AtomicBoolean isWatching = new AtomicBoolean();
   private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-  HostExecutors(Supplier<? extends Executor> ofCaller, Context loop) {
+  HostExecutors(Supplier<? extends Executor> ofCaller, Context loop, Clock clock) {
+    this.clock = clock;
     this.ofCaller = ofCaller;
     this.loop = loop;
   }
@@ -144,7 +146,7 @@ final class HostExecutors {
     }
 
     void run(Step first) {
-      long endMs = Clock.SYSTEM.nowMs() + MAX_TURN_MS;
+      long endMs = clock.nowMs() + MAX_TURN_MS;
       Line outer = RUNNING.get();
       RUNNING.set(this);
       Step step = first;
@@ -153,7 +155,7 @@ final class HostExecutors {
         step = next();
       } while (step != null
           && step.context.executor == first.context.executor
-          && Clock.SYSTEM.nowMs() < endMs);
+          && clock.nowMs() < endMs);
       RUNNING.set(outer);
       if (step != null) {
         Turn next = new Turn(this, step);
@@ -170,7 +172,7 @@ final class HostExecutors {
   private final class Turn implements Runnable {
     private final Line line;
     private final Step first;
-    private final long sinceMs = Clock.SYSTEM.nowMs();
+    private final long sinceMs = clock.nowMs();
 
     Turn(Line line, Step first) {
       this.line = line;
@@ -197,9 +199,9 @@ final class HostExecutors {
     }
 
     void check() {
-      if (first.context.executor instanceof ExecutorService service && service.isShutdown()) {
+      if (isShutDown(first.context.executor)) {
         takeOver("is shut down");
-      } else if (Clock.SYSTEM.nowMs() - sinceMs >= MAX_WAIT_MS) {
+      } else if (clock.nowMs() - sinceMs >= MAX_WAIT_MS) {
         takeOver("has not begun a task for " + MAX_WAIT_MS / 1_000 + " seconds");
       }
     }
@@ -209,6 +211,14 @@ final class HostExecutors {
         LOG.warn("Threads of the client run what its executor doesn't. The executor {}", problem);
       }
       spare.execute(this);
+    }
+  }
+
+  private static boolean isShutDown(Executor executor) {
+    try {
+      return executor instanceof ExecutorService service && service.isShutdown();
+    } catch (RuntimeException refused) { // The managed executors of Jakarta EE don't tell.
+      return false;
     }
   }
 

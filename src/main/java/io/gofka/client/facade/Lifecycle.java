@@ -5,6 +5,7 @@ import io.gofka.client.connection.Verticles;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.smallrye.mutiny.Uni;
+import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.AsyncResult;
 import io.vertx.core.Closeable;
 import io.vertx.core.Context;
@@ -180,7 +181,9 @@ final class Lifecycle {
 
   /** Whether the calling thread may wait. A handler can't wait for its own end. */
   boolean mayBlock() {
-    return ClientLoop.mayWait() && !isOwn(Vertx.currentContext());
+    return ClientLoop.mayWait()
+        && Infrastructure.canCallerThreadBeBlocked()
+        && !isOwn(Vertx.currentContext());
   }
 
   /** Whether a context ends with the client. */

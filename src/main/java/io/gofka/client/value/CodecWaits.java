@@ -36,11 +36,14 @@ public final class CodecWaits {
     }
   }
 
-  /** Only its name tells an event loop of another Vert.x than the one that is linked here. */
   public static boolean mayBlock() {
-    return !Context.isOnEventLoopThread()
-        && Infrastructure.canCallerThreadBeBlocked()
-        && !Thread.currentThread().getName().startsWith("vert.x-eventloop-thread");
+    return !isOnEventLoop() && Infrastructure.canCallerThreadBeBlocked();
+  }
+
+  /** Only its name tells an event loop of another Vert.x than the one that is linked here. */
+  public static boolean isOnEventLoop() {
+    return Context.isOnEventLoopThread()
+        || Thread.currentThread().getName().startsWith("vert.x-eventloop-thread");
   }
 
   /**

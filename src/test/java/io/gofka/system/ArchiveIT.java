@@ -103,15 +103,21 @@ class ArchiveIT {
   @InLongRuns
   @Test
   void commandsTakeTheirClassesFromAnArchiveThatIsMadeInTheBackground() {
-    out("GOFKA_OPTS=-Xmx200m bin/gofka version");
+    // With a space in the path of a jar, Java 17 doesn't archive its classes.
+    Path plain = TestFolders.create("archive");
+    out("cp -R bin gofka.jar " + plain);
+    String gofka = " " + plain + "/bin/gofka ";
+    out("GOFKA_OPTS=-Xmx200m" + gofka + "version");
     Await.until(
         "there is an archive, and nothing else of its making",
         BACKGROUND_LIMIT,
         () -> out("ls cache/gofka").matches("\\d+\\.jsa\n\\d+\\.jsa\\.txt\n"));
-    String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load' bin/gofka topics");
+    String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load'" + gofka + "topics");
     assertTrue(loaded.contains("TopicsCommand source: shared objects file"));
+
     // A command that fails leaves the archive as it is, which doesn't fit the changed jar.
-    assertEquals("", out("touch gofka.jar; GOFKA_OPTS=-Xmx200m bin/gofka produce || true"));
+    out("touch " + plain + "/gofka.jar");
+    assertEquals("", out("GOFKA_OPTS=-Xmx200m" + gofka + "produce || true"));
   }
 
   /** The block with this text, for the archive. */

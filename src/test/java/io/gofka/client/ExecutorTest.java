@@ -198,6 +198,40 @@ class ExecutorTest {
   }
 
   @Test
+  void seekAbortsWhatARunningHandlerHasSentAndOtherPartitionsLoseNothing() {
+    Topic<String, String> input = Topic.ofStrings(cluster.createTopic(2));
+    var hasSent = new CompletableFuture<Void>();
+    var mayEnd = new CompletableFuture<Void>();
+    try (Gofka kafka = connect(pool)) {
+      for (String value : List.of("a0", "a1", "a2", "a3", "b0", "b1")) {
+        kafka.sendAndForget(input.record(value).partition(value.startsWith("a") ? 0 : 1));
+      }
+      RunningConsumer consumer =
+          kafka
+              .consume(input)
+              .group(input.name(), earliest())
+              .startTransactional(
+                  (record, tx) -> {
+                    Uni<SentRecord> sent = tx.send(topic.record(record.value()));
+                    return record.value().equals("a0")
+                        ? sent.invoke(() -> hasSent.complete(null))
+                            .chain(() -> Uni.createFrom().completionStage(mayEnd))
+                        : sent;
+                  });
+      answer(Uni.createFrom().completionStage(hasSent));
+
+      consumer.seek(new TopicPartition(input.name(), 0), Position.offset(2));
+      mayEnd.complete(null);
+
+      var outputs = kafka.read(topic, earliest()).map(KafkaRecord::value).select().first(4);
+      assertEquals(Set.of("a2", "a3", "b0", "b1"), Set.copyOf(answer(outputs.collect().asList())));
+      consumer.close();
+      assertEquals(0, answer(kafka.admin().lag(input.name())).records());
+      assertEquals(4, answer(kafka.read(topic, earliest(), latest()).collect().asList()).size());
+    }
+  }
+
+  @Test
   void streamsCallAndAnswerOnTheExecutorAndTellTheirState() {
     Streams app = Streams.named(topic.name() + "-app");
     var counts =

@@ -1348,6 +1348,7 @@
                   <manifestEntries>
                     <Implementation-Title>${project.name}</Implementation-Title>
                     <Implementation-Version>${project.version}</Implementation-Version>
+                    <Main-Class/>
                   </manifestEntries>
                 </transformer>
               </transformers>
@@ -1572,7 +1573,7 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Both plugins store the permissions of the files, which depend on who builds. -->
+      <!-- Both plugins store the permissions of the files, and ModiTect local times: these depend on who builds. -->
       <plugin>
         <groupId>io.github.zlika</groupId>
         <artifactId>reproducible-build-maven-plugin</artifactId>
@@ -1587,6 +1588,7 @@
             <configuration>
               <includes>
                 <include>.*-(sources|javadoc)\.jar</include>
+                <include>gofka-client-.*\.jar</include>
               </includes>
               <fixZipExternalFileAttributes>true</fixZipExternalFileAttributes>
               <zipDateTime>${project.build.outputTimestamp}</zipDateTime>

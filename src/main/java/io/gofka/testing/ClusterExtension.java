@@ -1,7 +1,6 @@
 package io.gofka.testing;
 
 import java.util.Optional;
-import java.util.function.BiConsumer;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -36,26 +35,19 @@ final class ClusterExtension implements BeforeAllCallback, AfterAllCallback, Par
 
   private static GofkaCluster start(GofkaTest test, Class<?> testClass) {
     GofkaCluster.Builder builder = GofkaCluster.builder().nodes(test.nodes()).topics(test.topics());
-    eachPair(
-        test.settings(),
-        "A setting of " + testClass.getName() + " must be name=value",
-        builder::setting);
-    eachPair(
-        test.users(), "A user of " + testClass.getName() + " must be name=password", builder::user);
-    if (test.port() != 0) {
-      builder.port(test.port());
-    }
-    return (test.tls() ? builder.tls() : builder).start();
-  }
-
-  private static void eachPair(String[] pairs, String rule, BiConsumer<String, String> taker) {
-    for (String pair : pairs) {
-      int equals = pair.indexOf('=');
+    for (String setting : test.settings()) {
+      int equals = setting.indexOf('=');
       if (equals < 1) {
-        throw new IllegalArgumentException(rule + ", and is \"" + pair + "\"");
+        throw new IllegalArgumentException(
+            "A setting of "
+                + testClass.getName()
+                + " must be name=value, and is \""
+                + setting
+                + "\"");
       }
-      taker.accept(pair.substring(0, equals).strip(), pair.substring(equals + 1).strip());
+      builder.setting(setting.substring(0, equals).strip(), setting.substring(equals + 1).strip());
     }
+    return builder.start();
   }
 
   @Override

@@ -39,13 +39,4 @@ public @interface GofkaTest {
 
   /** Settings of all brokers, by their Kafka names, such as {@code message.max.bytes=5000000}. */
   String[] settings() default {};
-
-  /** As {@link GofkaCluster.Builder#port}; 0 for free ports. */
-  int port() default 0;
-
-  /** As {@link GofkaCluster.Builder#tls}. */
-  boolean tls() default false;
-
-  /** As {@link GofkaCluster.Builder#user}, each as {@code name=password}. */
-  String[] users() default {};
 }

@@ -18,6 +18,8 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
@@ -38,22 +40,37 @@ class SecuredClusterTest {
   }
 
   @Nested
-  @GofkaTest(
-      nodes = 2,
-      topics = "orders",
-      tls = true,
-      users = {"shop=a \"b\" \\ ${c}=ä", "Guest.One@example.com=guest"},
-      settings = {"authorizer.class.name=StandardAuthorizer", "super.users=User:shop"})
   class WithTlsAndUsers {
+    private static GofkaCluster cluster;
+
+    @BeforeAll
+    static void start() {
+      cluster =
+          GofkaCluster.builder()
+              .nodes(2)
+              .topics("orders")
+              .tls()
+              .user("shop", "a \"b\" \\ ${c}=ä")
+              .user("Guest.One@example.com", "guest")
+              .setting("authorizer.class.name", "StandardAuthorizer")
+              .setting("super.users", "User:shop")
+              .start();
+    }
+
+    @AfterAll
+    static void close() {
+      cluster.close();
+    }
+
     @Test
-    void theFirstUserWritesAndTheClusterReads(GofkaCluster cluster) throws Exception {
+    void theFirstUserWritesAndTheClusterReads() throws Exception {
       assertEquals("SASL_SSL", cluster.clientSettings().get("security.protocol"));
       produce(cluster.clientSettings(), "two books");
       assertEquals("two books", cluster.awaitRecords("orders", 1).get(0).value());
     }
 
     @Test
-    void anotherUserHasItsOwnPermissions(GofkaCluster cluster) {
+    void anotherUserHasItsOwnPermissions() {
       assertInstanceOf(
           AuthorizationException.class, refusal(cluster.clientSettings("Guest.One@example.com")));
       assertEquals(
@@ -63,7 +80,7 @@ class SecuredClusterTest {
     }
 
     @Test
-    void aWrongPasswordAndAnUnknownCaAreRefused(GofkaCluster cluster) {
+    void aWrongPasswordAndAnUnknownCaAreRefused() {
       Map<String, String> wrong = cluster.clientSettings();
       wrong.compute(
           "sasl.jaas.config", (name, text) -> text.replace("password=\"", "password=\"x"));

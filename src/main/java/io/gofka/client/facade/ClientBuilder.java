@@ -61,7 +61,7 @@ public final class ClientBuilder implements Gofka.Builder {
 
   @Override
   public Gofka.Builder tls(ClientSSLOptions options) {
-    return security(security.withTls(options));
+    return with(security.withTls(options));
   }
 
   @Override
@@ -73,7 +73,7 @@ public final class ClientBuilder implements Gofka.Builder {
   @Override
   public Gofka.Builder tls(Supplier<SSLContext> contexts) {
     Objects.requireNonNull(contexts, "contexts");
-    return security(security.withTls(new ClientTls.Contexts(contexts, true)));
+    return with(security.withTls(new ClientTls.Contexts(contexts, true)));
   }
 
   @Override
@@ -92,22 +92,29 @@ public final class ClientBuilder implements Gofka.Builder {
 
   @Override
   public Gofka.Builder login(String user, String password) {
-    return security(security.withLogin(new Login(user, password)));
+    return with(security.withLogin(new Login(user, password)));
   }
 
   @Override
   public Gofka.Builder login(String user, Uni<String> password) {
     Login login = new Login(user, Secrets.password(password), Optional.empty(), false, Map.of());
-    return security(security.withLogin(login));
+    return with(security.withLogin(login));
   }
 
   @Override
   public Gofka.Builder bearerToken(Uni<String> token) {
-    return security(security.withLogin(Login.bearer(Secrets.token(token), Map.of())));
+    return with(security.withLogin(Login.bearer(Secrets.token(token), Map.of())));
   }
 
-  /** Instead of {@link #tls} and {@link #login}, with delegation tokens and PLAIN without TLS. */
+  /** Instead of {@link #tls} and {@link #login}, for a caller that has checked them itself. */
   public ClientBuilder security(ClientSecurity all) {
+    if (all.login().isPresent() && all.tls().isEmpty()) {
+      properties.put("security.protocol", "SASL_PLAINTEXT");
+    }
+    return with(all);
+  }
+
+  private ClientBuilder with(ClientSecurity all) {
     security = all;
     return this;
   }

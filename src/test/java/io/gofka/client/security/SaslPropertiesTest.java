@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Login;
+import io.gofka.client.facade.ClientBuilder;
 import io.gofka.node.login.TestIssuer;
 import io.smallrye.mutiny.Uni;
 import java.util.HashMap;
@@ -126,6 +128,14 @@ class SaslPropertiesTest {
         Gofka.builder("127.0.0.1:1")
             .bearerToken(Uni.createFrom().item("hush"))
             .properties(properties(List.of(URL))));
+  }
+
+  @Test
+  void commandLineDecidesItselfWhetherASecretGoesWithoutTls() {
+    Login plain = new Login("ann", "hush").withMechanism(Login.PLAIN);
+    for (Login login : List.of(plain, login(URL, CLIENT + ";"))) {
+      new ClientBuilder("a:1").security(ClientSecurity.NONE.withLogin(login)).checkProperties();
+    }
   }
 
   private static void assertRefused(String expected, Gofka.Builder builder) {

@@ -1,7 +1,5 @@
 package io.gofka.testing;
 
-import io.gofka.client.connection.ClientSecurity;
-import io.gofka.client.connection.Login;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.MovableClock;
 import io.gofka.node.Machine;
@@ -147,8 +145,9 @@ final class ClusterNodes {
   ClientBuilder ownClient() {
     ClientBuilder client = new ClientBuilder(String.join(",", ownAddresses));
     if (security.isUsed()) {
-      Login login = new Login(ClusterSecurity.OWN_USER, security.ownPassword());
-      client.security(ClientSecurity.NONE.withLogin(login.withMechanism(Login.PLAIN)));
+      client
+          .login(ClusterSecurity.OWN_USER, security.ownPassword())
+          .properties(Map.of("security.protocol", "SASL_PLAINTEXT", "sasl.mechanism", "PLAIN"));
     }
     return client;
   }

@@ -55,7 +55,8 @@ public interface Codec<T> {
   }
 
   /**
-   * JSON by Jackson. Times are ISO 8601 texts; unknown fields are ignored.
+   * JSON by Jackson 2, or by Jackson 3 where only that is there. Times are ISO 8601 texts; unknown
+   * fields are ignored.
    *
    * @throws IllegalStateException when Jackson isn't on the class path; tells what to add
    */

@@ -79,13 +79,16 @@ public final class Codecs {
    */
   public static <T> Codec<T> json(Class<T> type) {
     Objects.requireNonNull(type, "type");
-    if (!OptionalLibrary.isPresent("com.fasterxml.jackson.databind.ObjectMapper")) {
+    if (OptionalLibrary.isPresent("com.fasterxml.jackson.databind.ObjectMapper")) {
+      return new JsonCodec<>(type);
+    }
+    if (!OptionalLibrary.isPresent("tools.jackson.databind.ObjectMapper")) {
       throw new IllegalStateException(
           "Codec.json needs Jackson: add com.fasterxml.jackson.core:jackson-databind to the"
               + " dependencies, and com.fasterxml.jackson.datatype:jackson-datatype-jsr310 for"
               + " java.time");
     }
-    return new JsonCodec<>(type);
+    return new Jackson3Codec<>(type);
   }
 
   /** Goes by the names of classes, so that no Jackson is loaded but that of the mapper. */
@@ -103,6 +106,12 @@ public final class Codecs {
     throw new IllegalArgumentException(
         "the mapper must be an ObjectMapper of Jackson 2 or 3, not a "
             + mapper.getClass().getName());
+  }
+
+  /** These modules of Jackson generate code, and fail for classes of some class loaders. */
+  static boolean isNoOptimizer(Object module) {
+    String name = module.getClass().getSimpleName();
+    return !name.equals("BlackbirdModule") && !name.equals("AfterburnerModule");
   }
 
   private static byte[] utf8(String text) {

@@ -13,13 +13,9 @@ import io.gofka.client.Codec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Set;
 
-/** JSON by Jackson. A class of its own, because only its users need that library. */
+/** JSON by Jackson 2. A class of its own, because only its users need that library. */
 final class JsonCodec<T> implements Codec<T> {
-  /** They generate code, and fail for classes of some class loaders. */
-  private static final Set<String> OPTIMIZERS = Set.of("BlackbirdModule", "AfterburnerModule");
-
   private static final ObjectMapper MAPPER =
       JsonMapper.builder()
           .addModules(modules())
@@ -32,9 +28,7 @@ final class JsonCodec<T> implements Codec<T> {
 
   /** Those on the class path, such as the ones for {@code java.time} and Kotlin. */
   private static List<Module> modules() {
-    return MapperBuilder.findModules().stream()
-        .filter(module -> !OPTIMIZERS.contains(module.getClass().getSimpleName()))
-        .toList();
+    return MapperBuilder.findModules().stream().filter(Codecs::isNoOptimizer).toList();
   }
 
   private final ObjectReader reader;

@@ -1,5 +1,6 @@
 package io.gofka.client.value;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -52,6 +53,17 @@ class JsonCodecTest {
   void whatWasWrittenIsReadAgainWithItsTimeZone() {
     Codec<Visit> visits = Codec.json(Visit.class);
     assertEquals(VISIT, visits.decode(visits.encode(VISIT)));
+  }
+
+  /** As in Spring Boot 4, which has only Jackson 3. */
+  @Test
+  void jackson3WritesAndReadsTheSame() {
+    Codec<Visit> visits = new Jackson3Codec<>(Visit.class);
+    assertArrayEquals(Codec.json(Visit.class).encode(VISIT), visits.encode(VISIT));
+    assertEquals(VISIT, visits.decode(visits.encode(VISIT)));
+    byte[] otherVersion = "{\"id\":\"o-1\",\"new\":{}}".getBytes(StandardCharsets.UTF_8);
+    assertEquals(
+        ORDERS.decode(otherVersion), new Jackson3Codec<>(Order.class).decode(otherVersion));
   }
 
   @Test

@@ -16,7 +16,7 @@
   <dependencies>
     <dependency>
       <groupId>io.gofka</groupId>
-      <artifactId>gofka</artifactId>
+      <artifactId>gofka-client</artifactId>
       <version>0.2.0</version>
     </dependency>
     <!-- For Codec.json: Jackson, with its module for java.time. -->
@@ -31,6 +31,12 @@
       <artifactId>slf4j-simple</artifactId>
       <version>2.0.17</version>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.gofka</groupId>
+      <artifactId>gofka-testing</artifactId>
+      <version>0.2.0</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

@@ -15,15 +15,20 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Every example in Java, except for Spring, is part of the classes in {@code src/test/java/guide},
- * which the compiler checks, and {@code GuideIT} or the tests among them run. Spaces and line ends
- * may differ.
+ * which the compiler checks, and {@code GuideIT} or the tests among them run, or of the projects in
+ * {@code examples}. Spaces and line ends may differ.
  */
 class JavaExamplesTest {
   private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```java\n(.*?)^```$");
 
   @Test
   void everyExampleOfTheClientIsCompiled() throws IOException {
-    assertCompiled("src/test/java/guide", "docs/client.md", "docs/deploy.md", "docs/schemas.md");
+    assertCompiled(
+        "src/test/java/guide",
+        "docs/client.md",
+        "docs/deploy.md",
+        "docs/frameworks.md",
+        "docs/schemas.md");
   }
 
   @Test
@@ -38,6 +43,11 @@ class JavaExamplesTest {
         if (Files.isRegularFile(file)) {
           classes.add(withoutSpaces(Files.readString(file)));
         }
+      }
+    }
+    try (Stream<Path> files = Files.walk(Path.of("examples"))) {
+      for (Path file : files.filter(each -> each.toString().endsWith(".java")).toList()) {
+        classes.add(withoutSpaces(Files.readString(file)));
       }
     }
     List<String> missing = new ArrayList<>();

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The pages at the top of the repository, that of the example, and everything in docs/. */
+/** The pages at the top of the repository, those of the examples, and everything in docs/. */
 final class Pages {
   private static final Pattern BLOCK = Pattern.compile("(?ms)^```.*?^```$");
   private static final Pattern CODE = Pattern.compile("`([^`\\n]+)`");
@@ -19,9 +19,10 @@ final class Pages {
 
   static List<Path> all() throws IOException {
     List<Path> pages = new ArrayList<>();
-    Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "examples/streams/README.md")
-        .map(Path::of)
-        .forEach(pages::add);
+    Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md").map(Path::of).forEach(pages::add);
+    try (Stream<Path> examples = Files.list(Path.of("examples"))) {
+      examples.sorted().map(example -> example.resolve("README.md")).forEach(pages::add);
+    }
     try (Stream<Path> docs = Files.list(Path.of("docs"))) {
       docs.filter(page -> page.toString().endsWith(".md")).sorted().forEach(pages::add);
     }

@@ -13,11 +13,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 
 /** A {@link GofkaCluster}: passes each call to its nodes or to its client. */
 final class LocalCluster implements GofkaCluster {
+  /** Without the prefix of Kafka's settings, this hint would repeat what the user has written. */
+  private static final Pattern NODE_SETTING =
+      Pattern.compile("^(\\S+) .*\\(did you mean \\1\\?\\)$");
+
+  private static final String NEEDS_KAFKA_NAME =
+      "$1 is a name of Gofka's files, but setting takes Kafka's names: see docs/settings.md";
+
   private final ClusterNodes nodes;
   private final ClusterClient client;
   private final AtomicInteger nextTopic = new AtomicInteger(1);
@@ -43,6 +51,7 @@ final class LocalCluster implements GofkaCluster {
   private static String byKafkaNames(ConfigMistakesException wrong) {
     return wrong.mistakes().stream()
         .map(mistake -> mistake.message().replaceFirst("^[^:]*: (kafka\\.)?", ""))
+        .map(text -> NODE_SETTING.matcher(text).replaceFirst(NEEDS_KAFKA_NAME))
         .collect(Collectors.joining("; "));
   }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.Gofka;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
@@ -70,6 +71,14 @@ class SecuredClusterTest {
     }
 
     @Test
+    void gofkasClientTakesTheSameSettings() {
+      try (var kafka =
+          Gofka.builder(cluster.bootstrap()).properties(cluster.clientSettings()).connect()) {
+        assertEquals(1, kafka.admin().topic("orders").await().indefinitely().partitions().size());
+      }
+    }
+
+    @Test
     void anotherUserHasItsOwnPermissions() {
       assertInstanceOf(
           AuthorizationException.class, refusal(cluster.clientSettings("Guest.One@example.com")));
@@ -89,6 +98,14 @@ class SecuredClusterTest {
       distrusting.keySet().removeIf(name -> name.startsWith("ssl."));
       assertInstanceOf(SslAuthenticationException.class, refusal(distrusting));
     }
+  }
+
+  @Test
+  void anIssuerNeedsKafkasName() {
+    var builder = GofkaCluster.builder().setting("login.oauth.issuer", "http://127.0.0.1:1");
+    assertEquals(
+        "login.oauth.issuer is a name of Gofka's files, but setting takes Kafka's names: see docs/settings.md",
+        assertThrows(IllegalArgumentException.class, builder::start).getMessage());
   }
 
   @Test

@@ -19,6 +19,7 @@ import io.vertx.core.net.ClientSSLOptions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -177,6 +180,7 @@ public final class ClientBuilder implements Gofka.Builder {
   @Override
   public Gofka connect() {
     GivenProperties given = new GivenProperties(properties, security);
+    given.values().computeIfPresent("bootstrap.servers", (name, v) -> isBootstrap(v) ? null : v);
     List<HostPort> addresses = addresses(given);
     ClientConfig all = ClientProperties.read(given);
     ClientConfig config = leaderOnly ? all.withLeaderOnly() : all;
@@ -192,6 +196,19 @@ public final class ClientBuilder implements Gofka.Builder {
         config,
         Set.copyOf(given.values().keySet()),
         closeMs);
+  }
+
+  /** Whether this text or list, as Kafka's clients take it, repeats the builder's addresses. */
+  private boolean isBootstrap(Object servers) {
+    Collection<?> parts = servers instanceof Collection<?> list ? list : List.of(servers);
+    return split(parts).equals(split(List.of(bootstrap)));
+  }
+
+  private static Set<String> split(Collection<?> texts) {
+    return texts.stream()
+        .flatMap(text -> Stream.of(String.valueOf(text).split(",", -1)))
+        .map(String::strip)
+        .collect(Collectors.toSet());
   }
 
   private List<HostPort> addresses(GivenProperties given) {

@@ -65,6 +65,20 @@ class ClientPropertiesTest {
   }
 
   @Test
+  void bootstrapServersMayOnlyRepeatTheBuildersAddresses() {
+    Gofka.Builder builder = Gofka.builder("127.0.0.1:1,127.0.0.1:2");
+    for (Object same : List.of("127.0.0.1:2, 127.0.0.1:1", List.of("127.0.0.1:1", "127.0.0.1:2"))) {
+      builder.properties(Map.of("bootstrap.servers", same)).connect().close();
+    }
+    builder.properties(Map.of("bootstrap.servers", "127.0.0.1:1"));
+    assertEquals(
+        """
+        the client can't use these settings:
+          bootstrap.servers must have the addresses that Gofka.builder was given, or be left out""",
+        assertThrows(IllegalArgumentException.class, builder::connect).getMessage());
+  }
+
+  @Test
   void valuesAreNumbersOrTexts() {
     ClientConfig config =
         read(

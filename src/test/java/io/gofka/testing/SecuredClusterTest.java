@@ -2,12 +2,16 @@ package io.gofka.testing;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
+import io.gofka.client.Position;
+import io.gofka.client.Topic;
+import io.gofka.common.tls.LogLines;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.HashMap;
@@ -75,6 +79,22 @@ class SecuredClusterTest {
       try (var kafka =
           Gofka.builder(cluster.bootstrap()).properties(cluster.clientSettings()).connect()) {
         assertEquals(1, kafka.admin().topic("orders").await().indefinitely().partitions().size());
+      }
+    }
+
+    @Test
+    void aConsumerWithoutALoginSaysSoAndIsNotConnected() throws Exception {
+      Map<String, String> tls = cluster.clientSettings();
+      tls.keySet().removeIf(name -> !name.startsWith("ssl."));
+      try (var log = new LogLines(Class.forName("io.gofka.client.connection.Connector"));
+          var kafka = Gofka.builder(cluster.bootstrap()).properties(tls).connect()) {
+        var consumer =
+            kafka
+                .consume(Topic.ofStrings("orders"))
+                .group("forgetful", Position.earliest())
+                .startBlocking(record -> {});
+        log.provoke("perhaps it expects a login", () -> {});
+        assertFalse(consumer.status().isConnected());
       }
     }
 

@@ -92,7 +92,8 @@ final class Connector {
               loop.observer().onConnected(opened::isClosed);
               addresses.onAnswered(address);
               rotation.onAccepted(address);
-              onAnswered();
+              outage.onOpened().ifPresent(LOG::info);
+              opened.served().onComplete(first -> onAnswered(), this::onTurnedAway);
             })
         .onFailure(
             cause -> {
@@ -110,6 +111,10 @@ final class Connector {
   /** Some node of the cluster has answered. */
   void onAnswered() {
     outage.onAnswered().ifPresent(LOG::info);
+  }
+
+  private void onTurnedAway(Throwable cause) {
+    outage.onTurnedAway(cause.getMessage(), Clock.SYSTEM.nowMs()).ifPresent(LOG::warn);
   }
 
   private Future<KafkaConnection> begin(HostPort address) {

@@ -14,6 +14,7 @@ import io.gofka.protocol.message.ApiVersionsRequest;
 import io.gofka.protocol.message.ApiVersionsResponse;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.lang.module.ModuleDescriptor;
 import java.util.Optional;
@@ -46,7 +47,7 @@ public final class KafkaConnection {
   private boolean isRetired;
   private long idleTimer;
   private int nextCorrelationId;
-  private boolean hasServed;
+  private final Promise<Void> served = Promise.promise();
   private volatile boolean closed; // A gauge reads it.
 
   private KafkaConnection(
@@ -89,7 +90,7 @@ public final class KafkaConnection {
   }
 
   private void listen() {
-    socket.listen(this::onFrame, this::onBroken, () -> close(Kind.DISCONNECTED, closedByNode()));
+    socket.listen(this::onFrame, this::onBroken, this::onClosedByNode);
     closeWhenIdle(settings.maxIdleMs());
   }
 
@@ -134,17 +135,26 @@ public final class KafkaConnection {
     }
   }
 
+  /**
+   * Succeeds with the first answer after the API versions, which a node tells everybody. Fails when
+   * the node seems to expect a login instead.
+   */
+  Future<Void> served() {
+    return served.future();
+  }
+
   /** Nodes don't say why they close a connection, but what they expected can be guessed. */
-  private String closedByNode() {
-    String closed = "the node has closed the connection";
+  private void onClosedByNode() {
+    String reason = "the node has closed the connection";
     if (apis == NodeApis.NONE) {
-      return closed
-          + " without an answer; perhaps it expects "
-          + (socket.isTls() ? "a client certificate" : "TLS");
+      reason +=
+          " without an answer; perhaps it expects "
+              + (socket.isTls() ? "a client certificate" : "TLS");
+    } else if (!served().isComplete() && session.isEmpty() && requests.oldestSent().isPresent()) {
+      reason += " at the first request; perhaps it expects a login";
+      served.fail(failure(Kind.DISCONNECTED, reason));
     }
-    return hasServed || session.isPresent() || requests.oldestSent().isEmpty()
-        ? closed
-        : closed + " at the first request; perhaps it expects a login";
+    close(Kind.DISCONNECTED, reason);
   }
 
   /** A node closes idle connections, too; a request that meets this on its way would be lost. */
@@ -335,7 +345,9 @@ public final class KafkaConnection {
     PendingRequest pending = asked.get();
     vertx.cancelTimer(pending.timer);
     lastAnswerMs = nowMs();
-    hasServed = apis != NodeApis.NONE;
+    if (apis != NodeApis.NONE) {
+      served.tryComplete();
+    }
     ApiMessage answer;
     try {
       answer = pending.read(response);

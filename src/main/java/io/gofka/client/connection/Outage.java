@@ -13,6 +13,7 @@ final class Outage {
 
   private Optional<Long> nextLineMs = Optional.empty();
   private boolean isLogged;
+  private boolean isTurnedAway;
   private volatile boolean isReached;
 
   /** Whether a node has answered, and no warning has followed. From any thread. */
@@ -34,11 +35,23 @@ final class Outage {
     return Optional.of("No broker can be reached; trying again. Last problem: " + problem);
   }
 
+  /** As {@link #onFailed}, for a connection that was opened, and closed at its first request. */
+  Optional<String> onTurnedAway(String problem, long nowMs) {
+    isTurnedAway = true;
+    return onFailed(problem, nowMs);
+  }
+
+  /** As {@link #onAnswered}, unless nodes open connections only to turn the client away. */
+  Optional<String> onOpened() {
+    return isTurnedAway ? Optional.empty() : onAnswered();
+  }
+
   /** The line to log now, if any, because a node has answered. */
   Optional<String> onAnswered() {
     boolean wasLogged = isLogged;
     nextLineMs = Optional.empty();
     isLogged = false;
+    isTurnedAway = false;
     isReached = true;
     return wasLogged ? Optional.of("Brokers can be reached again") : Optional.empty();
   }

@@ -32,6 +32,18 @@ class OutageTest {
   }
 
   @Test
+  void afterBeingTurnedAwayOnlyAnAnswerEndsTheOutage() {
+    outage.onTurnedAway(REFUSED, 0);
+    outage.onOpened();
+    assertEquals(WARNING, outage.onTurnedAway(REFUSED, Outage.PATIENCE_MS));
+    assertEquals(Optional.empty(), outage.onOpened());
+    assertTrue(outage.onAnswered().isPresent());
+    outage.onFailed(REFUSED, 0);
+    outage.onFailed(REFUSED, Outage.PATIENCE_MS);
+    assertTrue(outage.onOpened().isPresent());
+  }
+
+  @Test
   void shortRestartIsNotLogged() {
     outage.onFailed(REFUSED, 0);
     assertEquals(Optional.empty(), outage.onAnswered());

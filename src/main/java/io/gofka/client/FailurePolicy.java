@@ -53,7 +53,10 @@ public interface FailurePolicy {
 
   /** Pauses for {@code first}, then twice as long each time, up to {@code max}. */
   default FailurePolicy backoff(Duration first, Duration max) {
-    if (first.isNegative() || max.compareTo(first) < 0 || (first.isZero() && !max.isZero())) {
+    if (first.isNegative()) {
+      throw new IllegalArgumentException("a pause can't be negative: " + first);
+    }
+    if (max.compareTo(first) < 0 || (first.isZero() && !max.isZero())) {
       throw new IllegalArgumentException(
           "pauses can't begin with " + first + " and double up to " + max);
     }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -25,6 +26,8 @@ final class LocalCluster implements GofkaCluster {
 
   private static final String NEEDS_KAFKA_NAME =
       "$1 is a name of Gofka's files, but setting takes Kafka's names: see docs/settings.md";
+
+  private static final String NO_HEADERS = "headers must not be null; Map.of() stands for none";
 
   private final ClusterNodes nodes;
   private final ClusterClient client;
@@ -133,7 +136,8 @@ final class LocalCluster implements GofkaCluster {
   @Override
   public void send(String topic, String key, String value, Map<String, String> headers) {
     Map<String, byte[]> encoded = new LinkedHashMap<>();
-    headers.forEach((name, text) -> encoded.put(name, bytes(text)));
+    Objects.requireNonNull(headers, NO_HEADERS)
+        .forEach((name, text) -> encoded.put(name, bytes(text)));
     sendBytes(topic, bytes(key), bytes(value), encoded);
   }
 
@@ -143,7 +147,7 @@ final class LocalCluster implements GofkaCluster {
 
   @Override
   public void sendBytes(String topic, byte[] key, byte[] value, Map<String, byte[]> headers) {
-    client().send(topic, key, value, headers);
+    client().send(topic, key, value, Objects.requireNonNull(headers, NO_HEADERS));
   }
 
   @Override

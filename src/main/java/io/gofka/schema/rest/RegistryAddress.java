@@ -57,7 +57,9 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
         return new Server(
             URI.create(parts.group(1) + url).toString(),
             Optional.ofNullable(parts.group(2))
-                .map(login -> fixed(basic(URLDecoder.decode(login.replace("+", "%2B"), UTF_8)))));
+                .map(
+                    login ->
+                        new Fixed(basic(URLDecoder.decode(login.replace("+", "%2B"), UTF_8)))));
       }
     } catch (IllegalArgumentException quotesTheText) {
       // Refused below, without the text, which may have a password.
@@ -74,7 +76,7 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
   }
 
   public RegistryAddress withLogin(String user, String password) {
-    return withAuthorization(fixed(basic(user + ":" + password)));
+    return withAuthorization(new Fixed(basic(user + ":" + password)));
   }
 
   /**
@@ -84,7 +86,7 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
     if (!bearerToken.strip().matches("[\\x21-\\x7e]+")) {
       throw new IllegalArgumentException("a bearer token must be ASCII text without spaces");
     }
-    return withAuthorization(fixed("Bearer " + bearerToken.strip()));
+    return withAuthorization(new Fixed("Bearer " + bearerToken.strip()));
   }
 
   public RegistryAddress withTrust(TrustOptions trusted) {
@@ -95,8 +97,17 @@ public record RegistryAddress(List<Server> servers, Optional<TrustOptions> trust
     return new RegistryAddress(servers, trust, newTimeoutMs);
   }
 
-  private static Supplier<CompletionStage<String>> fixed(String header) {
-    return () -> CompletableFuture.completedFuture(header);
+  /** Addresses with the same login are equal. */
+  private record Fixed(String header) implements Supplier<CompletionStage<String>> {
+    @Override
+    public CompletionStage<String> get() {
+      return CompletableFuture.completedFuture(header);
+    }
+
+    @Override
+    public String toString() {
+      return "[hidden]";
+    }
   }
 
   public RegistryAddress withAuthorization(Supplier<CompletionStage<String>> header) {

@@ -1,4 +1,5 @@
-# A tag such as v0.2.0, which has the version of the POM, becomes a release with its files, and an image at ghcr.io.
+# A tag such as v0.2.0, which has the version of the POM, becomes a release with its files and its image.
+# The image is also pushed if the repository's variable IMAGE names it, as HOST/OWNER/gofka.
 name: Release
 
 on:
@@ -32,7 +33,6 @@ jobs:
           mkdir release
           cp target/gofka.jar "target/gofka-$version.tar.gz" "target/gofka-$version.zip" "target/gofka-client-$version.jar" \
             "target/gofka-$version-testing.jar" release/
-          (cd release && sha256sum gofka* > SHA256SUMS)
       - uses: actions/upload-artifact@v4
         with:
           name: release
@@ -55,13 +55,23 @@ jobs:
           persist-credentials: false
       - name: Build, try and push
         env:
+          IMAGE: ${{ vars.IMAGE }}
           TOKEN: ${{ github.token }}
         run: |
-          image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}
+          image=${IMAGE:-gofka}:${GITHUB_REF_NAME#v}
           docker build -f docker/Dockerfile -t "$image" --label "org.opencontainers.image.source=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY" .
           docker run --rm "$image" --version
-          docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
-          docker push "$image"
+          docker save --output image.tar "$image"
+          gzip --stdout image.tar > "gofka-${GITHUB_REF_NAME#v}-image.tar.gz"
+          if [ -n "$IMAGE" ]; then
+            docker login "${IMAGE%%/*}" --username "$GITHUB_ACTOR" --password-stdin <<< "$TOKEN"
+            docker push "$image"
+          fi
+      - uses: actions/upload-artifact@v4
+        with:
+          name: release-image
+          path: gofka-*-image.tar.gz
+          retention-days: 7
 
   # The only job that may write to the repository runs none of its code.
   publish:
@@ -73,10 +83,12 @@ jobs:
     steps:
       - uses: actions/download-artifact@v5
         with:
-          name: release
+          pattern: release*
+          merge-multiple: true
           path: release
       - env:
           GH_TOKEN: ${{ github.token }}
         run: |
+          (cd release && sha256sum gofka* > SHA256SUMS)
           gh release create "$GITHUB_REF_NAME" release/* --repo "$GITHUB_REPOSITORY" --verify-tag --title "Gofka ${GITHUB_REF_NAME#v}" \
             --notes "See the [changelog]($GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/CHANGELOG.md)."

@@ -1,0 +1,16 @@
+package io.gofka.common;
+
+/**
+ * Keeps this cluster's producer ids apart from those in mirrored batches. A partition recognizes a
+ * repeated batch by producer id, epoch and sequence number. If a producer here had the id of one at
+ * the source, its records could be taken for repetitions: acknowledged, and not stored.
+ */
+public final class ProducerIds {
+  /**
+   * Clusters count producer ids from 0, and don't get this far by counting. With its first mirror,
+   * a cluster continues at a random id from here on.
+   */
+  public static final long FIRST_HIGH_ID = 1L << 40;
+
+  private ProducerIds() {}
+}

@@ -35,6 +35,40 @@ public final class LogAddresses {
       LOG_WRITE_MARKERS = new Address<>("log.write-markers");
 
   /**
+   * Appends batches of a mirror's source to partitions of one shard. Answered by LogShardVerticle.
+   * Errors in the results: POLICY_VIOLATION unless the topic is COPYING, OFFSET_OUT_OF_RANGE when
+   * the log ends elsewhere or after the first batch's base offset, CORRUPT_MESSAGE, INVALID_RECORD
+   * for magic 0 and 1, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_ENOUGH_REPLICAS,
+   * REQUEST_TIMED_OUT.
+   */
+  public static final Address<AppendMirrored, List<AppendResult>> LOG_APPEND_MIRRORED =
+      new Address<>("log.append-mirrored");
+
+  /**
+   * Looks up the offsets and the last batch of partitions of one shard. Answered by
+   * LogShardVerticle. Errors in the results: FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH.
+   */
+  public static final Address<FindMirroredEnds, List<FindMirroredEnds.End>> LOG_FIND_MIRRORED_ENDS =
+      new Address<>("log.find-mirrored-ends");
+
+  /**
+   * Moves the log start offsets of mirrored partitions of one shard. Answered by LogShardVerticle.
+   * Errors in the results: POLICY_VIOLATION unless the topic is COPYING, OFFSET_OUT_OF_RANGE when
+   * the log ends elsewhere, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_ENOUGH_REPLICAS,
+   * REQUEST_TIMED_OUT.
+   */
+  public static final Address<MoveMirroredStarts, List<MoveMirroredStarts.Moved>>
+      LOG_MOVE_MIRRORED_STARTS = new Address<>("log.move-mirrored-starts");
+
+  /**
+   * Prepares mirrored partitions of one shard for their promotion. Answered by LogShardVerticle.
+   * Errors in the results: POLICY_VIOLATION unless the topic is ENDING, FENCED_LEADER_EPOCH,
+   * UNKNOWN_LEADER_EPOCH, NOT_ENOUGH_REPLICAS, REQUEST_TIMED_OUT.
+   */
+  public static final Address<EndMirroring, List<EndMirroring.Ended>> LOG_END_MIRRORING =
+      new Address<>("log.end-mirroring");
+
+  /**
    * Reads records from partitions of one shard; may wait for new ones. Answered by
    * LogShardVerticle. Errors in the results: OFFSET_OUT_OF_RANGE, FENCED_LEADER_EPOCH,
    * UNKNOWN_LEADER_EPOCH.

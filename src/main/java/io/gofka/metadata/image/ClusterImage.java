@@ -41,7 +41,8 @@ public record ClusterImage(
     PSortedMap<QuotaEntity, PMap<String, Double>> clientQuotas,
     PSortedMap<ScramCredentialImage.Key, ScramCredentialImage> scramCredentials,
     PMap<UUID, AclImage> acls,
-    PSortedMap<String, DelegationTokenImage> delegationTokens) {
+    PSortedMap<String, DelegationTokenImage> delegationTokens,
+    MirrorsImage mirrors) {
 
   /** Before the first record. */
   public static final ClusterImage EMPTY =
@@ -72,7 +73,8 @@ public record ClusterImage(
         TreePMap.empty(),
         TreePMap.empty(),
         HashTreePMap.empty(),
-        TreePMap.empty());
+        TreePMap.empty(),
+        MirrorsImage.EMPTY);
   }
 
   /** A copy with another active controller. */
@@ -92,7 +94,8 @@ public record ClusterImage(
         clientQuotas,
         scramCredentials,
         acls,
-        delegationTokens);
+        delegationTokens,
+        mirrors);
   }
 
   public Optional<TopicImage> topic(String name) {

@@ -15,6 +15,9 @@ import java.util.UUID;
  * @param changedConfigs resources whose overrides have changed
  * @param changedBrokers ids of brokers that were added, removed or changed
  * @param changedAcls ids of ACLs that were added or removed
+ * @param changedMirrors names of mirrors that were added, removed or changed
+ * @param changedMirroredTopics ids of topics whose {@link MirroredTopicImage} was added, removed or
+ *     changed
  */
 public record ImageChange(
     ClusterImage image,
@@ -22,26 +25,38 @@ public record ImageChange(
     List<TopicImage> deletedTopics,
     Set<ConfigResource> changedConfigs,
     Set<Integer> changedBrokers,
-    Set<UUID> changedAcls) {
+    Set<UUID> changedAcls,
+    Set<String> changedMirrors,
+    Set<UUID> changedMirroredTopics) {
   public ImageChange {
     changedTopics = List.copyOf(changedTopics);
     deletedTopics = List.copyOf(deletedTopics);
     changedConfigs = Set.copyOf(changedConfigs);
     changedBrokers = Set.copyOf(changedBrokers);
     changedAcls = Set.copyOf(changedAcls);
+    changedMirrors = Set.copyOf(changedMirrors);
+    changedMirroredTopics = Set.copyOf(changedMirroredTopics);
   }
 
-  /** Without a change of ACLs. */
+  /** Without a change of ACLs or mirrors. */
   public ImageChange(
       ClusterImage image,
       List<TopicImage> changedTopics,
       List<TopicImage> deletedTopics,
       Set<ConfigResource> changedConfigs,
       Set<Integer> changedBrokers) {
-    this(image, changedTopics, deletedTopics, changedConfigs, changedBrokers, Set.of());
+    this(
+        image,
+        changedTopics,
+        deletedTopics,
+        changedConfigs,
+        changedBrokers,
+        Set.of(),
+        Set.of(),
+        Set.of());
   }
 
-  /** Without a change of brokers or ACLs. */
+  /** Without a change of brokers, ACLs or mirrors. */
   public ImageChange(
       ClusterImage image,
       List<TopicImage> changedTopics,
@@ -51,11 +66,18 @@ public record ImageChange(
   }
 
   /**
-   * The same change with another image, which must have the same topics, settings, brokers and
-   * ACLs.
+   * The same change with another image, which must have the same topics, settings, brokers, ACLs
+   * and mirrors.
    */
   public ImageChange with(ClusterImage other) {
     return new ImageChange(
-        other, changedTopics, deletedTopics, changedConfigs, changedBrokers, changedAcls);
+        other,
+        changedTopics,
+        deletedTopics,
+        changedConfigs,
+        changedBrokers,
+        changedAcls,
+        changedMirrors,
+        changedMirroredTopics);
   }
 }

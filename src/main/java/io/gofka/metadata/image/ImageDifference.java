@@ -34,7 +34,9 @@ public final class ImageDifference {
         deleted,
         differing(before.configs(), after.configs()),
         differing(before.brokers(), after.brokers()),
-        differing(before.acls(), after.acls()));
+        differing(before.acls(), after.acls()),
+        differing(before.mirrors().byName(), after.mirrors().byName()),
+        differing(before.mirrors().topics(), after.mirrors().topics()));
   }
 
   /** Combines successive changes into one. */
@@ -47,6 +49,8 @@ public final class ImageDifference {
     Set<ConfigResource> configs = new HashSet<>();
     Set<Integer> brokers = new HashSet<>();
     Set<UUID> acls = new HashSet<>();
+    Set<String> mirrors = new HashSet<>();
+    Set<UUID> mirroredTopics = new HashSet<>();
     ClusterImage after = before;
     for (ImageChange change : changes) {
       change.changedTopics().forEach(topic -> changed.put(topic.id(), topic));
@@ -60,6 +64,8 @@ public final class ImageDifference {
       configs.addAll(change.changedConfigs());
       brokers.addAll(change.changedBrokers());
       acls.addAll(change.changedAcls());
+      mirrors.addAll(change.changedMirrors());
+      mirroredTopics.addAll(change.changedMirroredTopics());
       after = change.image();
     }
     return new ImageChange(
@@ -68,7 +74,9 @@ public final class ImageDifference {
         List.copyOf(deleted.values()),
         configs,
         brokers,
-        acls);
+        acls,
+        mirrors,
+        mirroredTopics);
   }
 
   private static <K extends Comparable<K>, V> Set<K> differing(Map<K, V> before, Map<K, V> after) {

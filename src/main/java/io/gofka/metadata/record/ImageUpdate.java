@@ -6,6 +6,9 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.MirrorsImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.PersistentList;
 import io.gofka.metadata.image.QuotaEntity;
@@ -25,6 +28,9 @@ import io.gofka.protocol.message.DelegationTokenRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.MirrorRecord;
+import io.gofka.protocol.message.MirrorRemovalRecord;
+import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
@@ -60,6 +66,8 @@ public final class ImageUpdate {
   private final Set<ConfigResource> changedConfigs = new HashSet<>();
   private final Set<Integer> changedBrokers = new HashSet<>();
   private final Set<UUID> changedAcls = new HashSet<>();
+  private final Set<String> changedMirrors = new HashSet<>();
+  private final Set<UUID> changedMirroredTopics = new HashSet<>();
   private String clusterId;
   private PSortedMap<Integer, BrokerImage> brokers;
   private PSortedMap<String, TopicImage> topicsByName;
@@ -73,6 +81,7 @@ public final class ImageUpdate {
   private PSortedMap<ScramCredentialImage.Key, ScramCredentialImage> scramCredentials;
   private PMap<UUID, AclImage> acls;
   private PSortedMap<String, DelegationTokenImage> delegationTokens;
+  private MirrorsImage mirrors;
 
   /** A topic with new or changed partitions. */
   private static final class TopicUpdate {
@@ -115,6 +124,7 @@ public final class ImageUpdate {
     scramCredentials = image.scramCredentials();
     acls = image.acls();
     delegationTokens = image.delegationTokens();
+    mirrors = image.mirrors();
   }
 
   /**
@@ -198,8 +208,43 @@ public final class ImageUpdate {
       changedAcls.add(gone.id());
       acls = acls.minus(gone.id());
     } else {
+      applyToMirrors(record);
+    }
+  }
+
+  private void applyToMirrors(MetadataRecord record) {
+    if (record instanceof MirrorRecord set) {
+      put(ToImage.mirror(set));
+    } else if (record instanceof MirroredTopicRecord set) {
+      onMirroredTopic(set);
+    } else if (record instanceof MirrorRemovalRecord gone) {
+      for (MirroredTopicImage topic : mirrors.topicsOf(gone.name())) {
+        require(!topic.isReadOnly(), gone, "it has read-only topics");
+        changedMirroredTopics.add(topic.topicId());
+      }
+      mirrors = mirrors.withoutMirror(gone.name());
+      changedMirrors.add(gone.name());
+    } else {
       throw new IllegalStateException("unknown record " + record);
     }
+  }
+
+  private void onMirroredTopic(MirroredTopicRecord set) {
+    MirroredTopicImage state = ToImage.mirroredTopic(set);
+    TopicImage topic = topicsById.get(set.topicId());
+    require(topic != null, set, "there is no such topic");
+    MirrorImage mirror = mirrors.byName().get(set.mirror());
+    require(mirror != null || !state.isReadOnly(), set, "there is no such mirror");
+    mirrors = mirrors.with(state);
+    changedMirroredTopics.add(set.topicId());
+    if (mirror != null && !state.isReadOnly()) {
+      put(mirror.excluding(topic.name()));
+    }
+  }
+
+  private void put(MirrorImage mirror) {
+    mirrors = mirrors.with(mirror);
+    changedMirrors.add(mirror.name());
   }
 
   private void onBroker(BrokerRecord broker) {
@@ -286,6 +331,10 @@ public final class ImageUpdate {
     topicsByName = topicsByName.minus(topic.name());
     topicsById = topicsById.minus(gone.topicId());
     removed.put(gone.topicId(), topic);
+    if (mirrors.topics().containsKey(gone.topicId())) {
+      mirrors = mirrors.withoutTopic(gone.topicId());
+      changedMirroredTopics.add(gone.topicId());
+    }
     ConfigResource resource = ConfigResource.topic(topic.name());
     if (configs.containsKey(resource)) {
       configs = configs.minus(resource);
@@ -346,8 +395,17 @@ public final class ImageUpdate {
             clientQuotas,
             scramCredentials,
             acls,
-            delegationTokens);
-    return new ImageChange(image, changed, deleted, changedConfigs, changedBrokers, changedAcls);
+            delegationTokens,
+            mirrors);
+    return new ImageChange(
+        image,
+        changed,
+        deleted,
+        changedConfigs,
+        changedBrokers,
+        changedAcls,
+        changedMirrors,
+        changedMirroredTopics);
   }
 
   private boolean wasThereBefore(TopicImage topic) {

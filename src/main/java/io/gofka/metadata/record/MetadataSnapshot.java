@@ -79,6 +79,8 @@ public final class MetadataSnapshot {
     image.scramCredentials().values().forEach(one -> records.add(ToRecord.credential(one)));
     image.delegationTokens().values().forEach(one -> records.add(ToRecord.token(one)));
     image.acls().values().forEach(acl -> records.add(ToRecord.acl(acl)));
+    image.mirrors().byName().values().forEach(one -> records.add(ToRecord.mirror(one)));
+    image.mirrors().topics().values().forEach(one -> records.add(ToRecord.mirroredTopic(one)));
     return records;
   }
 }

@@ -7,6 +7,8 @@ import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
@@ -20,10 +22,13 @@ import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.ControllerRecord;
 import io.gofka.protocol.message.ControllerRecord.ControllerRecordFeature;
 import io.gofka.protocol.message.DelegationTokenRecord;
+import io.gofka.protocol.message.MirrorRecord;
+import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -135,6 +140,36 @@ public final class ToImage {
         record.issuedMs(),
         record.expiresMs(),
         record.maxMs());
+  }
+
+  static MirrorImage mirror(MirrorRecord record) {
+    SortedMap<String, String> properties = new TreeMap<>();
+    record.clientProperties().forEach(one -> properties.put(one.key(), one.value()));
+    return new MirrorImage(
+        record.name(),
+        record.source(),
+        record.sourceClusterId(),
+        record.topics(),
+        record.exclude(),
+        record.groups(),
+        Set.copyOf(record.exclusions()),
+        properties,
+        record.acls(),
+        record.throttleBytesPerSecond(),
+        record.mirrorVersion());
+  }
+
+  static MirroredTopicImage mirroredTopic(MirroredTopicRecord record) {
+    return new MirroredTopicImage(
+        record.topicId(),
+        record.mirror(),
+        record.sourceTopicId(),
+        MirroredTopicImage.State.of(record.state()),
+        MirroredTopicImage.StopReason.of(record.reason()),
+        record.detail(),
+        record.completeAtMs(),
+        record.unsure(),
+        Set.copyOf(record.endedPartitions()));
   }
 
   static AclImage acl(AclRecord record) {

@@ -6,6 +6,8 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
@@ -22,6 +24,9 @@ import io.gofka.protocol.message.ControllerRecord;
 import io.gofka.protocol.message.ControllerRecord.ControllerRecordEndpoint;
 import io.gofka.protocol.message.ControllerRecord.ControllerRecordFeature;
 import io.gofka.protocol.message.DelegationTokenRecord;
+import io.gofka.protocol.message.MirrorRecord;
+import io.gofka.protocol.message.MirrorRecord.MirrorRecordConfig;
+import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
@@ -190,6 +195,38 @@ public final class ToRecord {
         .issuedMs(token.issuedMs())
         .expiresMs(token.expiresMs())
         .maxMs(token.maxMs());
+  }
+
+  public static MirrorRecord mirror(MirrorImage mirror) {
+    List<MirrorRecordConfig> properties = new ArrayList<>();
+    mirror
+        .clientProperties()
+        .forEach((key, value) -> properties.add(new MirrorRecordConfig().key(key).value(value)));
+    return new MirrorRecord()
+        .name(mirror.name())
+        .source(mirror.source())
+        .sourceClusterId(mirror.sourceClusterId())
+        .topics(mirror.topics())
+        .exclude(mirror.exclude())
+        .groups(mirror.groups())
+        .exclusions(List.copyOf(mirror.exclusions()))
+        .clientProperties(properties)
+        .acls(mirror.acls())
+        .throttleBytesPerSecond(mirror.throttleBytesPerSecond())
+        .mirrorVersion(mirror.version());
+  }
+
+  public static MirroredTopicRecord mirroredTopic(MirroredTopicImage topic) {
+    return new MirroredTopicRecord()
+        .topicId(topic.topicId())
+        .mirror(topic.mirror())
+        .sourceTopicId(topic.sourceTopicId())
+        .state(topic.state().code())
+        .reason(topic.reason().code())
+        .detail(topic.detail())
+        .completeAtMs(topic.completeAtMs())
+        .unsure(topic.unsure())
+        .endedPartitions(List.copyOf(topic.endedPartitions()));
   }
 
   public static AclRecord acl(AclImage acl) {

@@ -94,7 +94,8 @@ public final class ScriptedCluster {
         TreePMap.empty(),
         TreePMap.empty(),
         HashTreePMap.empty(),
-        TreePMap.empty());
+        TreePMap.empty(),
+        ClusterImage.EMPTY.mirrors());
   }
 
   private static BrokerImage broker(int id, boolean fenced) {

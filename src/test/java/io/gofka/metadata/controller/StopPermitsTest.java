@@ -78,7 +78,8 @@ class StopPermitsTest {
         TreePMap.empty(),
         TreePMap.empty(),
         HashTreePMap.empty(),
-        TreePMap.empty());
+        TreePMap.empty(),
+        ClusterImage.EMPTY.mirrors());
   }
 
   private QuorumState quorum() {

@@ -8,6 +8,8 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
@@ -22,8 +24,10 @@ import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.TopicRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -113,6 +117,20 @@ final class RandomImages {
                   maybe(new HostPort("h" + id, 42069)),
                   features())));
     }
+    records.add(
+        ToRecord.mirror(
+            new MirrorImage(
+                "m",
+                "s:1",
+                "c",
+                "t.*",
+                "x",
+                "g",
+                Set.of("gone"),
+                Map.of("k", "v"),
+                random.nextBoolean(),
+                random.nextInt(9),
+                random.nextInt(9))));
     for (int i = 0; i < random.nextInt(5); i++) {
       UUID topic = uuid();
       records.add(new TopicRecord().topicId(topic).name("t" + i));
@@ -120,6 +138,20 @@ final class RandomImages {
         records.add(ToRecord.partition(topic, p, partition()));
       }
       records.add(ToRecord.config(ConfigResource.topic("t" + i), "k", Optional.of("v")));
+      if (random.nextBoolean()) {
+        records.add(
+            ToRecord.mirroredTopic(
+                new MirroredTopicImage(
+                    topic,
+                    "m",
+                    uuid(),
+                    MirroredTopicImage.State.of((byte) random.nextInt(4)),
+                    MirroredTopicImage.StopReason.of((byte) random.nextInt(4)),
+                    "d",
+                    random.nextInt(99),
+                    random.nextBoolean(),
+                    Set.copyOf(some(List.of(0, 1, 2))))));
+      }
     }
     if (random.nextBoolean()) {
       records.add(new ProducerIdsRecord().brokerId(1).nextProducerId(1 + random.nextInt(9_000)));

@@ -1,6 +1,7 @@
 package io.gofka.metadata.record;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
@@ -14,6 +15,8 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
 import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
@@ -26,6 +29,7 @@ import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.MirrorRemovalRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.ScramCredentialRemovalRecord;
@@ -108,6 +112,20 @@ class RecordBytesTest {
       new AclImage(
           new UUID(0x51, 0x52), (byte) 2, "t", (byte) 4, "User:u", "*", (byte) 5, (byte) 3);
 
+  private static final MirrorImage MIRROR =
+      new MirrorImage("m", "s:1", "c", "t", "x", "g", Set.of("p"), Map.of("k", "hush"), true, 5, 6);
+  private static final MirroredTopicImage MIRRORED =
+      new MirroredTopicImage(
+          TOPIC,
+          "m",
+          new UUID(0x61, 0x62),
+          MirroredTopicImage.State.ENDING,
+          MirroredTopicImage.StopReason.DIVERGED,
+          "d",
+          7,
+          true,
+          Set.of(1));
+
   /** Records that add to an empty image, in an order in which they fit. */
   private static List<Arguments> additions() {
     return List.of(
@@ -158,7 +176,10 @@ class RecordBytesTest {
         arguments(
             "credential.removed", new ScramCredentialRemovalRecord().user("u").mechanism((byte) 2)),
         arguments("token.removed", new DelegationTokenRemovalRecord().id("t")),
-        arguments("acl.removed", new AclRemovalRecord().id(ACL.id())));
+        arguments("acl.removed", new AclRemovalRecord().id(ACL.id())),
+        arguments("mirror", ToRecord.mirror(MIRROR)),
+        arguments("mirror.topic", ToRecord.mirroredTopic(MIRRORED)),
+        arguments("mirror.removed", new MirrorRemovalRecord().name("m")));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -205,6 +226,17 @@ class RecordBytesTest {
     assertEquals(Map.of(CREDENTIAL.key(), CREDENTIAL), image.scramCredentials());
     assertEquals(Map.of("t", TOKEN), image.delegationTokens());
     assertEquals(Map.of(ACL.id(), ACL), image.acls());
+  }
+
+  @Test
+  void mirrorKeepsEveryFieldAndShowsNoSecret() {
+    List<MetadataRecord> records = MetadataRecordCodec.decode(ReleasedBytes.of("snapshot"));
+    records.addAll(MetadataRecordCodec.decode(ReleasedBytes.of("record.mirror")));
+    records.addAll(MetadataRecordCodec.decode(ReleasedBytes.of("record.mirror.topic")));
+    ClusterImage image = ImageUpdate.apply(ClusterImage.EMPTY, INDEX, records).image();
+    assertEquals(Map.of("m", MIRROR), image.mirrors().byName());
+    assertEquals(Map.of(TOPIC, MIRRORED), image.mirrors().topics());
+    assertFalse((image + " " + records).contains("hush"));
   }
 
   @Test

@@ -176,7 +176,8 @@ final class ReplicatingNode implements AutoCloseable {
         empty.clientQuotas(),
         empty.scramCredentials(),
         empty.acls(),
-        TreePMap.empty());
+        TreePMap.empty(),
+        ClusterImage.EMPTY.mirrors());
   }
 
   /** It hears of this image. */

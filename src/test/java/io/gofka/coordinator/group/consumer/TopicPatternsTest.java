@@ -65,7 +65,14 @@ class TopicPatternsTest {
     member.mayDescribe = "orders-us"::equals;
     world.tell(
         new ImageChange(
-            world.image(), List.of(), List.of(), Set.of(), Set.of(), Set.of(new UUID(1, 1))));
+            world.image(),
+            List.of(),
+            List.of(),
+            Set.of(),
+            Set.of(),
+            Set.of(new UUID(1, 1)),
+            Set.of(),
+            Set.of()));
     topics();
     assertEquals(Set.of("orders-us"), topics());
   }

@@ -1,0 +1,70 @@
+package io.gofka.metadata.image;
+
+import java.util.Map;
+import java.util.Set;
+import org.pcollections.TreePMap;
+import org.pcollections.TreePSet;
+
+/**
+ * A mirror: which topics and group offsets are copied from another cluster.
+ *
+ * @param source its bootstrap servers, separated by commas
+ * @param topics regular expression for the whole name of the topics to copy
+ * @param exclude the same for topics to leave out; empty for none
+ * @param groups the same for the groups whose offsets are copied
+ * @param exclusions names of promoted topics, which are not copied again
+ * @param clientProperties TLS and login at the source; secret
+ * @param throttleBytesPerSecond for each broker, or {@link #NO_THROTTLE}
+ * @param version grows with each change by a user, also from a removed mirror to a new one of its
+ *     name; a promotion doesn't change it
+ */
+public record MirrorImage(
+    String name,
+    String source,
+    String sourceClusterId,
+    String topics,
+    String exclude,
+    String groups,
+    Set<String> exclusions,
+    Map<String, String> clientProperties,
+    boolean acls,
+    long throttleBytesPerSecond,
+    long version) {
+  public static final long NO_THROTTLE = 0;
+
+  /** All topics whose names don't begin with two underscores. */
+  public static final String DEFAULT_TOPICS = "(?!__).*";
+
+  public static final String DEFAULT_GROUPS = ".*";
+
+  public MirrorImage {
+    exclusions = sorted(exclusions);
+    clientProperties = TreePMap.from(clientProperties);
+  }
+
+  private static TreePSet<String> sorted(Set<String> names) {
+    return names instanceof TreePSet<String> shared ? shared : TreePSet.from(names);
+  }
+
+  /** The mirror with one more exclusion. */
+  public MirrorImage excluding(String topic) {
+    return new MirrorImage(
+        name,
+        source,
+        sourceClusterId,
+        topics,
+        exclude,
+        groups,
+        sorted(exclusions).plus(topic),
+        clientProperties,
+        acls,
+        throttleBytesPerSecond,
+        version);
+  }
+
+  /** Without the client properties, which have passwords and keys. */
+  @Override
+  public String toString() {
+    return "mirror " + name + " of " + source + " in version " + version;
+  }
+}

@@ -1,0 +1,130 @@
+package io.gofka.metadata.image;
+
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.pcollections.TreePSet;
+
+/**
+ * The state of a topic that a mirror has created.
+ *
+ * <pre>
+ * COPYING --> ENDING --> PROMOTED        COPYING --> STOPPED --force--> ENDING
+ * </pre>
+ *
+ * @param topicId in this cluster
+ * @param mirror its name; {@link #NO_MIRROR} for a promoted topic whose mirror is removed
+ * @param sourceTopicId zero if the source has no topic ids
+ * @param detail what was found when the topic was stopped, for users; otherwise empty
+ * @param completeAtMs wall clock: when the copy began, or last had all that the source had
+ * @param unsure whether a compacted topic may have missed deletions
+ * @param endedPartitions while ENDING: those whose leaders have reported their end
+ */
+public record MirroredTopicImage(
+    UUID topicId,
+    String mirror,
+    UUID sourceTopicId,
+    State state,
+    StopReason reason,
+    String detail,
+    long completeAtMs,
+    boolean unsure,
+    Set<Integer> endedPartitions) {
+  public static final String NO_MIRROR = "";
+
+  public enum State {
+    COPYING(0),
+    STOPPED(1),
+    ENDING(2),
+    PROMOTED(3);
+
+    private final byte code;
+
+    State(int code) {
+      this.code = (byte) code;
+    }
+
+    public byte code() {
+      return code;
+    }
+
+    public static State of(byte code) {
+      return find(values(), State::code, code, "state of a mirrored topic");
+    }
+  }
+
+  public enum StopReason {
+    NONE(0),
+    /** The source has lost records that are here. */
+    DIVERGED(1),
+    /** The topic was deleted at the source, or created again. */
+    DELETED(2),
+    /** The source has batches with a magic below 2. */
+    OLD_FORMAT(3);
+
+    private final byte code;
+
+    StopReason(int code) {
+      this.code = (byte) code;
+    }
+
+    public byte code() {
+      return code;
+    }
+
+    public static StopReason of(byte code) {
+      return find(values(), StopReason::code, code, "reason to stop a mirrored topic");
+    }
+  }
+
+  public MirroredTopicImage {
+    endedPartitions = TreePSet.from(endedPartitions);
+  }
+
+  private static <T> T find(T[] values, Function<T, Byte> codeOf, byte code, String what) {
+    for (T value : values) {
+      if (codeOf.apply(value) == code) {
+        return value;
+      }
+    }
+    throw new IllegalArgumentException("there is no " + what + " with the code " + code);
+  }
+
+  /** A topic whose copy begins. */
+  public static MirroredTopicImage copying(
+      UUID topicId, String mirror, UUID sourceTopicId, long timestampMs) {
+    return new MirroredTopicImage(
+        topicId,
+        mirror,
+        sourceTopicId,
+        State.COPYING,
+        StopReason.NONE,
+        "",
+        timestampMs,
+        false,
+        Set.of());
+  }
+
+  /** Whether clients can't write to it. */
+  public boolean isReadOnly() {
+    return state != State.PROMOTED;
+  }
+
+  public MirroredTopicImage with(State next, Set<Integer> ended) {
+    return new MirroredTopicImage(
+        topicId, mirror, sourceTopicId, next, reason, detail, completeAtMs, unsure, ended);
+  }
+
+  MirroredTopicImage withoutMirror() {
+    return new MirroredTopicImage(
+        topicId,
+        NO_MIRROR,
+        sourceTopicId,
+        state,
+        reason,
+        detail,
+        completeAtMs,
+        unsure,
+        endedPartitions);
+  }
+}

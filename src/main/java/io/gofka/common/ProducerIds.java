@@ -13,4 +13,13 @@ public final class ProducerIds {
   public static final long FIRST_HIGH_ID = 1L << 40;
 
   private ProducerIds() {}
+
+  /**
+   * Whether the id is from before the cluster's first mirror, and must not be given to a producer.
+   *
+   * @param nextProducerId the first id that the cluster has not allocated
+   */
+  public static boolean isOutdated(long producerId, long nextProducerId) {
+    return producerId < FIRST_HIGH_ID && nextProducerId >= FIRST_HIGH_ID;
+  }
 }

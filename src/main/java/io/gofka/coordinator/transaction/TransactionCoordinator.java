@@ -2,6 +2,7 @@ package io.gofka.coordinator.transaction;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIdAndEpoch;
+import io.gofka.common.ProducerIds;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.runtime.Deadlines;
@@ -112,7 +113,7 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       retryWhenEnded(step, id, requestId, later -> initProducer(later, requestId, init, newId));
     } else if (repeated && metadata.state() == TransactionState.EMPTY) {
       reply(step, requestId, ProducerResult.of(metadata.producer()));
-    } else if (metadata.isExhausted()) {
+    } else if (metadata.isExhausted() || isOutdated(metadata.producer().producerId())) {
       initWithNewId(step, requestId, init, newId);
     } else {
       initAs(step, requestId, init, metadata.withNextEpoch());
@@ -134,11 +135,19 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
 
   private void initWithNewId(
       Step<TransactionRecord> step, long requestId, InitProducer init, OptionalLong newId) {
-    if (newId.isPresent()) {
+    if (newId.isPresent() && !isOutdated(newId.getAsLong())) {
       initAs(step, requestId, init, new ProducerIdAndEpoch(newId.getAsLong(), (short) 0));
     } else {
       retryWithNewId(step, requestId, (later, id) -> initProducer(later, requestId, init, id));
     }
+  }
+
+  /**
+   * Such an id is replaced by InitProducerId, once its transaction has all its markers. The end of
+   * a transaction keeps it: a commit must not have to wait for a block of ids.
+   */
+  private boolean isOutdated(long producerId) {
+    return ProducerIds.isOutdated(producerId, host.image().nextProducerId());
   }
 
   private void initAs(

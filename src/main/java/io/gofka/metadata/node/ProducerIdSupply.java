@@ -1,5 +1,6 @@
 package io.gofka.metadata.node;
 
+import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.ProducerIdBlock;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,7 +11,8 @@ import java.util.Optional;
 /**
  * Assigns producer ids, each only once, from blocks that the controller allocates to this broker.
  * The next block is requested before the current one is used up, so that producers rarely wait.
- * When the broker stops, the rest of its block is never used.
+ * When the broker stops, the rest of its block is never used; nor is a block from before the first
+ * mirror ({@link ProducerIds}).
  *
  * <p>Confined to one thread, without I/O or clock.
  *
@@ -40,6 +42,7 @@ final class ProducerIdSupply<W> {
   private long end;
   private Optional<ProducerIdBlock> following = Optional.empty();
   private boolean asking;
+  private long firstUnallocated;
 
   /**
    * The broker has started. It asks for its first block at once: so it can give ids to new
@@ -83,13 +86,33 @@ final class ProducerIdSupply<W> {
     return effects;
   }
 
+  /** The image has changed; {@code nextProducerId} is its first id that is not allocated. */
+  List<Effect<W>> onImage(long nextProducerId) {
+    boolean jumped = ProducerIds.isOutdated(firstUnallocated, nextProducerId);
+    firstUnallocated = nextProducerId;
+    List<Effect<W>> effects = new ArrayList<>(1);
+    if (jumped) {
+      give(effects);
+    }
+    return effects;
+  }
+
   private void give(List<Effect<W>> effects) {
+    dropOutdated();
     while (!waiting.isEmpty() && hasNext()) {
       effects.add(new Given<>(waiting.remove(), next++));
     }
     if (!asking && following.isEmpty() && end - next <= ASK_AGAIN_AT) {
       asking = true;
       effects.add(new BlockWanted<>());
+    }
+  }
+
+  /** A block that was requested before the first mirror may arrive after it. */
+  private void dropOutdated() {
+    following = following.filter(block -> !ProducerIds.isOutdated(block.first(), firstUnallocated));
+    if (ProducerIds.isOutdated(next, firstUnallocated)) {
+      next = end;
     }
   }
 

@@ -7,6 +7,7 @@ import io.gofka.common.Principal;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.ProducerIdBlock;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ProducerIdSupply.BlockWanted;
 import io.gofka.metadata.node.ProducerIdSupply.Effect;
 import io.gofka.metadata.node.ProducerIdSupply.Given;
@@ -37,6 +38,14 @@ public final class ProducerIdVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    // No image is needed to begin with: a block is outdated only by a change after its allocation.
+    return bus.listen(
+            ImageAddresses.METADATA_CHANGED,
+            change -> perform(supply.onImage(change.image().nextProducerId())))
+        .compose(listening -> serve());
+  }
+
+  private Future<Void> serve() {
     perform(supply.onStart());
     return handlers.serve(
         CommandAddresses.NEXT_PRODUCER_ID,

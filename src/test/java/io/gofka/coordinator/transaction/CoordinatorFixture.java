@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIds;
 import io.gofka.coordinator.runtime.CoordinatorCore;
 import io.gofka.coordinator.runtime.Effect;
 import io.gofka.coordinator.runtime.Moment;
@@ -17,6 +18,8 @@ import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.protocol.message.ProducerIdsRecord;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayDeque;
@@ -152,6 +155,13 @@ final class CoordinatorFixture implements CoordinatorHost {
 
   void delete(TopicImage topic) {
     change(Images.without(image, topic));
+  }
+
+  /** The first mirror is created; so many low ids are still given out after that. */
+  void jumpToHighIds(int lateLowIds) {
+    nextProducerId = ProducerIds.FIRST_HIGH_ID - lateLowIds;
+    var jump = new ProducerIdsRecord().nextProducerId(ProducerIds.FIRST_HIGH_ID);
+    change(ImageUpdate.apply(image, image.metadataOffset() + 1, List.of(jump)).image());
   }
 
   private void change(ClusterImage next) {

@@ -1,5 +1,6 @@
 package io.gofka.metadata.node;
 
+import static io.gofka.common.ProducerIds.FIRST_HIGH_ID;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -57,6 +58,39 @@ class ProducerIdSupplyTest {
     supply.onAsked("a");
     assertEquals(List.of(new Refused<>("a")), supply.onNoBlock());
     assertEquals(List.of(new BlockWanted<>()), supply.onAsked("b"));
+  }
+
+  @Test
+  void bothBlocksAreDroppedWithTheFirstMirror() {
+    supply.onStart();
+    supply.onBlock(new ProducerIdBlock(0, 10));
+    assertEquals(List.of(new Given<>("a", 0), new BlockWanted<>()), supply.onAsked("a"));
+    supply.onBlock(new ProducerIdBlock(1000, 1000));
+    assertEquals(List.of(), supply.onImage(2000));
+
+    assertEquals(List.of(new BlockWanted<>()), supply.onImage(FIRST_HIGH_ID));
+    assertEquals(List.of(), supply.onAsked("b"));
+    assertEquals(
+        List.of(new Given<>("b", FIRST_HIGH_ID)),
+        supply.onBlock(new ProducerIdBlock(FIRST_HIGH_ID, 1000)));
+  }
+
+  @Test
+  void blockFromBeforeTheFirstMirrorIsDroppedWhenItArrivesLater() {
+    supply.onAsked("a");
+    assertEquals(List.of(), supply.onImage(FIRST_HIGH_ID));
+    assertEquals(List.of(new BlockWanted<>()), supply.onBlock(new ProducerIdBlock(0, 1000)));
+    assertEquals(
+        List.of(new Given<>("a", FIRST_HIGH_ID)),
+        supply.onBlock(new ProducerIdBlock(FIRST_HIGH_ID, 1000)));
+  }
+
+  @Test
+  void highBlockThatArrivesBeforeTheImageIsKept() {
+    supply.onStart();
+    supply.onBlock(new ProducerIdBlock(FIRST_HIGH_ID, 1000));
+    assertEquals(List.of(), supply.onImage(FIRST_HIGH_ID + 1000));
+    assertEquals(List.of(new Given<>("a", FIRST_HIGH_ID)), supply.onAsked("a"));
   }
 
   @Test

@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.log.partition.LogState;
+import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.record.BatchValidator;
 import io.gofka.protocol.record.CheckedRecords;
@@ -78,6 +79,7 @@ public final class AppendChecks {
       RecordBatch batch = BatchValidator.singleBatch(records);
       BatchValidator.checkHeader(batch, rules);
       checkTransactionalId(queued, batch);
+      checkProducer(queued, batch);
       Optional<CheckedRecords> found = checkAtOnce(batch, rules);
       if (found.isPresent()) {
         accept(queued, batch, found.get());
@@ -181,6 +183,25 @@ public final class AppendChecks {
               + batch.producerId()
               + " sends transactional records without a transactional id");
     }
+  }
+
+  private void checkProducer(QueuedAppend queued, RecordBatch batch) {
+    Optional<String> refusal = refusalOfProducer(queued, batch);
+    if (refusal.isPresent()) {
+      throw new ApiException(ErrorCode.POLICY_VIOLATION, refusal.get());
+    }
+  }
+
+  /**
+   * Whether {@link #check} will refuse the producer. The partition must not be added to its
+   * transaction then: the marker would be applied to the source's producer with the same id.
+   */
+  boolean refusesProducer(QueuedAppend queued) {
+    return queued.header().flatMap(batch -> refusalOfProducer(queued, batch)).isPresent();
+  }
+
+  private Optional<String> refusalOfProducer(QueuedAppend queued, RecordBatch batch) {
+    return MirroredWrites.refusalOf(shard.image(), queued.id(), batch.producerId());
   }
 
   // ---- the records

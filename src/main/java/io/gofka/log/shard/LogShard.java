@@ -427,6 +427,10 @@ public final class LogShard {
             .isPresent();
   }
 
+  public ClusterImage image() {
+    return image;
+  }
+
   public Collection<ShardPartition> partitions() {
     return partitions.values();
   }

@@ -75,7 +75,7 @@ public final class ShardAppends {
       Optional<ShardPartition> partition = shard.partition(append.partition());
       if (partition.isPresent()) {
         QueuedAppend queued = new QueuedAppend(request, append, partition.get(), answers, i);
-        if (verification.isPresent()) {
+        if (verification.isPresent() && !checks.refusesProducer(queued)) {
           verifications.add(queued);
         } else {
           append(queued);

@@ -1,7 +1,9 @@
 package io.gofka.metadata.image;
 
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.platform.config.ConfigResource;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.pcollections.HashTreePMap;
@@ -57,6 +59,29 @@ public final class Images {
         image.topicsByName(),
         image.topicsById(),
         configs(image, resource, settings));
+  }
+
+  /** A mirror has created the topic, which is in this state. */
+  public static ClusterImage mirrored(ClusterImage image, String topic, State state) {
+    UUID id = image.topic(topic).orElseThrow().id();
+    var mirrored = MirroredTopicImage.copying(id, "old", id, 0).with(state, Set.of());
+    return new ClusterImage(
+        image.clusterId(),
+        image.metadataOffset() + 1,
+        image.controllerId(),
+        image.brokers(),
+        image.topicsByName(),
+        image.topicsById(),
+        image.configs(),
+        image.featureLevels(),
+        image.nextProducerId(),
+        image.nodeIds(),
+        image.controllers(),
+        image.clientQuotas(),
+        image.scramCredentials(),
+        image.acls(),
+        image.delegationTokens(),
+        image.mirrors().with(mirrored));
   }
 
   private static PSortedMap<ConfigResource, PMap<String, String>> configs(

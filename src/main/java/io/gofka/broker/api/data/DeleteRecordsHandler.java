@@ -31,7 +31,8 @@ import java.util.Optional;
 
 /**
  * DeleteRecords, key 21, versions 0 to 2: move the log start offset forward (KIP-107). Internal
- * topics are refused, as Kafka does.
+ * topics are refused, as Kafka does. So are mirrored topics until they are promoted: their log
+ * start follows the source's.
  */
 public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsRequest> {
   private static final long NO_WATERMARK = -1;
@@ -68,6 +69,8 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
           partAnswer.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
         } else if (internal) {
           partAnswer.errorCode(ErrorCode.INVALID_TOPIC_EXCEPTION.code());
+        } else if (image.mirrors().isReadOnly(partition.get().topicId())) {
+          partAnswer.errorCode(ErrorCode.POLICY_VIOLATION.code());
         } else {
           deletions.add(new Deletion(partition.get(), asked.offset()));
           awaiting.add(partAnswer);

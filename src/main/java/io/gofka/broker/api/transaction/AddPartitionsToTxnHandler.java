@@ -2,17 +2,21 @@ package io.gofka.broker.api.transaction;
 
 import io.gofka.broker.api.ApiHandler;
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.LogLimiter;
 import io.gofka.broker.api.PartitionLookup;
 import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.coordinator.transaction.TransactionAddresses;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
@@ -30,18 +34,25 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
 
 /**
  * AddPartitionsToTxn, key 24, versions 0 to 5: adds partitions to a transaction, all of them or
  * none. v2 knows PRODUCER_FENCED; v3 flexible; v4 is the form for brokers, with several
  * transactions and verification (KIP-890); v5 knows TRANSACTION_ABORTABLE. Gofka's own brokers ask
  * over gRPC instead.
+ *
+ * <p>A mirrored topic that would refuse the producer's records is not added, because it must not
+ * get its marker either. The response has no field for the reason, so that is logged.
  */
 public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitionsToTxnRequest> {
+  private static final Logger LOG = Loggers.of(AddPartitionsToTxnHandler.class);
+
   private static final int FIRST_WITH_FENCED = 2;
   private static final int FIRST_FOR_BROKERS = 4;
 
   private final BrokerContext broker;
+  private final LogLimiter refusals = new LogLimiter(LOG);
 
   public AddPartitionsToTxnHandler(BrokerContext broker) {
     this.broker = broker;
@@ -98,6 +109,8 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
           checked.add(ErrorCode.TOPIC_AUTHORIZATION_FAILED);
         } else if (partition.isEmpty()) {
           checked.add(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+        } else if (isRefused(image, partition.get(), transaction.producerId())) {
+          checked.add(ErrorCode.POLICY_VIOLATION);
         } else {
           checked.add(ErrorCode.OPERATION_NOT_ATTEMPTED);
           partitions.add(partition.get());
@@ -115,6 +128,15 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
               transaction.topics(),
               () -> TransactionApis.code(next.next(), context, FIRST_WITH_FENCED));
         });
+  }
+
+  private boolean isRefused(ClusterImage image, TopicIdPartition partition, long producerId) {
+    Optional<String> refusal = MirroredWrites.refusalOf(image, partition, producerId);
+    refusal.ifPresent(
+        reason ->
+            refusals.info(
+                Clock.SYSTEM.nowMs(), "Refused to add {} to a transaction: {}", partition, reason));
+    return refusal.isPresent();
   }
 
   private boolean mayWrite(AddPartitionsToTxnTopic topic, RequestContext context) {

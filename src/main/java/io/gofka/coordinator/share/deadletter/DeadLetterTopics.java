@@ -6,6 +6,7 @@ import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -46,6 +47,9 @@ final class DeadLetterTopics {
                         ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
                         "topic %s doesn't exist; create it with %s=true"
                             .formatted(topic, ERRORS_DEADLETTERQUEUE_GROUP_ENABLE.name())));
+    if (image.mirrors().isReadOnly(found.id())) {
+      throw new ApiException(ErrorCode.POLICY_VIOLATION, MirroredWrites.readOnly(topic));
+    }
     if (!config(topic, image, broker).get(TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE)) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION,

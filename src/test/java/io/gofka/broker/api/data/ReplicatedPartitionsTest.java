@@ -23,6 +23,8 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
@@ -31,6 +33,7 @@ import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DeleteRecordsRequest;
 import io.gofka.protocol.message.DeleteRecordsRequest.DeleteRecordsPartition;
 import io.gofka.protocol.message.DeleteRecordsRequest.DeleteRecordsTopic;
+import io.gofka.protocol.message.DeleteRecordsResponse;
 import io.gofka.protocol.message.FetchRequest;
 import io.gofka.protocol.message.FetchRequest.FetchPartition;
 import io.gofka.protocol.message.FetchRequest.FetchTopic;
@@ -401,5 +404,20 @@ class ReplicatedPartitionsTest {
     request.topics().add(topic);
     ask(new DeleteRecordsHandler(broker), request, 2);
     assertEquals(4321, ((DeleteRecordsBefore) asked.get(0)).timeoutMs());
+  }
+
+  @Test
+  void recordsOfAMirroredTopicCanBeDeletedOnlyOnceItIsPromoted() throws Exception {
+    DeleteRecordsTopic topic = new DeleteRecordsTopic().name("t");
+    topic.partitions().add(new DeleteRecordsPartition().partitionIndex(0).offset(3));
+    DeleteRecordsRequest request = new DeleteRecordsRequest().topics(List.of(topic));
+    for (State state : State.values()) {
+      image = Images.mirrored(image, "t", state);
+      var response = (DeleteRecordsResponse) ask(new DeleteRecordsHandler(broker), request, 2);
+      assertEquals(
+          (state == State.PROMOTED ? ErrorCode.NONE : ErrorCode.POLICY_VIOLATION).code(),
+          response.topics().get(0).partitions().get(0).errorCode());
+    }
+    assertEquals(1, asked.size());
   }
 }

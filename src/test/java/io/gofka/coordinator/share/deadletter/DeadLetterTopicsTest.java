@@ -8,6 +8,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
@@ -18,6 +19,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class DeadLetterTopicsTest {
   private static final Map<String, String> ENABLED =
@@ -46,6 +48,15 @@ class DeadLetterTopicsTest {
     assertEquals(
         errors,
         GroupConfigs.validate(Map.of("errors.deadletterqueue.topic.name", topic), broker).size());
+  }
+
+  @ParameterizedTest
+  @EnumSource(State.class)
+  void mirroredTopicGetsDeadLettersOnlyOnceItIsPromoted(State state) {
+    ClusterImage image = Images.mirrored(with("dlq.jobs", ENABLED), "dlq.jobs", state);
+    assertEquals(
+        state == State.PROMOTED ? ErrorCode.NONE : ErrorCode.POLICY_VIOLATION,
+        verdict("dlq.jobs", image));
   }
 
   private static ClusterImage with(String topic, Map<String, String> settings) {

@@ -163,7 +163,11 @@ public final class Cluster {
     return repeat(() -> controller.send(call));
   }
 
-  private <R> Future<R> repeat(Supplier<Future<R>> attempt) {
+  /**
+   * Repeats what fails with a temporary {@link ClientException}, until the time-out of one request
+   * has passed.
+   */
+  public <R> Future<R> repeat(Supplier<Future<R>> attempt) {
     return repeat(
         attempt,
         Clock.SYSTEM.nowMs() + settings.requestTimeoutMs(),

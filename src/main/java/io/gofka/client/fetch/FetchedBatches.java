@@ -18,6 +18,8 @@ import java.util.List;
  * behind everything that is left out.
  */
 final class FetchedBatches implements AutoCloseable {
+  static final String WRONG_CHECKSUM = "the checksum of the batch is wrong";
+
   private final TopicPartition partition;
   private final ByteBuf bytes;
   private final AbortedTransactions aborted;
@@ -44,7 +46,7 @@ final class FetchedBatches implements AutoCloseable {
     int index = at;
     long next = position;
     int epoch = RecordBatch.NO_LEADER_EPOCH;
-    while (isComplete(index)) {
+    while (isComplete(bytes, index)) {
       RecordBatch complete = new RecordBatch(bytes, index);
       next = Math.max(next, complete.nextOffset());
       epoch = complete.partitionLeaderEpoch();
@@ -56,7 +58,7 @@ final class FetchedBatches implements AutoCloseable {
     findRecords();
   }
 
-  private boolean isComplete(int index) {
+  static boolean isComplete(ByteBuf bytes, int index) {
     int left = bytes.writerIndex() - index;
     if (left < RecordBatch.HEADER_BYTES) {
       return false;
@@ -139,11 +141,11 @@ final class FetchedBatches implements AutoCloseable {
     while (at < end) {
       batch = new RecordBatch(bytes, at);
       if (batch.magic() != RecordBatch.MAGIC) {
-        tooOld(batch.magic());
+        damaged(oldFormat(batch.magic()));
         return;
       }
       if (!batch.crcMatches()) {
-        damaged("the checksum of the batch is wrong");
+        damaged(WRONG_CHECKSUM);
         return;
       }
       if (!aborted.contains(batch) && hasRecords(batch)) {
@@ -152,7 +154,7 @@ final class FetchedBatches implements AutoCloseable {
       pass();
     }
     if (isOlderMessage(end)) {
-      tooOld(bytes.getByte(end + RecordBatch.MAGIC_AT));
+      damaged(oldFormat(bytes.getByte(end + RecordBatch.MAGIC_AT)));
     }
   }
 
@@ -162,8 +164,8 @@ final class FetchedBatches implements AutoCloseable {
     return magicAt < bytes.writerIndex() && bytes.getByte(magicAt) < RecordBatch.MAGIC;
   }
 
-  private void tooOld(int magic) {
-    damaged("its format, magic " + magic + ", is older than Kafka 0.11");
+  static String oldFormat(int magic) {
+    return "its format, magic " + magic + ", is older than Kafka 0.11";
   }
 
   /** Compaction keeps some batches without their records. */
@@ -183,9 +185,12 @@ final class FetchedBatches implements AutoCloseable {
   private void damaged(String reason) {
     close();
     batch = null;
-    damage =
-        new GofkaException.BadData(
-            partition + " can't be read at offset " + position + ": " + reason, null);
+    damage = damage(partition, position, reason);
+  }
+
+  static GofkaException damage(TopicPartition partition, long offset, String reason) {
+    return new GofkaException.BadData(
+        partition + " can't be read at offset " + offset + ": " + reason, null);
   }
 
   @Override

@@ -9,6 +9,6 @@
  *
  * <p>{@link io.gofka.client.fetch.Reader} reads ranges without a group: {@code RecordMixer} takes
  * from all partitions in turn, and {@code SubscriberQueue} hands the records to the subscriber's
- * context.
+ * context. {@link io.gofka.client.fetch.RawFetcher} gives batches as they are stored.
  */
 package io.gofka.client.fetch;

@@ -1,0 +1,157 @@
+package io.gofka.mirror.verify;
+
+import io.gofka.client.ConfigResource;
+import io.gofka.client.Gofka;
+import io.gofka.client.GofkaException;
+import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.NodeConnections;
+import io.gofka.client.facade.ClientParts;
+import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.client.fetch.RawBatches;
+import io.gofka.client.fetch.RawFetcher;
+import io.gofka.common.ApiException;
+import io.gofka.common.TopicPartition;
+import io.gofka.mirror.verify.Verification.Side;
+import io.gofka.protocol.record.LogRecord;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordReader;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+/** Reads one of the two clusters. All methods block, and throw a {@link Failure}. */
+final class ClusterSide implements AutoCloseable {
+  /** A failure of the client, with the cluster that it belongs to. */
+  static final class Failure extends RuntimeException {
+    private static final long serialVersionUID = 1L;
+
+    final Side side;
+    final GofkaException reason;
+
+    private Failure(Side side, GofkaException reason) {
+      super(reason);
+      this.side = side;
+      this.reason = reason;
+    }
+  }
+
+  private final Side side;
+  private final Gofka client;
+  private final Cluster cluster;
+  private final NodeConnections connections;
+  private final RawFetcher fetcher;
+
+  ClusterSide(Side side, Gofka client) {
+    this.side = side;
+    this.client = client;
+    this.cluster = ClientParts.of(client).cluster();
+    this.connections = cluster.connections();
+    this.fetcher = new RawFetcher(cluster, connections);
+  }
+
+  int partitions(String topic) {
+    return await(ask(() -> cluster.refreshNow(topic))).partitions().size();
+  }
+
+  boolean isCompacted(String topic) {
+    return Optional.ofNullable(
+            await(client.admin().settings(ConfigResource.topic(topic))).get("cleanup.policy"))
+        .flatMap(policy -> policy.value().filter(value -> value.contains("compact")))
+        .isPresent();
+  }
+
+  long start(TopicPartition partition) {
+    return await(ask(() -> lookup(false).earliest(List.of(partition)))).get(partition);
+  }
+
+  /** The last stable offset, or else the high watermark. */
+  long end(TopicPartition partition, boolean readCommitted) {
+    return await(ask(() -> lookup(readCommitted).latest(List.of(partition)))).get(partition);
+  }
+
+  private OffsetLookup lookup(boolean readCommitted) {
+    return new OffsetLookup(cluster, readCommitted, Optional.of(connections));
+  }
+
+  /** The batches that have offsets in a range. Fetches one answer ahead. */
+  Iterator<RecordBatch> batches(
+      TopicPartition partition, long start, long end, boolean readCommitted) {
+    return new Iterator<>() {
+      private CompletableFuture<RawBatches> ahead = fetch(start); // Null at the end.
+      private Iterator<RecordBatch> fetched = Collections.emptyIterator();
+
+      private CompletableFuture<RawBatches> fetch(long offset) {
+        return offset >= end
+            ? null
+            : ask(() -> fetcher.fetch(partition, offset, readCommitted))
+                .subscribeAsCompletionStage();
+      }
+
+      @Override
+      public boolean hasNext() {
+        while (!fetched.hasNext() && ahead != null) {
+          RawBatches answer = await(Uni.createFrom().completionStage(ahead));
+          ahead = fetch(answer.nextOffset());
+          fetched =
+              (readCommitted ? answer.committed() : answer.all())
+                  .stream()
+                      .filter(batch -> batch.nextOffset() > start && batch.baseOffset() < end)
+                      .iterator();
+        }
+        return fetched.hasNext();
+      }
+
+      @Override
+      public RecordBatch next() {
+        if (!hasNext()) {
+          throw new NoSuchElementException();
+        }
+        return fetched.next();
+      }
+    };
+  }
+
+  /** Reads the committed records of a range. */
+  void read(TopicPartition partition, long start, long end, BiConsumer<Side, LogRecord> target) {
+    for (Iterator<RecordBatch> all = batches(partition, start, end, true); all.hasNext(); ) {
+      RecordBatch batch = all.next();
+      try (RecordReader reader = new RecordReader(batch)) {
+        while (reader.next()) {
+          if (reader.offset() >= start && reader.offset() < end) {
+            target.accept(side, reader.record());
+          }
+        }
+      } catch (ApiException invalid) {
+        String message =
+            "%s has an invalid batch at offset %s: %s"
+                .formatted(partition, batch.baseOffset(), invalid.getMessage());
+        throw new Failure(side, new GofkaException.BadData(message, invalid));
+      }
+    }
+  }
+
+  private <T> Uni<T> ask(Supplier<Future<T>> question) {
+    return cluster.loop().uni(question);
+  }
+
+  /** The client ends every question within its time-outs. */
+  private <T> T await(Uni<T> answer) {
+    try {
+      return answer.await().indefinitely();
+    } catch (GofkaException failure) {
+      throw new Failure(side, failure);
+    }
+  }
+
+  @Override
+  public void close() {
+    await(ask(fetcher::close));
+  }
+}

@@ -1,0 +1,161 @@
+package io.gofka.mirror.verify;
+
+import io.gofka.client.Gofka;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
+import io.gofka.mirror.verify.KeyComparison.Last;
+import io.gofka.mirror.verify.Verification.DifferentKey;
+import io.gofka.mirror.verify.Verification.EqualKeys;
+import io.gofka.mirror.verify.Verification.EqualRecords;
+import io.gofka.mirror.verify.Verification.Side;
+import io.gofka.mirror.verify.Verification.Unreadable;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares topics of two clusters while they work, one partition after the other, up to the first
+ * difference. Partitions and offsets that only one side has are left out. For one thread, which it
+ * blocks.
+ */
+public final class TopicVerifier implements AutoCloseable {
+  /** About 60 MB. A partition with more keys is read several times. */
+  private static final int MAX_KEYS = 500_000;
+
+  /** Retention may delete the oldest records while they are read. */
+  private static final int MAX_ATTEMPTS = 5;
+
+  private static final int MAX_SHOWN_KEY_CHARS = 100;
+
+  private final ClusterSide source;
+  private final ClusterSide here;
+  private final int maxKeys;
+
+  /** The clients stay the caller's, who closes them after this. */
+  public TopicVerifier(Gofka source, Gofka here) {
+    this(source, here, MAX_KEYS);
+  }
+
+  TopicVerifier(Gofka source, Gofka here, int maxKeys) {
+    this.source = new ClusterSide(Side.SOURCE, source);
+    this.here = new ClusterSide(Side.HERE, here);
+    this.maxKeys = maxKeys;
+  }
+
+  /**
+   * Compares keys if the topic is compacted on either side, and else batches.
+   *
+   * @param isPromoted whether its promotion has begun: then an abort marker that the source doesn't
+   *     have ends the comparison of a partition's batches
+   */
+  public Verification verify(String topic, boolean isPromoted) {
+    try {
+      int partitions = Math.min(source.partitions(topic), here.partitions(topic));
+      boolean isCompacted = source.isCompacted(topic) || here.isCompacted(topic);
+      long equal = 0;
+      long notCompared = 0;
+      for (int i = 0; i < partitions; i++) {
+        Verification found = verify(new TopicPartition(topic, i), isCompacted, isPromoted);
+        if (found instanceof EqualRecords records) {
+          equal += records.records();
+        } else if (found instanceof EqualKeys keys) {
+          equal += keys.keys();
+          notCompared += keys.notCompared();
+        } else {
+          return found;
+        }
+      }
+      return isCompacted
+          ? new EqualKeys(topic, equal, notCompared)
+          : new EqualRecords(topic, equal);
+    } catch (ClusterSide.Failure failure) {
+      return new Unreadable(topic, failure.side, failure.reason);
+    }
+  }
+
+  private Verification verify(TopicPartition partition, boolean isCompacted, boolean isPromoted) {
+    for (int attempt = 1; ; attempt++) {
+      long end = Math.min(source.end(partition, isCompacted), here.end(partition, isCompacted));
+      long start = Math.max(source.start(partition), here.start(partition));
+      try {
+        return isCompacted
+            ? compareKeys(partition, start, end)
+            : new BatchComparison(partition, start, isPromoted)
+                .compare(
+                    source.batches(partition, start, end, false),
+                    here.batches(partition, start, end, false));
+      } catch (ClusterSide.Failure failure) {
+        if (attempt == MAX_ATTEMPTS
+            || !failure
+                .reason
+                .code()
+                .equals(Optional.of(ErrorCode.OFFSET_OUT_OF_RANGE.toString()))) {
+          throw failure;
+        }
+      }
+    }
+  }
+
+  private Verification compareKeys(TopicPartition partition, long start, long end) {
+    long equal = 0;
+    long notCompared = 0;
+    Optional<KeyComparison> pass = Optional.of(new KeyComparison(maxKeys));
+    while (pass.isPresent()) {
+      KeyComparison keys = pass.get();
+      source.read(partition, start, end, keys::onRecord);
+      here.read(partition, start, end, keys::onRecord);
+      for (ClusterSide side : List.of(source, here)) {
+        if (keys.firstDifference().isPresent()) {
+          side.read(partition, end, side.end(partition, true), keys::onNewerRecord);
+        }
+      }
+      Optional<Last> different = keys.firstDifference();
+      if (different.isPresent()) {
+        return describe(partition, different.get());
+      }
+      equal += keys.equalKeys();
+      notCompared += keys.notCompared();
+      pass = keys.nextPass();
+    }
+    return new EqualKeys(partition.topic(), equal, notCompared);
+  }
+
+  /** Only the key's hash is known, so its record is read again. */
+  private DifferentKey describe(TopicPartition partition, Last last) {
+    List<ByteBuf> keys = new ArrayList<>();
+    (last.isAt(Side.HERE) ? here : source)
+        .read(
+            partition,
+            last.offset(),
+            last.offset() + 1,
+            (side, record) -> record.key().ifPresent(keys::add));
+    return new DifferentKey(
+        partition,
+        last.offset(),
+        keys.stream().findFirst().map(TopicVerifier::text),
+        last.missing());
+  }
+
+  private static String text(ByteBuf key) {
+    String text = key.toString(StandardCharsets.UTF_8);
+    boolean isText =
+        ByteBufUtil.isText(key, StandardCharsets.UTF_8)
+            && text.chars().noneMatch(Character::isISOControl);
+    String shown = isText ? '"' + text + '"' : "0x" + ByteBufUtil.hexDump(key);
+    return shown.codePointCount(0, shown.length()) <= MAX_SHOWN_KEY_CHARS
+        ? shown
+        : shown.substring(0, shown.offsetByCodePoints(0, MAX_SHOWN_KEY_CHARS)) + "…";
+  }
+
+  @Override
+  public void close() {
+    try {
+      source.close();
+    } finally {
+      here.close();
+    }
+  }
+}

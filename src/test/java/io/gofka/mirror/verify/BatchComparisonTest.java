@@ -1,0 +1,97 @@
+package io.gofka.mirror.verify;
+
+import static io.gofka.mirror.verify.MadeUpBatches.batch;
+import static io.gofka.mirror.verify.MadeUpBatches.filler;
+import static io.gofka.mirror.verify.MadeUpBatches.marker;
+import static io.gofka.protocol.record.EndTxnMarker.Type.ABORT;
+import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.common.TopicPartition;
+import io.gofka.mirror.verify.Verification.EqualKeys;
+import io.gofka.mirror.verify.Verification.EqualRecords;
+import io.gofka.protocol.record.RecordBatch;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class BatchComparisonTest {
+  private long start;
+  private boolean isPromoted;
+
+  private Verification compare(List<RecordBatch> source, List<RecordBatch> here) {
+    return new BatchComparison(new TopicPartition("orders", 2), start, isPromoted)
+        .compare(source.iterator(), here.iterator());
+  }
+
+  private void assertFinds(String found, List<RecordBatch> source, List<RecordBatch> here) {
+    assertEquals("orders: " + found, compare(source, here).sentence());
+  }
+
+  @Test
+  void everyByteCountsExceptTheLeaderEpoch() {
+    int size = batch(0, "a=1", "b=2").sizeInBytes();
+    for (int at = 0; at < size; at++) {
+      RecordBatch copy = batch(0, "a=1", "b=2");
+      copy.bytes().setByte(at, copy.bytes().getByte(at) ^ 1);
+      if (at < RecordBatch.LENGTH_AT || at >= RecordBatch.PARTITION_LEADER_EPOCH_AT) {
+        assertEquals(
+            at >= RecordBatch.PARTITION_LEADER_EPOCH_AT && at < RecordBatch.MAGIC_AT,
+            compare(List.of(batch(0, "a=1", "b=2")), List.of(copy)).isEqual(),
+            "byte " + at);
+      }
+    }
+  }
+
+  @Test
+  void fillersAndMarkersAreNoRecords() {
+    assertFinds(
+        "2 records are equal.",
+        List.of(batch(10, "a=1", "b=2"), marker(12, COMMIT)),
+        List.of(filler(9), batch(10, "a=1", "b=2"), marker(12, COMMIT)));
+  }
+
+  @Test
+  void startInsideABatchCountsFromThere() {
+    start = 12;
+    List<RecordBatch> source = List.of(batch(10, "a=1", "b=2", "c=3"));
+    assertFinds("1 record is equal.", source, source);
+    assertFinds("offset 12 of partition 2 is missing here.", source, List.of());
+  }
+
+  @Test
+  void firstDifferentRecordIsNamed() {
+    assertFinds(
+        "offset 2 of partition 2 differs.",
+        List.of(batch(0, "a=1"), batch(1, "b=2", "c=3", "d=4")),
+        List.of(batch(0, "a=1"), batch(1, "b=2", "c=x", "d=y")));
+  }
+
+  @Test
+  void missingBatchIsNamedWithItsSide() {
+    List<RecordBatch> all = List.of(batch(0, "a=1"), batch(1, "b=2"), batch(2, "c=3"));
+    List<RecordBatch> some = List.of(batch(0, "a=1"), filler(1), batch(2, "c=3"));
+    assertFinds("offset 1 of partition 2 is missing here.", all, some);
+    assertFinds("offset 1 of partition 2 is missing at the source.", some, all);
+    assertFinds("offset 2 of partition 2 is missing at the source.", all.subList(0, 2), all);
+  }
+
+  @Test
+  void onlyAbortMarkersOfAPromotedTopicEndTheCopy() {
+    List<RecordBatch> source = List.of(batch(0, "a=1"), marker(1, COMMIT), batch(2, "b=2"));
+    List<RecordBatch> forced = List.of(batch(0, "a=1"), marker(1, ABORT), batch(2, "new=1"));
+    assertFinds("offset 1 of partition 2 differs.", source, forced);
+    isPromoted = true;
+    assertFinds("1 record is equal.", source, forced);
+    assertFinds("offset 1 of partition 2 differs.", forced, source);
+    assertFinds("offset 0 of partition 2 is missing here.", source, forced.subList(1, 3));
+  }
+
+  @Test
+  void sentencesAreThoseOfTheGuide() {
+    assertEquals(
+        "clicks: 91,554,020 records are equal.", new EqualRecords("clicks", 91_554_020).sentence());
+    assertEquals(
+        "customers: 48,112 keys have the same values.",
+        new EqualKeys("customers", 48_112, 0).sentence());
+  }
+}

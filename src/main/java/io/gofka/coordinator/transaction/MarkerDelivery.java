@@ -188,7 +188,8 @@ final class MarkerDelivery {
     if (!delivery.inFlight.remove(partition, marker)) {
       return;
     }
-    if (error == ErrorCode.NONE) {
+    // A read-only mirrored topic refuses the marker, but has refused the records, too.
+    if (error == ErrorCode.NONE || error == ErrorCode.POLICY_VIOLATION) {
       delivery.unmarked.remove(partition);
     } else if (error == ErrorCode.INVALID_PRODUCER_EPOCH) {
       // The partition will never accept this marker; waiting would block the id for ever.

@@ -37,7 +37,14 @@ public record AppendRecords(
     /** A transaction marker with the same epoch as the transaction's records. */
     MARKER,
     /** A transaction marker with a higher epoch than the transaction's records (KIP-890). */
-    MARKER_OF_NEXT_EPOCH
+    MARKER_OF_NEXT_EPOCH,
+    /**
+     * Batches of a mirror's source, which keep their offsets. Only those that fit into one write
+     * are appended; {@link AppendMirrored} appends all.
+     */
+    MIRROR,
+    /** A marker that aborts a transaction of a mirror's source, see {@link EndMirroring}. */
+    PROMOTION
   }
 
   /**

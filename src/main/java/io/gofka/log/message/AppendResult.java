@@ -30,6 +30,19 @@ public record AppendResult(
     recordErrors = List.copyOf(recordErrors);
   }
 
+  /** The result of this append and the one that has followed it. */
+  public AppendResult through(AppendResult next) {
+    return new AppendResult(
+        partition,
+        error,
+        errorMessage,
+        baseOffset,
+        next.lastOffset,
+        logAppendTimeMs,
+        next.logStartOffset,
+        recordErrors);
+  }
+
   /** The records were refused; nothing was written. */
   public static AppendResult refused(
       TopicIdPartition partition, ErrorCode error, String message, long logStartOffset) {

@@ -20,8 +20,8 @@ public final class LogAddresses {
   /**
    * Appends record batches to partitions of one shard. Answered by LogShardVerticle, when the
    * records are as durable as requested. Errors in the results: NOT_ENOUGH_REPLICAS,
-   * NOT_ENOUGH_REPLICAS_AFTER_APPEND, REQUEST_TIMED_OUT, and those for invalid records or sequence
-   * numbers.
+   * NOT_ENOUGH_REPLICAS_AFTER_APPEND, REQUEST_TIMED_OUT, POLICY_VIOLATION for a mirrored topic, and
+   * those for invalid records or sequence numbers.
    */
   public static final Address<AppendRecords, List<AppendResult>> LOG_APPEND =
       new Address<>("log.append");
@@ -29,7 +29,7 @@ public final class LogAddresses {
   /**
    * Writes the markers that end transactions in partitions of one shard. Answered by
    * LogShardVerticle. Errors in the results: INVALID_PRODUCER_EPOCH,
-   * TRANSACTION_COORDINATOR_FENCED, NOT_ENOUGH_REPLICAS.
+   * TRANSACTION_COORDINATOR_FENCED, NOT_ENOUGH_REPLICAS, POLICY_VIOLATION for a mirrored topic.
    */
   public static final Address<WriteTransactionMarkers, List<WriteTransactionMarkers.Written>>
       LOG_WRITE_MARKERS = new Address<>("log.write-markers");

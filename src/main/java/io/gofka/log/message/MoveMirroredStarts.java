@@ -7,7 +7,8 @@ import java.util.List;
 
 /**
  * Moves the log start offsets of mirrored partitions forward, also those of compacted topics.
- * Answered with one {@link Moved} for each partition, in the same order.
+ * Answered with one {@link Moved} for each partition, in the same order, when the new start is
+ * durable on the leader.
  *
  * <p>For a start beyond the log's end, all records are deleted, a filler is appended just before
  * the new start, and the start moves past it once it is committed. The log is then empty, and ends

@@ -3,7 +3,7 @@
  *
  * <p>Every request carries partitions of one shard; {@link LogShards} tells which shard has a
  * partition. {@link AppendRecords} and {@link ReadRecords} are what Produce and Fetch send; the
- * others find offsets, delete records, describe or move logs. {@link LogAddresses} lists the
- * handler and the errors of each request.
+ * others find offsets, delete records, describe or move logs, or serve mirrors. {@link
+ * LogAddresses} lists the handler and the errors of each request.
  */
 package io.gofka.log.message;

@@ -164,6 +164,20 @@ public final class PartitionLog {
     return active().endOffset();
   }
 
+  /** The last segment that has a batch. */
+  public Optional<Segment> lastWritten() {
+    return segments.all().stream().filter(each -> each.sizeBytes() > 0).reduce((one, next) -> next);
+  }
+
+  /**
+   * Where the last batch ends, at least the log start. That is below the log's end when a segment
+   * was begun after a large gap, and its first write was lost. Followers can't reach the log's end
+   * then, until another batch is appended.
+   */
+  public long batchesEndOffset() {
+    return Math.max(logStartOffset(), lastWritten().map(Segment::endOffset).orElse(0L));
+  }
+
   public long highWatermark() {
     return highWatermark;
   }
@@ -299,9 +313,9 @@ public final class PartitionLog {
   }
 
   /**
-   * Assigns positions to batches copied from a leader; they keep their offsets and epochs. Takes as
-   * many as fit into one write. {@link #mustAnnounceGaps} has to be called before. The batches are
-   * part of the log only after {@link #commit}.
+   * Assigns positions to batches copied from a leader or a mirror's source; they keep their offsets
+   * and epochs. Takes as many as fit into one write. {@link #mustAnnounceGaps} has to be called
+   * before. The batches are part of the log only after {@link #commit}.
    *
    * @param batches checked, see {@link CopiedBatches}; contiguous in one buffer
    * @param timestampMs wall clock

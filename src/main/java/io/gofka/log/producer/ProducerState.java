@@ -8,6 +8,7 @@ import io.gofka.log.message.DescribeProducers.ActiveProducer;
 import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -222,7 +223,8 @@ public final class ProducerState {
   // ---- after an append
 
   /**
-   * The batch is in the log now; batches without a producer id are ignored.
+   * The batch is in the log now; batches without a producer id are ignored. After a {@link Filler},
+   * no producer and no transaction is known.
    *
    * @param batch its header; for a control batch, all of it
    * @param timestampMs wall clock
@@ -233,13 +235,23 @@ public final class ProducerState {
       return Optional.empty();
     }
     Optional<AbortedTransaction> aborted = Optional.empty();
-    if (batch.isControl()) {
+    if (Filler.is(batch)) {
+      forgetAll();
+    } else if (batch.isControl()) {
       aborted = EndTxnMarker.in(batch).flatMap(marker -> ended(batch, marker, timestampMs));
     } else {
       wrote(batch, timestampMs);
     }
     memory.enforce(timestampMs);
     return aborted;
+  }
+
+  /** The markers of open transactions may be among the records that the filler skips. */
+  private void forgetAll() {
+    memory.changed(-producers.size(), -transactions.openCount());
+    producers = byLastUse();
+    mostProducers = 0;
+    transactions.clear();
   }
 
   private void wrote(RecordBatch batch, long timestampMs) {

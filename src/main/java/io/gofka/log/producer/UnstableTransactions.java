@@ -56,6 +56,11 @@ final class UnstableTransactions {
     return open.values().stream().limit(most).toList();
   }
 
+  void clear() {
+    open.clear();
+    ended.clear();
+  }
+
   int openCount() {
     return open.size();
   }

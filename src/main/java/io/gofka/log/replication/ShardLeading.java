@@ -160,6 +160,11 @@ public final class ShardLeading {
     perform(partition, led.get(), led.get().replica().onAppended(host.nowMs()));
   }
 
+  /** Followers get the new log start offset soon. */
+  public void onLogStartMoved(ShardPartition partition) {
+    push.onWatermark(partition);
+  }
+
   /** See {@link LeaderReplica#onExpiring}. */
   public void onExpiring(ShardPartition partition, long endOffset) {
     partition.led().ifPresent(led -> perform(partition, led, led.replica().onExpiring(endOffset)));

@@ -3,7 +3,10 @@ package io.gofka.log.shard;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.partition.LogState;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.replication.CopiedBatches;
 import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.record.BatchValidator;
@@ -69,8 +72,13 @@ public final class AppendChecks {
       if (partition.state() != LogState.OPENING) {
         checkLeader(queued);
       }
+      checkOrigin(queued);
       checkAllowed(queued);
       ByteBuf records = queued.records();
+      if (queued.isMirrored()) {
+        queued.accepted(mirrored(queued), records.readableBytes());
+        return;
+      }
       if (!queued.isFromClient()) {
         queued.accepted(BatchValidator.batches(records), records.readableBytes());
         return;
@@ -140,6 +148,28 @@ public final class AppendChecks {
     }
   }
 
+  /**
+   * Checked when the records arrive and again right before they are appended.
+   *
+   * @throws ApiException POLICY_VIOLATION, see {@link MirrorAccess}
+   */
+  void checkOrigin(QueuedAppend queued) {
+    MirrorAccess.check(shard.image().mirrors(), queued.id(), queued.origin());
+  }
+
+  /** Puts the leader epoch into a mirror's batches, and checks them as a follower does. */
+  private static List<RecordBatch> mirrored(QueuedAppend queued) throws RecordsRefusedException {
+    int epoch = queued.leaderEpoch();
+    for (RecordBatch batch : BatchValidator.batches(queued.records())) {
+      if (batch.nextOffset() < 0) {
+        throw new ApiException(ErrorCode.CORRUPT_MESSAGE, batch + " has invalid offsets");
+      }
+      batch.assign(batch.baseOffset(), epoch);
+    }
+    return CopiedBatches.check(
+        queued.records(), queued.expectedOffset().orElseThrow(), epoch, epoch);
+  }
+
   private static void checkAllowed(QueuedAppend queued) {
     if (queued.isFromClient() && TopicImage.isInternal(queued.id().topic())) {
       throw new ApiException(
@@ -158,7 +188,7 @@ public final class AppendChecks {
     // Never more than the partition has replicas, as in Kafka.
     int replicas = partition.image().replicas().size();
     int minIsr = Math.min(partition.config().minInsyncReplicas(), replicas);
-    if (queued.requiredAcks() == ACKS_ALL && partition.isrSize() < minIsr) {
+    if (queued.requiredAcks() == ACKS_ALL && partition.isrSize() < minIsr && !endsGap(queued)) {
       throw new ApiException(
           ErrorCode.NOT_ENOUGH_REPLICAS,
           queued.id()
@@ -172,6 +202,13 @@ public final class AppendChecks {
           ErrorCode.NOT_ENOUGH_REPLICAS,
           "too many appends to " + queued.id() + " are waiting for in-sync replicas");
     }
+  }
+
+  /** No follower can join the ISR before this append, see {@link PartitionLog#batchesEndOffset}. */
+  private static boolean endsGap(QueuedAppend queued) {
+    PartitionLog log = queued.partition().log();
+    return (queued.isMirrored() || queued.origin() == Origin.PROMOTION)
+        && log.batchesEndOffset() < log.logEndOffset();
   }
 
   /** Without a transactional id, nobody has checked that the client may use this producer id. */

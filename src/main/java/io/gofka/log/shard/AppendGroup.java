@@ -32,6 +32,7 @@ final class AppendGroup implements LogWrite {
   private final List<QueuedAppend> members = new ArrayList<>(1);
   private List<Repetition> repetitions = List.of();
   private Optional<LogAppend> append = Optional.empty();
+  private boolean waitsForGaps;
   private Map<Long, RecordBatch> lastOfProducer = Map.of();
 
   /** A repeated batch that is in the log already, but not yet durable. */
@@ -68,6 +69,15 @@ final class AppendGroup implements LogWrite {
 
   boolean isStamped() {
     return stamped;
+  }
+
+  /** The group stays empty: the log has to store the gaps of the next append first. */
+  void waitForGaps() {
+    waitsForGaps = true;
+  }
+
+  boolean waitsForGaps() {
+    return waitsForGaps;
   }
 
   boolean isEmpty() {

@@ -53,6 +53,7 @@ public final class LogShard {
   private final ShardWatermarks watermarks;
   private final ShardAppends appends;
   private final ShardMarkers markers;
+  private final ShardMirrors mirrors;
   private final ShardDoubts doubts = new ShardDoubts(this);
   private final ShardReads reads;
   private final ShardQueries queries;
@@ -96,6 +97,7 @@ public final class LogShard {
     this.watermarks = new ShardWatermarks(this, host, replicas.checkpointIntervalMs());
     this.appends = new ShardAppends(this, host);
     this.markers = new ShardMarkers(appends, host, limits.heapBytes());
+    this.mirrors = new ShardMirrors(this, host);
     this.reads = new ShardReads(this, host);
     this.queries = new ShardQueries(this);
     this.cleanings = new ShardCleaning(this, host);
@@ -148,6 +150,10 @@ public final class LogShard {
 
   ShardMarkers markers() {
     return markers;
+  }
+
+  ShardMirrors mirrors() {
+    return mirrors;
   }
 
   ShardDoubts doubts() {

@@ -275,6 +275,10 @@ public final class LogShardVerticle extends VerticleBase {
         List.of(
             serve(LogAddresses.LOG_APPEND, core.appends()::append),
             serve(LogAddresses.LOG_WRITE_MARKERS, core.markers()::write),
+            serve(LogAddresses.LOG_APPEND_MIRRORED, core.mirrors()::append),
+            serve(LogAddresses.LOG_FIND_MIRRORED_ENDS, core.mirrors()::findEnds),
+            serve(LogAddresses.LOG_MOVE_MIRRORED_STARTS, core.mirrors()::moveStarts),
+            serve(LogAddresses.LOG_END_MIRRORING, core.mirrors()::end),
             serve(
                 LogAddresses.LOG_DOUBTFUL_TRANSACTIONS,
                 (query, reply) -> reply.accept(core.doubts().find())),

@@ -70,6 +70,14 @@ public final class QueuedAppend {
     return request.origin() == Origin.CLIENT;
   }
 
+  Origin origin() {
+    return request.origin();
+  }
+
+  boolean isMirrored() {
+    return request.origin() == Origin.MIRROR;
+  }
+
   boolean hasTransactionalId() {
     return request.transaction().isPresent();
   }
@@ -128,7 +136,7 @@ public final class QueuedAppend {
     return answered;
   }
 
-  /** The batches to append: one, unless a coordinator appends. */
+  /** The batches to append: one, unless a coordinator or a mirror appends. */
   List<RecordBatch> batches() {
     return batches;
   }
@@ -161,6 +169,9 @@ public final class QueuedAppend {
         checkFirstSequence(log, firstBatch());
       }
       return duplicate;
+    }
+    if (isMirrored()) {
+      return Optional.empty(); // The source has checked them.
     }
     for (RecordBatch batch : batches) {
       if (request.origin() != Origin.COORDINATOR) {

@@ -141,7 +141,9 @@ public final class ShardAppends {
     while (partition.state() == LogState.SERVING && !queue.isWriting() && queue.hasNext()) {
       queue.beginWriting();
       AppendGroup group = collect(partition, queue);
-      if (group.isEmpty()) {
+      if (group.waitsForGaps()) {
+        proceedAfterDiskTasks(partition);
+      } else if (group.isEmpty()) {
         queue.endWriting();
       } else {
         shard.writes().write(partition, group);
@@ -151,6 +153,17 @@ public final class ShardAppends {
       // Without waiting for the write in progress, which may never end.
       queue.removeChecked().forEach(this::refuse);
     }
+  }
+
+  /** Until then, no other append may be written. */
+  private void proceedAfterDiskTasks(ShardPartition partition) {
+    Runnable resume =
+        () -> {
+          partition.appends().endWriting();
+          proceed(partition);
+        };
+    // After a failure in a later turn, when the partition refuses writes.
+    shard.work().runDiskTasks(partition, resume, () -> host.soon(resume));
   }
 
   private void refuse(QueuedAppend queued) {
@@ -183,6 +196,7 @@ public final class ShardAppends {
     ShardPartition partition = next.partition();
     try {
       checks.checkLeader(next);
+      checks.checkOrigin(next);
       AppendChecks.checkInSync(next);
       if (!group.mayFollow(next)) {
         return false;
@@ -194,6 +208,9 @@ public final class ShardAppends {
         throw new ApiException(
             ErrorCode.OFFSET_OUT_OF_RANGE,
             next.id() + " doesn't end at offset " + next.expectedOffset().getAsLong());
+      }
+      if (next.isMirrored()) {
+        return placeMirrored(next, group, log);
       }
       if (!group.hasProducerOf(next)) {
         Optional<Duplicate> duplicate = next.checkProducers(log);
@@ -225,6 +242,23 @@ public final class ShardAppends {
       shard.failures().onBug(partition, bug);
       next.refuseForStorage();
     }
+    return true;
+  }
+
+  /**
+   * The group is empty, and stays without others: they would expect the same log end. Gaps are
+   * stored first, or recovery would take them for a loss.
+   */
+  private boolean placeMirrored(QueuedAppend next, AppendGroup group, PartitionLog log)
+      throws IOException {
+    if (log.mustAnnounceGaps(next.batches(), log.logEndOffset())) {
+      group.waitForGaps();
+      return false;
+    }
+    LogAppend append = log.beginCopied(next.batches(), group.timestampMs());
+    next.accepted(append.batches(), append.sizeBytes());
+    group.begin(next, append);
+    shard.work().runDiskTasks(next.partition());
     return true;
   }
 

@@ -41,6 +41,8 @@ final class ShardDoubts {
     for (ShardPartition partition : shard.partitions()) {
       if (partition.isOpen()
           && partition.led().isPresent()
+          // No coordinator here knows the transactions of a mirror's source.
+          && !shard.image().mirrors().isReadOnly(partition.id().topicId())
           && partition.log().producers().firstUnstableOffset().isPresent()) {
         addUnended(partition, unended);
       }

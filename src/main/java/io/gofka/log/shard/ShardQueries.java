@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
@@ -512,6 +513,7 @@ final class ShardQueries {
     ShardPartition partition = readable(id);
     shard.checkDeletable(partition);
     PartitionLog log = partition.leaderLog(-1);
+    MirrorAccess.check(shard.image().mirrors(), id, Origin.CLIENT);
     if (log.config().compact() && !log.config().delete()) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION, id.topic() + " is compacted, its records are not deleted");

@@ -98,6 +98,14 @@ class MarkerDeliveryTest extends TransactionsTestBase {
   }
 
   @Test
+  void topicThatWasReplacedByAMirroredOneDoesNotBlockTheTransactionalId() {
+    end(begun(), ABORT, NEXT);
+    world.answer(world.sent.get(0), ErrorCode.POLICY_VIOLATION);
+    world.writeMarkers();
+    assertEquals(TransactionState.COMPLETE_ABORT, state());
+  }
+
+  @Test
   void partitionThatHasALaterEpochDoesNotBlockTheTransactionalId() {
     end(begun(), ABORT, NEXT);
     world.answer(world.sent.get(0), ErrorCode.INVALID_PRODUCER_EPOCH);

@@ -28,6 +28,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
@@ -276,6 +277,14 @@ public final class ReplicatedShards {
     image = Images.configured(image, resource, settings);
     for (Broker broker : brokers.values()) {
       broker.shard.onChange(new ImageChange(image, List.of(), List.of(), Set.of(resource)));
+    }
+  }
+
+  /** All brokers hear that the partition's topic is mirrored, and in this state. */
+  void mirror(TopicIdPartition partition, MirroredTopicImage.State state) {
+    image = Images.mirrored(image, partition.topic(), state);
+    for (Broker broker : brokers.values()) {
+      broker.shard.onChange(new ImageChange(image, List.of(), List.of(), Set.of()));
     }
   }
 

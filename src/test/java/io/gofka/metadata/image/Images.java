@@ -65,9 +65,14 @@ public final class Images {
   public static ClusterImage mirrored(ClusterImage image, String topic, State state) {
     UUID id = image.topic(topic).orElseThrow().id();
     var mirrored = MirroredTopicImage.copying(id, "old", id, 0).with(state, Set.of());
+    return withMirrors(image, image.mirrors().with(mirrored), image.metadataOffset() + 1);
+  }
+
+  private static ClusterImage withMirrors(
+      ClusterImage image, MirrorsImage mirrors, long metadataOffset) {
     return new ClusterImage(
         image.clusterId(),
-        image.metadataOffset() + 1,
+        metadataOffset,
         image.controllerId(),
         image.brokers(),
         image.topicsByName(),
@@ -81,7 +86,7 @@ public final class Images {
         image.scramCredentials(),
         image.acls(),
         image.delegationTokens(),
-        image.mirrors().with(mirrored));
+        mirrors);
   }
 
   private static PSortedMap<ConfigResource, PMap<String, String>> configs(
@@ -97,7 +102,8 @@ public final class Images {
       PSortedMap<String, TopicImage> topicsByName,
       PMap<UUID, TopicImage> topicsById,
       PSortedMap<ConfigResource, PMap<String, String>> configs) {
-    return new ClusterImage(
-        "cluster", image.metadataOffset() + 1, 1, brokers, topicsByName, topicsById, configs);
+    long offset = image.metadataOffset() + 1;
+    var next = new ClusterImage("cluster", offset, 1, brokers, topicsByName, topicsById, configs);
+    return withMirrors(next, image.mirrors(), offset);
   }
 }

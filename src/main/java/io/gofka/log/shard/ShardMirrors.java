@@ -1,0 +1,322 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.log.message.AppendMirrored;
+import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.AppendRecords.PartitionAppend;
+import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.DescribeProducers.ActiveProducer;
+import io.gofka.log.message.EndMirroring;
+import io.gofka.log.message.EndMirroring.Aborted;
+import io.gofka.log.message.EndMirroring.Ended;
+import io.gofka.log.message.FindMirroredEnds;
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
+import io.gofka.log.message.FindMirroredEnds.End;
+import io.gofka.log.message.MoveMirroredStarts;
+import io.gofka.log.message.MoveMirroredStarts.Moved;
+import io.gofka.log.message.MoveMirroredStarts.Start;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.producer.ProducerState;
+import io.gofka.log.segment.HeaderWalk;
+import io.gofka.log.segment.Segment;
+import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.Filler;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/**
+ * Serves the requests of mirrors. Their batches, fillers and markers go through {@link
+ * ShardAppends}, so they are replicated and read like all others.
+ */
+final class ShardMirrors {
+  private static final short ACKS_ALL = -1;
+
+  /** Markers appended at once; well below the limits of waiting appends. */
+  private static final int MAX_ABORTS_AT_ONCE = 1_000;
+
+  /** Its marker only gives followers a batch at the log's end, so that the end can be committed. */
+  private static final Aborted NO_TRANSACTION = new Aborted(Long.MAX_VALUE, (short) 0, -1);
+
+  private final LogShard shard;
+  private final ShardHost host;
+
+  ShardMirrors(LogShard shard, ShardHost host) {
+    this.shard = shard;
+    this.host = host;
+  }
+
+  private static <Q, R> void forEach(
+      List<Q> items, Consumer<List<R>> reply, BiConsumer<Q, Consumer<R>> serve) {
+    Answers<R> answers = new Answers<>(items.size(), reply);
+    for (int i = 0; i < items.size(); i++) {
+      int index = i;
+      serve.accept(items.get(i), answer -> answers.set(index, answer));
+    }
+  }
+
+  // ---- batches
+
+  void append(AppendMirrored request, Consumer<List<AppendResult>> reply) {
+    long deadlineMs = host.nowMs() + request.timeoutMs();
+    forEach(request.partitions(), reply, (each, answer) -> append(each, deadlineMs, answer));
+  }
+
+  /** An append takes only the batches that fit into one segment; the rest follow in another. */
+  private void append(
+      AppendMirrored.Batches batches, long deadlineMs, Consumer<AppendResult> reply) {
+    ByteBuf records = batches.records().retain();
+    var append =
+        new PartitionAppend(
+            batches.partition(),
+            records,
+            batches.leaderEpoch(),
+            OptionalLong.of(batches.logEndOffset()));
+    int leftMs = (int) Math.max(0, deadlineMs - host.nowMs());
+    Consumer<AppendResult> goOn =
+        result -> {
+          try {
+            appendRest(batches, result, deadlineMs, reply);
+          } finally {
+            records.release();
+          }
+        };
+    shard
+        .appends()
+        .append(
+            new AppendRecords(List.of(append), Origin.MIRROR, ACKS_ALL, leftMs),
+            results -> shard.work().soon(() -> goOn.accept(results.get(0))));
+  }
+
+  private void appendRest(
+      AppendMirrored.Batches all,
+      AppendResult first,
+      long deadlineMs,
+      Consumer<AppendResult> reply) {
+    ByteBuf rest = all.records().duplicate();
+    while (first.error() == ErrorCode.NONE && rest.isReadable()) {
+      RecordBatch batch = new RecordBatch(rest, rest.readerIndex());
+      if (batch.baseOffset() > first.lastOffset()) {
+        append(
+            new AppendMirrored.Batches(
+                all.partition(), all.leaderEpoch(), first.lastOffset() + 1, rest),
+            deadlineMs,
+            last -> reply.accept(last.error() == ErrorCode.NONE ? first.through(last) : last));
+        return;
+      }
+      rest.skipBytes(batch.sizeInBytes());
+    }
+    reply.accept(first);
+  }
+
+  // ---- the end of the log
+
+  void findEnds(FindMirroredEnds request, Consumer<List<End>> reply) {
+    forEach(request.queries(), reply, this::findEnd);
+  }
+
+  private void findEnd(FindMirroredEnds.Query query, Consumer<End> reply) {
+    Consumer<ErrorCode> failed =
+        error -> reply.accept(new End(query.partition(), error, -1, -1, -1, Optional.empty()));
+    var steps = new MirrorSteps(shard, host, query.partition(), query.leaderEpoch(), 0, failed);
+    steps.afterWrite(partition -> findEnd(steps, partition, reply));
+  }
+
+  private void findEnd(MirrorSteps steps, ShardPartition partition, Consumer<End> reply)
+      throws IOException {
+    PartitionLog log = partition.log();
+    long start = log.logStartOffset();
+    long committed = log.highWatermark();
+    long end = log.logEndOffset();
+    Consumer<Optional<BatchHeader>> found =
+        last -> reply.accept(new End(partition.id(), ErrorCode.NONE, start, committed, end, last));
+    Optional<Segment> withRecords = log.lastWritten();
+    if (start == end || withRecords.isEmpty()) {
+      found.accept(Optional.empty());
+      return;
+    }
+    Segment segment = withRecords.get();
+    int from = segment.isIndexed() ? segment.searchStart(segment.endOffset() - 1) : 0;
+    int to = segment.sizeBytes();
+    DiskFile file = segment.file().retain();
+    shard
+        .work()
+        .unordered(
+            partition,
+            () -> lastBatch(file, from, to, segment.baseOffset()),
+            last -> found.accept(last.filter(batch -> batch.lastOffset() >= start)),
+            steps::failForStorage);
+  }
+
+  /** On a worker; releases the file. */
+  private static Optional<BatchHeader> lastBatch(DiskFile file, int from, int to, long baseOffset)
+      throws IOException {
+    List<BatchHeader> last = new ArrayList<>(1);
+    HeaderWalk.Visitor keepLast =
+        batch -> {
+          last.clear();
+          if (!Filler.is(batch)) {
+            last.add(BatchHeader.of(batch));
+          }
+        };
+    try {
+      if (HeaderWalk.over(file, from, to, baseOffset, keepLast) != to) {
+        throw new IOException(
+            "the segment at offset " + baseOffset + " ends with an invalid batch");
+      }
+      return last.stream().findFirst();
+    } finally {
+      file.release();
+    }
+  }
+
+  // ---- the start of the log
+
+  void moveStarts(MoveMirroredStarts request, Consumer<List<Moved>> reply) {
+    forEach(request.starts(), reply, (each, answer) -> move(each, request.timeoutMs(), answer));
+  }
+
+  /**
+   * The filler forgets open transactions, so their records have to be deleted before it: readers
+   * would take them for committed.
+   */
+  private void move(Start start, int timeoutMs, Consumer<Moved> reply) {
+    Consumer<ErrorCode> answer = error -> reply.accept(new Moved(start.partition(), error));
+    var steps =
+        new MirrorSteps(shard, host, start.partition(), start.leaderEpoch(), timeoutMs, answer);
+    MirrorSteps.Step done = partition -> answer.accept(ErrorCode.NONE);
+    steps.afterWrite(
+        partition -> {
+          long end = partition.log().logEndOffset();
+          long batchesEnd = partition.log().batchesEndOffset();
+          if (end != start.logEndOffset()) {
+            answer.accept(ErrorCode.OFFSET_OUT_OF_RANGE);
+          } else if (start.logStartOffset() <= end) {
+            deleteBefore(steps, Math.min(start.logStartOffset(), batchesEnd), done);
+          } else {
+            deleteBefore(steps, batchesEnd, emptied -> fill(steps, start, done));
+          }
+        });
+  }
+
+  private void fill(MirrorSteps steps, Start start, MirrorSteps.Step next) {
+    var filler =
+        new PartitionAppend(
+            start.partition(),
+            Filler.at(start.logStartOffset() - 1),
+            start.leaderEpoch(),
+            OptionalLong.of(start.logEndOffset()));
+    steps.afterAppends(
+        List.of(filler),
+        Origin.MIRROR,
+        results -> filler.records().release(),
+        partition -> deleteBefore(steps, start.logStartOffset(), next));
+  }
+
+  /**
+   * Doesn't wait for followers, so that one outside the ISR can't hold the mirror back. They get
+   * the new start at the latest with the next batch.
+   */
+  private void deleteBefore(MirrorSteps steps, long offset, MirrorSteps.Step next) {
+    steps.afterCommit(
+        offset,
+        partition -> {
+          MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.MIRROR);
+          shard.checkDeletable(partition);
+          partition.log().deleteBefore(offset);
+          shard.replication().leading().onLogStartMoved(partition);
+          steps.afterDiskTasks(partition, next);
+        });
+  }
+
+  // ---- promotion
+
+  void end(EndMirroring request, Consumer<List<Ended>> reply) {
+    forEach(request.partitions(), reply, (each, answer) -> end(each, request.timeoutMs(), answer));
+  }
+
+  private void end(EndMirroring.Ending ending, int timeoutMs, Consumer<Ended> reply) {
+    List<Aborted> aborted = new ArrayList<>();
+    Consumer<ErrorCode> failed =
+        error -> reply.accept(new Ended(ending.partition(), error, -1, aborted));
+    var steps =
+        new MirrorSteps(shard, host, ending.partition(), ending.leaderEpoch(), timeoutMs, failed);
+    MirrorSteps.Step report =
+        partition ->
+            reply.accept(
+                new Ended(partition.id(), ErrorCode.NONE, partition.log().logEndOffset(), aborted));
+    steps.run(
+        partition -> {
+          // No mirrored batch is accepted from here on, but one may be being written.
+          MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.PROMOTION);
+          steps.afterWrite(quiet -> abortOpen(steps, quiet, aborted, report));
+        });
+  }
+
+  private void abortOpen(
+      MirrorSteps steps, ShardPartition partition, List<Aborted> aborted, MirrorSteps.Step next) {
+    ProducerState producers = partition.log().producers();
+    List<Aborted> open =
+        producers.oldestOpen(partition.id().topicPartition(), 0, MAX_ABORTS_AT_ONCE).stream()
+            .map(each -> new Aborted(each.producerId(), each.epoch(), each.firstOffset()))
+            .toList();
+    long end = partition.log().logEndOffset();
+    if (open.isEmpty() && partition.log().batchesEndOffset() == end) {
+      steps.afterCommit(end, committed -> sync(steps, committed, next));
+      return;
+    }
+    List<PartitionAppend> markers =
+        (open.isEmpty() ? List.of(NO_TRANSACTION) : open)
+            .stream()
+                .map(
+                    each ->
+                        new PartitionAppend(
+                            partition.id(), marker(producers, each), steps.leaderEpoch()))
+                .toList();
+    steps.afterAppends(
+        markers,
+        Origin.PROMOTION,
+        results -> {
+          markers.forEach(marker -> marker.records().release());
+          open.stream().filter(each -> hasEnded(producers, each)).forEach(aborted::add);
+        },
+        again -> abortOpen(steps, again, aborted, next));
+  }
+
+  private static boolean hasEnded(ProducerState producers, Aborted transaction) {
+    return producers
+        .describe(transaction.producerId())
+        .filter(producer -> producer.transactionFirstOffset() == transaction.firstOffset())
+        .isEmpty();
+  }
+
+  /** With the source's last coordinator epoch, so that it isn't refused as outdated. */
+  private ByteBuf marker(ProducerState producers, Aborted open) {
+    int coordinatorEpoch =
+        producers.describe(open.producerId()).map(ActiveProducer::coordinatorEpoch).orElse(0);
+    return new EndTxnMarker(EndTxnMarker.Type.ABORT, Math.max(0, coordinatorEpoch))
+        .batch(
+            UnpooledByteBufAllocator.DEFAULT,
+            open.producerId(),
+            open.producerEpoch(),
+            host.timestampMs());
+  }
+
+  private void sync(MirrorSteps steps, ShardPartition partition, MirrorSteps.Step next)
+      throws IOException {
+    shard.checkWritable(partition);
+    shard
+        .work()
+        .doInOrder(
+            partition, partition.log().flush(), () -> steps.run(next), steps::failForStorage);
+  }
+}

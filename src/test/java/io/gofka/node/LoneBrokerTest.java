@@ -2,8 +2,23 @@ package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.common.ErrorCode;
+import io.gofka.common.HostPort;
+import io.gofka.metadata.command.MirrorAction;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.Wire;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.AlterMirrorResponse;
+import io.gofka.protocol.message.RequestHeader;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -51,6 +66,38 @@ class LoneBrokerTest {
 
   private static <T> T await(Future<T> future) throws Exception {
     return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void mirrorOutlastsARestart() throws Exception {
+    var create = new AlterMirrorRequest().name("old").source("127.0.0.1:1").sourceClusterId("c");
+    assertEquals(ErrorCode.NONE, ask(create));
+    stop();
+    start();
+    assertEquals(ErrorCode.DUPLICATE_RESOURCE, ask(create));
+    var remove = new AlterMirrorRequest().name("old").action(MirrorAction.REMOVE.code());
+    assertEquals(ErrorCode.NONE, ask(remove));
+    assertEquals(ErrorCode.RESOURCE_NOT_FOUND, ask(remove));
+  }
+
+  private ErrorCode ask(AlterMirrorRequest request) throws Exception {
+    var header = new RequestHeader().requestApiKey(ApiKey.ALTER_MIRROR.id()).clientId("test");
+    var heap = new UnpooledByteBufAllocator(false);
+    ByteBuf frame =
+        Unpooled.wrappedBuffer(
+            Wire.toByteBuf(heap, header, (short) 2), Wire.toByteBuf(heap, request, (short) 0));
+    HostPort address = HostPort.parse(node.bootstrapAddresses().get(0));
+    try (Socket socket = new Socket(address.host(), address.port())) {
+      var out = new DataOutputStream(socket.getOutputStream());
+      out.writeInt(frame.readableBytes());
+      out.write(ByteBufUtil.getBytes(frame));
+      var in = new DataInputStream(socket.getInputStream());
+      ByteBuf response = Unpooled.wrappedBuffer(in.readNBytes(in.readInt()));
+      response.skipBytes(Integer.BYTES + 1); // The correlation id, and no tagged fields.
+      return ErrorCode.of(AlterMirrorResponse.read(response, (short) 0).errorCode());
+    } finally {
+      frame.release();
+    }
   }
 
   @Test

@@ -16,6 +16,10 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.Test;
 
 class ApiKeyTest {
+  private static final int FIRST_OWN_KEY = 20_000;
+  private static final List<ApiKey> KAFKAS =
+      Arrays.stream(ApiKey.values()).filter(key -> key.id() < FIRST_OWN_KEY).toList();
+
   @Test
   void everyApiOfKafkaThatHasAVersionIsThereUnderItsName() {
     List<String> kafkas =
@@ -25,14 +29,12 @@ class ApiKeyTest {
             .toList();
     assertEquals(
         kafkas,
-        Arrays.stream(ApiKey.values())
-            .map(key -> key.name() + " " + key.id() + " " + key.apiName())
-            .toList());
+        KAFKAS.stream().map(key -> key.name() + " " + key.id() + " " + key.apiName()).toList());
   }
 
   @Test
   void versionsAreTheStableOnesOfKafka() {
-    for (ApiKey key : ApiKey.values()) {
+    for (ApiKey key : KAFKAS) {
       ApiKeys kafkas = ApiKeys.forId(key.id());
       // Kafka's listing of Produce begins with versions it doesn't read (KAFKA-18659); those are no
       // versions here.
@@ -47,7 +49,7 @@ class ApiKeyTest {
 
   @Test
   void headersHaveTheVersionsOfKafka() {
-    for (ApiKey key : ApiKey.values()) {
+    for (ApiKey key : KAFKAS) {
       ApiKeys kafkas = ApiKeys.forId(key.id());
       for (short v = key.lowestVersion(); v <= key.highestVersion(); v++) {
         assertEquals(kafkas.requestHeaderVersion(v), key.requestHeaderVersion(v), key + " v" + v);
@@ -59,7 +61,7 @@ class ApiKeyTest {
 
   @Test
   void brokersAndControllersAnswerWhatKafkasDo() {
-    for (ApiKey key : ApiKey.values()) {
+    for (ApiKey key : KAFKAS) {
       ApiKeys kafkas = ApiKeys.forId(key.id());
       assertEquals(kafkas.inScope(ListenerType.BROKER), key.onBroker(), key.name());
       assertEquals(kafkas.inScope(ListenerType.CONTROLLER), key.onController(), key.name());

@@ -213,6 +213,7 @@ class AuthorizationIT {
       table = MessageText.tree(yaml);
     }
     return Stream.of(ApiKey.values())
+        .filter(key -> ApiKeys.hasId(key.id()))
         .filter(key -> !table.path(key.apiName()).path("asks").isEmpty())
         .map(key -> Map.entry(key, table.get(key.apiName())));
   }

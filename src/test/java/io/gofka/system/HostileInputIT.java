@@ -161,7 +161,10 @@ class HostileInputIT {
       in.readInt();
       assertEquals(0, in.readShort());
       for (int count = in.readInt(); count > 0; count--) {
-        apis.add(ApiKeys.forId(in.readShort()));
+        short key = in.readShort();
+        if (ApiKeys.hasId(key)) { // The frames are made from Kafka's schemas.
+          apis.add(ApiKeys.forId(key));
+        }
         in.readInt();
       }
     }

@@ -112,6 +112,7 @@ public final class BrokerApis {
     apis.register(ApiKey.PUSH_TELEMETRY, new PushTelemetryHandler(broker, apis.software()));
     apis.register(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(broker));
     apis.register(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(broker));
+    apis.register(ApiKey.ALTER_MIRROR, ForwardingHandler.alterMirror(broker));
     ControllerApis.register(apis, broker, ControllerApis.loggers());
     registerGroups(apis, broker);
     return apis;

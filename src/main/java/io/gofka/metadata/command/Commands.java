@@ -11,6 +11,8 @@ import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterClientQuotasResponse;
 import io.gofka.protocol.message.AlterConfigsRequest;
 import io.gofka.protocol.message.AlterConfigsResponse;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
@@ -44,6 +46,8 @@ import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesResponse;
+import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateMirrorReply;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -60,7 +64,7 @@ import java.util.Optional;
  * may run a neighbouring release.
  */
 public final class Commands {
-  /** First number of the commands that only nodes send; lower numbers are Kafka API keys. */
+  /** First number of the commands that only nodes send; those of clients have their API keys. */
   static final int FIRST_OWN = 1_000;
 
   /** Create topics. One result for each name, in the order of the request. */
@@ -250,6 +254,28 @@ public final class Commands {
           () -> Form.of(TokenExpiryCommand::read),
           () -> UserForms.TOKEN);
 
+  /**
+   * Create, change or remove a mirror. DUPLICATE_RESOURCE, RESOURCE_NOT_FOUND, INVALID_REQUEST,
+   * POLICY_VIOLATION, TOPIC_DELETION_DISABLED; UNSUPPORTED_VERSION while a node runs a release
+   * without mirrors.
+   */
+  public static final Command<AlterMirrorRequest, AlterMirrorResponse> ALTER_MIRROR =
+      Command.ofClients(ApiKey.ALTER_MIRROR, 0);
+
+  /**
+   * Create and change the topics of a mirror, in the order of the schema's fields. Repeating it
+   * does no harm. Refused as a whole with RESOURCE_NOT_FOUND, INVALID_UPDATE_VERSION when the
+   * mirror has another version, or POLICY_VIOLATION for more than 10,000 topics, new partitions and
+   * settings together.
+   */
+  public static final Command<UpdateMirrorCommand, UpdateMirrorReply> UPDATE_MIRROR =
+      Command.ofNodes(
+          FIRST_OWN + 8,
+          "UpdateMirror",
+          0,
+          () -> Form.of(UpdateMirrorCommand::read),
+          () -> Form.of(UpdateMirrorReply::read));
+
   private static final Map<Short, Command<?, ?>> BY_ID = new HashMap<>();
 
   static {
@@ -279,7 +305,9 @@ public final class Commands {
             REGISTER_CONTROLLER,
             ALTER_PARTITION,
             REPLICAS_FAILED,
-            ASK_TO_STOP)) {
+            ASK_TO_STOP,
+            ALTER_MIRROR,
+            UPDATE_MIRROR)) {
       BY_ID.put(command.id(), command);
     }
   }

@@ -115,7 +115,9 @@ public final class ConfigDecisions {
           throw new ApiException(
               ErrorCode.INVALID_REQUEST, describe(resource) + " occurs twice in the request");
         }
-        records.addAll(decide(image, alteration));
+        List<ConfigRecord> changes = decide(image, alteration);
+        MirrorOwnership.checkSettings(image, resource, changes);
+        records.addAll(changes);
         results.add(new Result(resource, ErrorCode.NONE, Optional.empty()));
       } catch (ApiException refused) {
         results.add(new Result(resource, refused.errorCode(), Optional.of(refused.getMessage())));
@@ -165,7 +167,7 @@ public final class ConfigDecisions {
     return changes;
   }
 
-  private List<MetadataRecord> decide(ClusterImage image, Alteration alteration) {
+  List<ConfigRecord> decide(ClusterImage image, Alteration alteration) {
     ConfigResource resource = alteration.resource();
     checkExists(image, resource);
     Map<String, String> before = image.overrides(resource);
@@ -173,7 +175,7 @@ public final class ConfigDecisions {
     checkMinIsr(image, resource, before, after);
     Set<String> keys = new TreeSet<>(before.keySet());
     keys.addAll(after.keySet());
-    List<MetadataRecord> records = new ArrayList<>();
+    List<ConfigRecord> records = new ArrayList<>();
     for (String key : keys) {
       Optional<String> value = Optional.ofNullable(after.get(key));
       if (!value.equals(Optional.ofNullable(before.get(key)))) {

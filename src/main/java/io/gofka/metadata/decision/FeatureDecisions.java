@@ -2,6 +2,7 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -24,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeSet;
 
 /** Decisions about the finalized feature levels of the cluster. */
 final class FeatureDecisions {
@@ -95,7 +97,15 @@ final class FeatureDecisions {
     // Dependencies are checked between the new levels, independent of their order in the request.
     ClusterImage after = ImageUpdate.apply(image, image.metadataOffset(), records).image();
     checkDependencies(after);
-    if (!image.delegationTokens().isEmpty() && level(after, Features.GOFKA_VERSION) == 0) {
+    short release = level(after, Features.GOFKA_VERSION);
+    if (image.nextProducerId() >= ProducerIds.FIRST_HIGH_ID
+        && release < Features.FIRST_GOFKA_VERSION_WITH_MIRRORS) {
+      throw refused(
+          Features.GOFKA_VERSION,
+          release,
+          "the cluster has used mirrors, whose data earlier releases can't read");
+    }
+    if (!image.delegationTokens().isEmpty() && release == 0) {
       throw refused(
           Features.GOFKA_VERSION,
           (short) 0,
@@ -228,6 +238,38 @@ final class FeatureDecisions {
           ErrorCode.UNSUPPORTED_VERSION, "upgrade all nodes first: " + earlierRelease.getMessage());
     }
     return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level((short) 1));
+  }
+
+  /**
+   * The records that raise gofka.version for the first mirror; none if it is raised already.
+   *
+   * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
+   */
+  static List<MetadataRecord> allowingMirrors(ClusterImage image) {
+    short needed = Features.FIRST_GOFKA_VERSION_WITH_MIRRORS;
+    if (level(image, Features.GOFKA_VERSION) >= needed) {
+      return List.of();
+    }
+    Set<String> tooOld = new TreeSet<>();
+    image.brokers().values().stream()
+        .filter(node -> lacks(node.features(), needed))
+        .forEach(node -> tooOld.add(node.nodeId()));
+    image.controllers().values().stream()
+        .filter(node -> lacks(node.features(), needed))
+        .forEach(node -> tooOld.add(node.nodeId()));
+    if (!tooOld.isEmpty()) {
+      throw new ApiException(
+          ErrorCode.UNSUPPORTED_VERSION,
+          "these nodes run a release without mirrors; upgrade or remove them first: "
+              + String.join(", ", tooOld));
+    }
+    return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level(needed));
+  }
+
+  /** As in {@link #checkNode}, a node that sent no features is no obstacle. */
+  private static boolean lacks(Map<String, VersionRange> features, short gofkaVersion) {
+    VersionRange range = features.get(Features.GOFKA_VERSION);
+    return !features.isEmpty() && (range == null || !range.contains(gofkaVersion));
   }
 
   private static void checkDependencies(ClusterImage image) {

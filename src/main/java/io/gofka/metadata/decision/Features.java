@@ -17,7 +17,7 @@ public final class Features {
    * read does so only from a new level of this feature on.
    *
    * <p>0: all that speak a version of the protocol between nodes which this release speaks, too. 1:
-   * only those that speak version 4 of it.
+   * only those that speak version 4 of it. 2: only those that know mirrors.
    *
    * <p>Unlike the other features, it isn't at its highest level in a new cluster, so that its nodes
    * can go back to an earlier release when the other features are lowered.
@@ -55,6 +55,8 @@ public final class Features {
   /** The first metadata.version that supports eligible leader replicas: 4.0-IV1. */
   static final short FIRST_METADATA_VERSION_WITH_ELR = 23;
 
+  static final short FIRST_GOFKA_VERSION_WITH_MIRRORS = 2;
+
   private static final SortedMap<String, VersionRange> SUPPORTED =
       Collections.unmodifiableSortedMap(supportedRanges());
 
@@ -62,7 +64,7 @@ public final class Features {
 
   private static SortedMap<String, VersionRange> supportedRanges() {
     SortedMap<String, VersionRange> ranges = new TreeMap<>();
-    ranges.put(GOFKA_VERSION, new VersionRange((short) 0, (short) 1));
+    ranges.put(GOFKA_VERSION, new VersionRange((short) 0, FIRST_GOFKA_VERSION_WITH_MIRRORS));
     ranges.put(METADATA_VERSION, new VersionRange((short) 7, (short) 30)); // 3.3-IV3 to 4.3-IV0
     ranges.put(KRAFT_VERSION, new VersionRange((short) 0, (short) 1));
     ranges.put(ELIGIBLE_LEADER_REPLICAS, new VersionRange((short) 0, (short) 1));

@@ -11,6 +11,7 @@ import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterConfigsRequest;
+import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
@@ -31,6 +32,7 @@ import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
+import io.gofka.protocol.message.UpdateMirrorCommand;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -53,6 +55,7 @@ public final class MetadataDecisions {
   private final ReassignmentDecisions reassignments;
   private final FeatureDecisions features;
   private final UserDecisions users;
+  private final RandomGenerator random;
 
   /**
    * @param config this node's static configuration
@@ -68,6 +71,7 @@ public final class MetadataDecisions {
     reassignments = new ReassignmentDecisions(topicRules);
     features = new FeatureDecisions(topicRules);
     users = new UserDecisions(topicIds);
+    this.random = random;
   }
 
   /**
@@ -138,6 +142,15 @@ public final class MetadataDecisions {
     }
     if (asked instanceof UnregisterBrokerRequest unregister) {
       return atOnce(BrokerDecisions::unregister, unregister);
+    }
+    if (asked instanceof AlterMirrorRequest alter) {
+      return atOnce(new MirrorDecisions(topics, random)::alter, alter);
+    }
+    if (asked instanceof UpdateMirrorCommand update) {
+      return atOnce(
+          (image, command) ->
+              new MirrorUpdate(topics, partitions, configs, image, command).decide(),
+          update);
     }
     throw new IllegalArgumentException("no decision for a " + asked.getClass().getSimpleName());
   }

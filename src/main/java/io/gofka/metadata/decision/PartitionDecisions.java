@@ -53,6 +53,7 @@ public final class PartitionDecisions {
               ErrorCode.INVALID_REQUEST,
               "topic '" + growth.name() + "' occurs twice in the request");
         }
+        MirrorOwnership.checkPartitions(image, growth.name());
         records.addAll(grow(image, growth));
         response.results().add(new CreatePartitionsTopicResult().name(growth.name()));
       } catch (ApiException refused) {
@@ -132,7 +133,7 @@ public final class PartitionDecisions {
     return new PartitionImage(replicas, isr, isr.get(0), 0, 0);
   }
 
-  private List<MetadataRecord> grow(ClusterImage image, CreatePartitionsTopic growth) {
+  List<MetadataRecord> grow(ClusterImage image, CreatePartitionsTopic growth) {
     TopicImage topic =
         image.topic(growth.name()).orElseThrow(() -> TopicNames.unknown(growth.name()));
     int present = topic.partitions().size();

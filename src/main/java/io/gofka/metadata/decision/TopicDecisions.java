@@ -188,7 +188,7 @@ public final class TopicDecisions {
                     "there is no topic with the id " + Uuids.toBase64(id)));
   }
 
-  private List<MetadataRecord> createOne(ClusterImage image, CreatableTopic topic) {
+  List<MetadataRecord> createOne(ClusterImage image, CreatableTopic topic) {
     checkName(image, topic.name());
     Map<String, String> overrides = overrides(image, topic);
     UUID id = topicIds.get();

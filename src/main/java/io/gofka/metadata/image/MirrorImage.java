@@ -9,7 +9,7 @@ import org.pcollections.TreePSet;
  * A mirror: which topics and group offsets are copied from another cluster.
  *
  * @param source its bootstrap servers, separated by commas
- * @param topics regular expression for the whole name of the topics to copy
+ * @param topics regular expression (RE2) for the whole name of the topics to copy
  * @param exclude the same for topics to leave out; empty for none
  * @param groups the same for the groups whose offsets are copied
  * @param exclusions names of promoted topics, which are not copied again
@@ -33,7 +33,7 @@ public record MirrorImage(
   public static final long NO_THROTTLE = 0;
 
   /** All topics whose names don't begin with two underscores. */
-  public static final String DEFAULT_TOPICS = "(?!__).*";
+  public static final String DEFAULT_TOPICS = "_?([^_].*)?";
 
   public static final String DEFAULT_GROUPS = ".*";
 

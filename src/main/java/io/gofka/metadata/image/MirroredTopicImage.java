@@ -115,6 +115,32 @@ public record MirroredTopicImage(
         topicId, mirror, sourceTopicId, next, reason, detail, completeAtMs, unsure, ended);
   }
 
+  public MirroredTopicImage stopped(StopReason why, String found) {
+    return new MirroredTopicImage(
+        topicId,
+        mirror,
+        sourceTopicId,
+        State.STOPPED,
+        why,
+        found,
+        completeAtMs,
+        unsure,
+        endedPartitions);
+  }
+
+  public MirroredTopicImage withCompleteness(long timestampMs, boolean isUnsure) {
+    return new MirroredTopicImage(
+        topicId,
+        mirror,
+        sourceTopicId,
+        state,
+        reason,
+        detail,
+        timestampMs,
+        isUnsure,
+        endedPartitions);
+  }
+
   MirroredTopicImage withoutMirror() {
     return new MirroredTopicImage(
         topicId,

@@ -20,6 +20,17 @@ import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentia
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
 import io.gofka.protocol.message.TokenExpiryCommand;
+import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCompletion;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredConfig;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredGrowth;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSettings;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
+import io.gofka.protocol.message.UpdateMirrorReply;
+import io.gofka.protocol.message.UpdateMirrorReply.MirroredRefusal;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -132,7 +143,43 @@ class CommandBytesTest {
                 .fingerprint("f")
                 .principal("User:r")
                 .timestampMs(5)
-                .periodMs(-1)));
+                .periodMs(-1)),
+        arguments("update-mirror", Commands.UPDATE_MIRROR, mirrorUpdate()));
+  }
+
+  private static UpdateMirrorCommand mirrorUpdate() {
+    List<MirroredConfig> configs = List.of(new MirroredConfig().key("k").value("v"));
+    return new UpdateMirrorCommand()
+        .mirror("m")
+        .mirrorVersion(1)
+        .creations(
+            List.of(
+                new MirroredCreation()
+                    .name("t")
+                    .sourceTopicId(TOPIC)
+                    .partitions(2)
+                    .replicationFactor((short) 3)
+                    .timestampMs(4)
+                    .configs(configs)))
+        .growths(List.of(new MirroredGrowth().topicId(TOPIC).partitions(5)))
+        .settings(List.of(new MirroredSettings().topicId(TOPIC).configs(configs)))
+        .stops(
+            List.of(
+                new MirroredStop()
+                    .topicId(TOPIC)
+                    .reason((byte) 1)
+                    .detail("d")
+                    .partition(6)
+                    .leaderEpoch(7)))
+        .unsure(List.of(TOPIC))
+        .completions(List.of(new MirroredCompletion().topicId(TOPIC).timestampMs(8).verified(true)))
+        .endings(List.of(TOPIC))
+        .force(true)
+        .ends(
+            List.of(
+                new MirroredEnd()
+                    .topicId(TOPIC)
+                    .partitions(List.of(new MirroredPartitionEnd().partition(9).leaderEpoch(10)))));
   }
 
   private static List<Arguments> replies() {
@@ -160,6 +207,18 @@ class CommandBytesTest {
         arguments("ask-to-stop", Commands.ASK_TO_STOP, AskToStop.Answer.GO),
         arguments("ask-to-stop.obstacle", Commands.ASK_TO_STOP, new AskToStop.Answer("wait")),
         arguments("token-expiry", Commands.SET_TOKEN_EXPIRY, TOKEN),
+        arguments(
+            "update-mirror",
+            Commands.UPDATE_MIRROR,
+            new UpdateMirrorReply()
+                .refusals(
+                    List.of(
+                        new MirroredRefusal()
+                            .topicId(TOPIC)
+                            .name("t")
+                            .partition(2)
+                            .errorCode(ErrorCode.POLICY_VIOLATION.code())
+                            .errorMessage("e")))),
         arguments("none", Commands.REPLICAS_FAILED, null),
         arguments("none", Commands.FIRST_USERS, null),
         arguments("none", Commands.CREATE_TOKEN, null));
@@ -190,7 +249,8 @@ class CommandBytesTest {
     "1004, AskToStop",
     "1005, FirstUsers",
     "1006, CreateToken",
-    "1007, TokenExpiry"
+    "1007, TokenExpiry",
+    "1008, UpdateMirror"
   })
   void commandHasItsReleasedNumberAndVersion(int id, String name) {
     Command<?, ?> command = Commands.of(id).orElseThrow();

@@ -112,14 +112,15 @@ class CommandsTest {
   void everyCommandIsFoundByANumberOfItsOwn(Constant constant) {
     Command<?, ?> command = constant.command();
     assertEquals(Optional.of(command), Commands.of(command.id()));
-    assertEquals(command.id() < Commands.FIRST_OWN, ApiKey.of(command.id()).isPresent());
+    boolean ofClients = command.id() < Commands.FIRST_OWN || command.equals(Commands.ALTER_MIRROR);
+    assertEquals(ofClients, ApiKey.of(command.id()).isPresent());
     assertTrue(command.versions().contains(command.versions().max()));
   }
 
   @Test
   void allConstantsAreCommandsOfThisRelease() {
     assertEquals(commands().size(), Commands.all().size());
-    assertEquals(25, commands().size());
+    assertEquals(27, commands().size());
     assertEquals(Optional.empty(), Commands.of(32_000));
   }
 

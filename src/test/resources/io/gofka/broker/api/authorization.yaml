@@ -556,3 +556,8 @@ DescribeDelegationToken:
   request: {}
   asks: []
   refusal: {errorCode: DELEGATION_TOKEN_REQUEST_NOT_ALLOWED}
+
+AlterMirror:
+  request: {name: old, source: '127.0.0.1:1', sourceClusterId: other}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}

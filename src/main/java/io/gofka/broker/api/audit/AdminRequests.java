@@ -3,14 +3,17 @@ package io.gofka.broker.api.audit;
 import static io.gofka.platform.security.audit.AuditEntry.list;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.HostPort;
 import io.gofka.common.Scram;
 import io.gofka.metadata.command.AclMessages;
+import io.gofka.metadata.command.MirrorAction;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.AddRaftVoterRequest;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterConfigsRequest;
+import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterReplicaLogDirsRequest;
 import io.gofka.protocol.message.AlterShareGroupOffsetsRequest;
@@ -93,6 +96,7 @@ final class AdminRequests {
           case CREATE_DELEGATION_TOKEN -> owner((CreateDelegationTokenRequest) request);
           case RENEW_DELEGATION_TOKEN, EXPIRE_DELEGATION_TOKEN -> ""; // They only have its secret.
           case ALTER_CLIENT_QUOTAS -> quotas((AlterClientQuotasRequest) request);
+          case ALTER_MIRROR -> mirror((AlterMirrorRequest) request);
           default -> null;
         });
   }
@@ -192,6 +196,31 @@ final class AdminRequests {
                     entry.entity(),
                     e -> e.entityType() + " " + Objects.toString(e.entityName(), "<default>")),
                 list(entry.ops(), op -> op.key() + (op.remove() ? " removed" : "=" + op.value()))));
+  }
+
+  private static String mirror(AlterMirrorRequest request) {
+    List<String> details = new ArrayList<>();
+    details.add(MirrorAction.of(request.action()).map(MirrorAction::name).orElse("invalid"));
+    if (request.source() != null) {
+      details.add(
+          "source " + list(List.of(request.source().split(",", -1)), AdminRequests::address));
+    }
+    if (request.clientProperties() != null) {
+      details.add("login");
+    }
+    if (request.acls() >= 0) {
+      details.add(request.acls() == 0 ? "without ACLs" : "with ACLs");
+    }
+    return with(request.name(), list(details, detail -> detail));
+  }
+
+  /** What isn't an address may be a URL with a password. */
+  private static String address(String text) {
+    try {
+      return HostPort.parse(text).toString();
+    } catch (IllegalArgumentException invalid) {
+      return "invalid";
+    }
   }
 
   private static String with(String subject, String details) {

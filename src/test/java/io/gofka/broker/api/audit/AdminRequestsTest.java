@@ -31,6 +31,17 @@ class AdminRequestsTest {
   }
 
   @Test
+  void changesOfMirrorsShowNoSecret() throws Exception {
+    var request =
+        MessageText.tree(
+            "{name: old, source: 'a:1,me:hush@b:2', acls: 1, clientProperties: [{key: k, value: hush}]}");
+    ApiKey alter = ApiKey.ALTER_MIRROR;
+    assertEquals(
+        Optional.of("old (CREATE, source a:1, invalid, login, with ACLs)"),
+        AdminRequests.target(alter, MessageText.request(alter, request)));
+  }
+
+  @Test
   void changesOfShareGroupOffsetsNameTheGroupAndWhatIsChanged() throws Exception {
     var request =
         MessageText.tree(

@@ -3,6 +3,7 @@ package io.gofka.log.compact;
 import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.BatchThinning.Horizon;
 import io.gofka.protocol.record.BatchThinning.Outcome;
+import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RawRecords;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -133,8 +134,9 @@ public final class BatchFilter {
     return true;
   }
 
+  /** Without its filler, a scan of the log would find the transactions before it still open. */
   private boolean staysWithoutRecords(RecordBatch batch) {
-    return batch.nextOffset() == endOffset || isLastOfItsProducer(batch);
+    return batch.nextOffset() == endOffset || isLastOfItsProducer(batch) || Filler.is(batch);
   }
 
   private boolean isLastOfItsProducer(RecordBatch batch) {

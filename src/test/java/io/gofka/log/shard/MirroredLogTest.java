@@ -10,6 +10,7 @@ import io.gofka.log.Batches;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.EndMirroring;
 import io.gofka.log.message.EndMirroring.Aborted;
@@ -24,6 +25,7 @@ import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.log.message.WriteTransactionMarkers;
+import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.ReplicatedShards.Broker;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -523,7 +525,71 @@ class MirroredLogTest {
     assertOnBoth(0, offset + 1, offset + 1);
   }
 
+  @Test
+  void compactionKeepsTheFillerForARecoveryWithoutSnapshots() throws IOException {
+    cluster.configure(
+        "t",
+        Map.of(
+            "cleanup.policy",
+            "compact",
+            "internal.segment.bytes",
+            "500",
+            "min.cleanable.dirty.ratio",
+            "0"));
+    copy(0, inTransaction(0, 7));
+    await(moveStart(1, 100));
+    copy(100, IntStream.range(100, 120).mapToObj(i -> plain(i, "k" + i)).toArray(ByteBuf[]::new));
+    assertTrue(
+        leader()
+            .shard()
+            .cleanings()
+            .clean(new CleanLog(partition, Cleanings.UNLIMITED), ended -> {}));
+    while (leader().host().runCleaning()) {
+      cluster.settle();
+    }
+    cluster.cut(1, 2);
+
+    for (String snapshot : leader().disk().files(".producers")) {
+      leader().disk().delete(snapshot);
+    }
+    leader().losePower(new Random(1));
+
+    assertEquals(0, leader().log(partition).producers().size());
+  }
+
+  @Test
+  void copyContinuesAfterTheDiskFailedWhileAGapWasStored() throws IOException {
+    copy(0, plain(0, "a"));
+    leader()
+        .disk()
+        .beforeWrite(
+            () -> {
+              throw new IOException("broken");
+            });
+
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, copy(1, plain(9, "b")).error());
+
+    leader().disk().beforeWrite(() -> {});
+    cluster.advance(20_000);
+    assertEquals(ErrorCode.NONE, copy(1, plain(9, "b")).error());
+    restartBoth();
+    assertOnBoth(0, 10, 10);
+  }
+
   // ---- promotion
+
+  @Test
+  void endingAbortsATransactionThatIsStillBeingWritten() {
+    cluster.configure("t", Map.of("flush.messages", "1"));
+    send(1, 0, inTransaction(0, 7));
+    leader().host().endTurn();
+    assertEquals(0, leader().log(partition).logEndOffset());
+    cluster.mirror(partition, State.ENDING);
+
+    assertEquals(List.of(new Aborted(7, (short) 3, 0)), await(endMirroring()).aborted());
+
+    assertOnBoth(0, 2, 2);
+  }
 
   @Test
   void endingSucceedsWhenTheBatchAfterALargeGapWasLost() throws IOException {

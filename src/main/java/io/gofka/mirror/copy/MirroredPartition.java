@@ -1,0 +1,401 @@
+package io.gofka.mirror.copy;
+
+import io.gofka.common.Uuids;
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.mirror.copy.CopyStep.Append;
+import io.gofka.mirror.copy.CopyStep.AtSource;
+import io.gofka.mirror.copy.CopyStep.End;
+import io.gofka.mirror.copy.CopyStep.Fetch;
+import io.gofka.mirror.copy.CopyStep.FindEnd;
+import io.gofka.mirror.copy.CopyStep.FindLeader;
+import io.gofka.mirror.copy.CopyStep.FindRange;
+import io.gofka.mirror.copy.CopyStep.MoveStart;
+import io.gofka.mirror.copy.CopyStep.ReportEnd;
+import io.gofka.mirror.copy.CopyStep.SourceLeader;
+import io.gofka.mirror.copy.CopyStep.Stop;
+import io.gofka.mirror.copy.SourceBatches.Rest;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+
+/**
+ * The rules of one mirrored partition in one local leader epoch; a new epoch gets a new instance.
+ * Confined to one thread, without I/O or clock; times are monotonic. The owner takes a step from
+ * {@link #next}, carries it out, and answers it with exactly one event.
+ *
+ * <p>Fetches name the source's leader epoch, so the source refuses them after any election. After
+ * each failure, and in each new instance, the last local batch is fetched again and compared before
+ * anything is appended. If either side has removed it, the copy goes on. The local log is never
+ * truncated: it may hold the only copy.
+ *
+ * <p>The steps follow the topic's state: COPYING fetches and appends, ENDING ends and reports,
+ * STOPPED and PROMOTED do nothing.
+ */
+public final class MirroredPartition {
+  /** The pause after a failed step. */
+  public static final long RETRY_MS = 250;
+
+  /**
+   * A source broker with old metadata may deny a topic, or answer from an old leader's shorter log.
+   * Stopping is final, so the source has to say the same for this long.
+   */
+  public static final long CONFIRM_MS = 10_000;
+
+  /** How the local log relates to that of the source's leader. */
+  private enum Overlap {
+    /** The next fetch asks for the last local batch. */
+    UNCHECKED,
+    /**
+     * The source's high watermark is below the local end, as a new leader's may be for a while. The
+     * next fetch asks at the local end, which is out of range only if records are lost.
+     */
+    SOURCE_BEHIND,
+    CHECKED
+  }
+
+  private record Suspicion(StopReason reason, long sinceMs) {}
+
+  private final int index;
+  private final UUID sourceTopicId;
+  private final SourceProgress source = new SourceProgress();
+
+  private State state = State.COPYING;
+  private boolean isCompacted;
+  private boolean isPaused;
+
+  private boolean knowsLog;
+  private long logStartOffset;
+  private long logEndOffset;
+  private Optional<BatchHeader> lastBatch = Optional.empty();
+
+  // Each of these is null for none.
+  private SourceLeader leader;
+  private Suspicion suspicion;
+  private CopyStep inFlight;
+  private CopyStep decided;
+  private BatchHeader appended;
+  private MoveStart uncountedSkip;
+
+  private Overlap overlap = Overlap.UNCHECKED;
+
+  /** The source's start, if this leader has said that it lies beyond the local end; otherwise 0. */
+  private long resumeOffset;
+
+  /** Whether the source has answered a fetch since the last failure. */
+  private boolean isAnswering;
+
+  /** Whether the source is known to have had offset 0 while this log was copied. */
+  private boolean sawFirstOffset;
+
+  /** Whether the controller has accepted the stop or the end. */
+  private boolean isFinished;
+
+  private long retryAtMs = Long.MIN_VALUE;
+  private long skipped;
+  private String problem = "";
+
+  /**
+   * @param index of the partition, for messages
+   * @param sourceTopicId zero if the source had no topic ids when the copy began
+   */
+  public MirroredPartition(int index, UUID sourceTopicId) {
+    this.index = index;
+    this.sourceTopicId = sourceTopicId;
+  }
+
+  /** A topic that leaves COPYING doesn't wait for the source, and ignores its late answer. */
+  public void onTopic(State next, boolean compacted) {
+    isCompacted = compacted;
+    if (next != state) {
+      state = next;
+      decided = null;
+      isFinished = false;
+      retryAtMs = Long.MIN_VALUE;
+      inFlight = inFlight instanceof AtSource ? null : inFlight;
+    }
+  }
+
+  /** Nothing is fetched below {@code min.insync.replicas}, or from another cluster. */
+  public void onPaused(boolean paused) {
+    isPaused = paused;
+    suspicion = paused ? null : suspicion;
+  }
+
+  /** Empty while a step is unanswered, during a pause, and when nothing is left to do. */
+  public Optional<CopyStep> next(long nowMs) {
+    if (inFlight != null || isFinished || nowMs < retryAtMs) {
+      return Optional.empty();
+    }
+    if (decided != null) {
+      inFlight = decided;
+      decided = null;
+    } else if (state == State.ENDING) {
+      inFlight = new End();
+    } else if (state == State.COPYING && !isPaused) {
+      inFlight = copyStep();
+    }
+    return Optional.ofNullable(inFlight);
+  }
+
+  private CopyStep copyStep() {
+    if (!knowsLog) {
+      return new FindEnd();
+    }
+    if (leader == null) {
+      return new FindLeader();
+    }
+    long start = Math.min(source.logStartOffset(), logEndOffset);
+    if (isConfirmed() && start > logStartOffset) {
+      return new MoveStart(logEndOffset, start);
+    }
+    return new Fetch(
+        leader,
+        mustCompare() ? lastBatch.get().lastOffset() : Math.max(logEndOffset, resumeOffset));
+  }
+
+  private boolean mustCompare() {
+    return overlap == Overlap.UNCHECKED && lastBatch.isPresent();
+  }
+
+  private boolean isConfirmed() {
+    return isAnswering && overlap == Overlap.CHECKED;
+  }
+
+  /**
+   * @param last empty when the log has no records, or ends with a filler
+   */
+  public void onLocalLog(long start, long end, Optional<BatchHeader> last) {
+    inFlight = null;
+    knowsLog = true;
+    logStartOffset = start;
+    logEndOffset = end;
+    lastBatch = last;
+    countSkip();
+  }
+
+  public void onLeader(SourceLeader found, long nowMs) {
+    if (!takeSourceStep()) {
+      return;
+    }
+    UUID id = found.topicId();
+    if (!id.equals(sourceTopicId) && !id.equals(Uuids.ZERO) && !sourceTopicId.equals(Uuids.ZERO)) {
+      suspect(StopReason.DELETED, "The topic was created again at the source.", nowMs);
+      return;
+    }
+    leader = found;
+    if (suspicion != null && suspicion.reason == StopReason.DELETED) {
+      suspicion = null;
+    }
+  }
+
+  /** The source's metadata lacks the topic or this partition. */
+  public void onTopicMissing(long nowMs) {
+    if (takeSourceStep()) {
+      suspect(StopReason.DELETED, "The source has no partition " + index + " of it.", nowMs);
+    }
+  }
+
+  public void onOutOfRange() {
+    if (takeSourceStep()) {
+      isAnswering = false;
+      decided = new FindRange(leader);
+    }
+  }
+
+  public void onRange(long earliest, long latest, long nowMs) {
+    if (!takeSourceStep()) {
+      return;
+    }
+    if (latest < logEndOffset) {
+      String there = "Partition " + index + " ends at offset " + latest + " at the source";
+      suspect(StopReason.DIVERGED, there + ", and at " + logEndOffset + " here.", nowMs);
+    } else if (earliest > (mustCompare() ? lastBatch.get().lastOffset() : logEndOffset)) {
+      overlap = Overlap.CHECKED; // The source has deleted what could be compared.
+      resumeOffset = earliest;
+      source.onAnswer(earliest, latest, nowMs);
+    } else {
+      retry("The source has refused an offset within its range.", nowMs);
+    }
+  }
+
+  /**
+   * @param records from reader index to writer index; must stay readable until the {@link Append}
+   *     that follows is answered
+   */
+  public void onFetched(long start, long highWatermark, ByteBuf records, long nowMs) {
+    if (!(inFlight instanceof Fetch fetch)) {
+      return;
+    }
+    inFlight = null;
+    SourceBatches batches = SourceBatches.of(records, fetch.offset());
+    if (batches.whole().isEmpty() && batches.rest() != Rest.NONE) {
+      onUnreadable(batches.rest(), fetch.offset(), nowMs);
+      return;
+    }
+    if (fetch.offset() > Math.max(logEndOffset, start)) {
+      retry("The source's start has moved back.", nowMs); // The answer lacks the records before.
+      return;
+    }
+    source.onAnswer(start, highWatermark, nowMs);
+    isAnswering = true;
+    sawFirstOffset |= start == 0;
+    problem = "";
+    if (overlap == Overlap.SOURCE_BEHIND) {
+      overlap = Overlap.UNCHECKED;
+      suspicion = null;
+    } else if (!mustCompare()) {
+      copy(batches.whole());
+    } else if (!batches.whole().isEmpty()) {
+      compare(lastBatch.get(), batches.whole());
+    } else if (highWatermark < logEndOffset) {
+      overlap = Overlap.SOURCE_BEHIND;
+    }
+  }
+
+  private void onUnreadable(Rest rest, long offset, long nowMs) {
+    String place = "At offset " + offset + " of partition " + index;
+    if (rest == Rest.OLD_FORMAT) {
+      stop(StopReason.OLD_FORMAT, place + ", the source has the format before Kafka 0.11.");
+    } else {
+      retry(place + ", the source has sent a corrupt batch.", nowMs);
+    }
+  }
+
+  private void compare(BatchHeader local, List<RecordBatch> batches) {
+    RecordBatch first = batches.get(0);
+    if (first.baseOffset() > local.lastOffset()
+        || SourceBatches.isSame(local, first, isCompacted)) {
+      copy(batches.stream().dropWhile(batch -> batch.nextOffset() <= logEndOffset).toList());
+    } else {
+      stopAsDiverged(local.lastOffset());
+    }
+  }
+
+  private void copy(List<RecordBatch> batches) {
+    overlap = Overlap.CHECKED;
+    suspicion = null;
+    long start = source.logStartOffset();
+    if (batches.isEmpty()) {
+      // If the source has records, its start may lie inside a batch that it had no room for.
+      if (start > logEndOffset && start >= source.highWatermark()) {
+        skipTo(start);
+      }
+      source.onCopied(logEndOffset);
+      return;
+    }
+    long baseOffset = batches.get(0).baseOffset();
+    if (baseOffset < logEndOffset) {
+      stopAsDiverged(logEndOffset - 1);
+    } else if (Math.min(start, baseOffset) > logEndOffset) {
+      skipTo(Math.min(start, baseOffset));
+    } else {
+      decided = new Append(logEndOffset, SourceBatches.slice(batches));
+      appended = BatchHeader.of(batches.get(batches.size() - 1));
+    }
+  }
+
+  private void skipTo(long offset) {
+    MoveStart skip = new MoveStart(logEndOffset, offset);
+    decided = skip;
+    // What the source deleted before the mirror began is no loss.
+    uncountedSkip = logEndOffset > 0 || sawFirstOffset ? skip : null;
+  }
+
+  /** A skip that was answered with an error may have happened all the same. */
+  private void countSkip() {
+    if (uncountedSkip != null && logEndOffset == uncountedSkip.logStartOffset()) {
+      skipped += logEndOffset - uncountedSkip.logEndOffset();
+      uncountedSkip = null;
+    }
+  }
+
+  /** A local step, or one at the controller, has succeeded. */
+  public void onDone() {
+    CopyStep done = inFlight;
+    inFlight = null;
+    problem = "";
+    if (done instanceof Append) {
+      lastBatch = Optional.of(appended);
+      logEndOffset = appended.lastOffset() + 1;
+      source.onCopied(logEndOffset);
+    } else if (done instanceof MoveStart move) {
+      logStartOffset = move.logStartOffset();
+      if (logStartOffset > logEndOffset) {
+        logEndOffset = logStartOffset;
+        lastBatch = Optional.empty();
+        countSkip();
+      }
+    } else if (done instanceof End && state == State.ENDING) {
+      decided = new ReportEnd();
+    } else {
+      isFinished = done instanceof ReportEnd || state != State.ENDING;
+    }
+  }
+
+  /**
+   * A step has failed, or its outcome is unknown. For a fetch, this includes a broken connection, a
+   * lost session, and every error but OFFSET_OUT_OF_RANGE.
+   *
+   * @param cause a sentence for the status
+   */
+  public void onFailed(CopyStep step, String cause, long nowMs) {
+    if (!step.equals(inFlight)) {
+      return;
+    }
+    inFlight = null;
+    suspicion = null;
+    retry(cause, nowMs);
+    if (step instanceof Append || step instanceof MoveStart) {
+      knowsLog = false;
+    } else if (step instanceof Stop ? state == State.COPYING : step instanceof ReportEnd) {
+      decided = step;
+    }
+  }
+
+  /** Returns false for an answer that came after the topic left COPYING. */
+  private boolean takeSourceStep() {
+    boolean isExpected = inFlight instanceof AtSource;
+    inFlight = isExpected ? null : inFlight;
+    return isExpected;
+  }
+
+  private void retry(String cause, long nowMs) {
+    problem = cause;
+    retryAtMs = nowMs + RETRY_MS;
+    leader = null;
+    overlap = Overlap.UNCHECKED;
+    resumeOffset = 0;
+    isAnswering = false;
+  }
+
+  private void suspect(StopReason reason, String detail, long nowMs) {
+    if (suspicion == null || suspicion.reason != reason) {
+      suspicion = new Suspicion(reason, nowMs);
+    }
+    if (nowMs - suspicion.sinceMs >= CONFIRM_MS) {
+      stop(reason, detail);
+    } else {
+      retry(detail, nowMs);
+    }
+  }
+
+  private void stopAsDiverged(long offset) {
+    stop(
+        StopReason.DIVERGED,
+        "At offset " + offset + " of partition " + index + ", the source has another batch.");
+  }
+
+  private void stop(StopReason reason, String detail) {
+    decided = new Stop(reason, detail);
+    problem = detail;
+    isAnswering = false;
+  }
+
+  public CopyLag lag() {
+    return source.lag(logEndOffset, state == State.COPYING && isConfirmed(), skipped, problem);
+  }
+}

@@ -1,0 +1,76 @@
+package io.gofka.mirror.copy;
+
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The usable beginning of the records in a source's answer.
+ *
+ * @param whole in ascending order, with correct CRCs
+ * @param rest what follows them
+ */
+record SourceBatches(List<RecordBatch> whole, Rest rest) {
+  enum Rest {
+    /** Nothing, or a batch that the size limit has cut short. */
+    NONE,
+    OLD_FORMAT,
+    CORRUPT
+  }
+
+  /** Leaves out batches that end before {@code fetchOffset}. */
+  static SourceBatches of(ByteBuf records, long fetchOffset) {
+    List<RecordBatch> whole = new ArrayList<>();
+    long nextOffset = 0;
+    int at = records.readerIndex();
+    while (records.writerIndex() - at > RecordBatch.MAGIC_AT) {
+      RecordBatch batch = new RecordBatch(records, at);
+      if (batch.magic() == 0 || batch.magic() == 1) {
+        return new SourceBatches(whole, Rest.OLD_FORMAT);
+      }
+      if (batch.magic() != RecordBatch.MAGIC || batch.sizeInBytes() < RecordBatch.HEADER_BYTES) {
+        return new SourceBatches(whole, Rest.CORRUPT);
+      }
+      if (batch.sizeInBytes() > records.writerIndex() - at) {
+        break;
+      }
+      if (!batch.crcMatches()
+          || batch.baseOffset() < nextOffset
+          || batch.nextOffset() <= batch.baseOffset()) {
+        return new SourceBatches(whole, Rest.CORRUPT);
+      }
+      nextOffset = batch.nextOffset();
+      if (nextOffset > fetchOffset) {
+        whole.add(batch);
+      }
+      at += batch.sizeInBytes();
+    }
+    return new SourceBatches(whole, Rest.NONE);
+  }
+
+  /** The bytes of batches that follow each other in one buffer. */
+  static ByteBuf slice(List<RecordBatch> batches) {
+    RecordBatch first = batches.get(0);
+    RecordBatch last = batches.get(batches.size() - 1);
+    return first.bytes().slice(first.start(), last.start() + last.sizeInBytes() - first.start());
+  }
+
+  /**
+   * Compaction keeps a batch's offsets and producer, and changes its CRC. The source may have
+   * cleaned a batch before the local topic has its new {@code cleanup.policy}.
+   */
+  static boolean isSame(BatchHeader local, RecordBatch source, boolean isCompacted) {
+    boolean mayBeCleaned =
+        isCompacted
+            || source.hasDeleteHorizon()
+            || source.recordsCount() <= source.lastOffsetDelta();
+    return local.baseOffset() == source.baseOffset()
+        && local.lastOffset() == source.lastOffset()
+        && local.producerId() == source.producerId()
+        && local.producerEpoch() == source.producerEpoch()
+        && local.baseSequence() == source.baseSequence()
+        && (mayBeCleaned || local.crc() == source.crc());
+  }
+}

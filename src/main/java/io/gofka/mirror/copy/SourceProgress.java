@@ -1,0 +1,53 @@
+package io.gofka.mirror.copy;
+
+import java.util.OptionalLong;
+
+/** What the source has told of a partition's range, and when the copy last had all of it. */
+final class SourceProgress {
+  private record Mark(long highWatermark, long atMs) {}
+
+  private long logStartOffset;
+  private long highWatermark;
+  private OptionalLong answeredAtMs = OptionalLong.empty();
+  private OptionalLong completeAtMs = OptionalLong.empty();
+
+  /** The oldest end that the copy hasn't reached; null for none. */
+  private Mark pending;
+
+  void onAnswer(long start, long end, long nowMs) {
+    logStartOffset = start;
+    highWatermark = end;
+    answeredAtMs = OptionalLong.of(nowMs);
+  }
+
+  /** Under steady writes the copy never reaches the latest end, but it reaches earlier ones. */
+  void onCopied(long logEndOffset) {
+    if (answeredAtMs.isEmpty()) {
+      return;
+    }
+    if (logEndOffset >= highWatermark) {
+      completeAtMs = answeredAtMs;
+      pending = null;
+    } else if (pending == null || logEndOffset >= pending.highWatermark) {
+      completeAtMs = pending == null ? completeAtMs : OptionalLong.of(pending.atMs);
+      pending = new Mark(highWatermark, answeredAtMs.getAsLong());
+    }
+  }
+
+  long logStartOffset() {
+    return logStartOffset;
+  }
+
+  long highWatermark() {
+    return highWatermark;
+  }
+
+  CopyLag lag(long logEndOffset, boolean isConfirmed, long skipped, String problem) {
+    OptionalLong offsets =
+        answeredAtMs.isEmpty()
+            ? OptionalLong.empty()
+            : OptionalLong.of(Math.max(0, highWatermark - Math.max(logEndOffset, logStartOffset)));
+    boolean isCaughtUp = isConfirmed && offsets.isPresent() && logEndOffset == highWatermark;
+    return new CopyLag(offsets, answeredAtMs, completeAtMs, isCaughtUp, skipped, problem);
+  }
+}

@@ -1,0 +1,302 @@
+package io.gofka.mirror.copy;
+
+import static io.gofka.mirror.copy.MirroredPartition.CONFIRM_MS;
+import static io.gofka.mirror.copy.MirroredPartition.RETRY_MS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.log.message.FindMirroredEnds.BatchHeader;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.mirror.copy.CopyStep.Append;
+import io.gofka.mirror.copy.CopyStep.End;
+import io.gofka.mirror.copy.CopyStep.Fetch;
+import io.gofka.mirror.copy.CopyStep.FindEnd;
+import io.gofka.mirror.copy.CopyStep.FindLeader;
+import io.gofka.mirror.copy.CopyStep.FindRange;
+import io.gofka.mirror.copy.CopyStep.MoveStart;
+import io.gofka.mirror.copy.CopyStep.ReportEnd;
+import io.gofka.mirror.copy.CopyStep.SourceLeader;
+import io.gofka.mirror.copy.CopyStep.Stop;
+import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RecordBatchBuilder;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class MirroredPartitionTest {
+  private static final UUID TOPIC = new UUID(1, 1);
+  private static final SourceLeader LEADER = new SourceLeader(1, 7, TOPIC);
+
+  private final MirroredPartition partition = new MirroredPartition(3, TOPIC);
+  private long nowMs;
+
+  @Test
+  void batchThatIsCutShortIsFetchedAgain() {
+    beginEmpty();
+    fetched(0, 0, 10, batch(0, 4), batch(5, 9).slice(0, 70));
+    assertEquals(new Append(0, batch(0, 4)), done());
+    assertEquals(new Fetch(LEADER, 5), next());
+  }
+
+  @Test
+  void newLeaderComparesItsLastBatchAndAppendsWhatFollows() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 12, batch(5, 9), batch(10, 11));
+    assertEquals(new Append(10, batch(10, 11)), next());
+  }
+
+  @Test
+  void failedFetchLeadsToTheNewEpochAndAComparisonAfterAPause() {
+    beginEmpty();
+    fetched(0, 0, 5, batch(0, 4));
+    done();
+    partition.onFailed(next(), "The epoch is fenced.", nowMs);
+    assertEquals(Optional.empty(), partition.next(nowMs + RETRY_MS - 1));
+    assertEquals("The epoch is fenced.", partition.lag().problem());
+    SourceLeader elected = new SourceLeader(2, 8, TOPIC);
+    find(elected);
+    assertEquals(new Fetch(elected, 4), next());
+  }
+
+  @Test
+  void otherContentStopsTheTopic() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 10, batch(5, 9, 1));
+    assertEquals(
+        new Stop(StopReason.DIVERGED, "At offset 9 of partition 3, the source has another batch."),
+        done());
+    assertEquals(Optional.empty(), partition.next(nowMs));
+  }
+
+  @Test
+  void compactedTopicIsComparedWithoutItsCrc() {
+    partition.onTopic(State.COPYING, true);
+    beginWith(batch(5, 9));
+    fetched(9, 0, 10, batch(5, 9, 1));
+    assertEquals(new Fetch(LEADER, 10), next());
+  }
+
+  @Test
+  void copyGoesOnWhenCompactionHasRemovedTheLastBatch() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 21, batch(20, 20));
+    assertEquals(new Append(10, batch(20, 20)), next());
+  }
+
+  @Test
+  void laggingHighWatermarkIsWaitedFor() {
+    beginWith(batch(5, 9));
+    fetched(9, 0, 5);
+    fetched(10, 0, 11, batch(10, 10));
+    assertFalse(partition.lag().isCaughtUp());
+    assertEquals(new Fetch(LEADER, 9), next());
+  }
+
+  @Test
+  void sourceThatStaysOneRecordShortStopsTheTopic() {
+    beginWith(batch(9, 9));
+    fetched(9, 0, 9);
+    outOfRange(10, 0, 9);
+    nowMs += CONFIRM_MS;
+    find(LEADER);
+    fetched(9, 0, 9);
+    outOfRange(10, 0, 9);
+    assertEquals(
+        new Stop(
+            StopReason.DIVERGED, "Partition 3 ends at offset 9 at the source, and at 10 here."),
+        next());
+  }
+
+  @Test
+  void startInsideABatchKeepsTheWholeBatchAndIsNoLoss() {
+    beginEmpty();
+    outOfRange(0, 105, 110);
+    fetched(105, 105, 110, batch(100, 109).slice(0, 70));
+    fetched(105, 105, 110, batch(100, 109));
+    assertEquals(new MoveStart(0, 100), done());
+    fetched(105, 105, 110, batch(100, 109));
+    assertEquals(new Append(100, batch(100, 109)), done());
+    assertEquals(new MoveStart(110, 105), done());
+    assertEquals(0, partition.lag().skipped());
+  }
+
+  @Test
+  void skippedRecordsAreCountedOnceEvenIfTheAnswerIsLost() {
+    beginWith(batch(5, 9));
+    outOfRange(9, 50, 50);
+    fetched(50, 50, 50);
+    partition.onFailed(assertInstanceOf(MoveStart.class, next()), "Timed out.", nowMs);
+    assertEquals(new FindEnd(), next());
+    partition.onLocalLog(10, 50, Optional.empty());
+    find(LEADER);
+    fetched(50, 50, 50);
+    assertEquals(new MoveStart(50, 50), done());
+    assertEquals(40, partition.lag().skipped());
+  }
+
+  @Test
+  void nothingIsSkippedWhenTheSourceTellsAnEarlierStart() {
+    beginEmpty();
+    outOfRange(0, 50, 60);
+    fetched(50, 0, 60, batch(50, 59));
+    find(LEADER);
+    assertEquals(new Fetch(LEADER, 0), next());
+  }
+
+  @Test
+  void oldFormatStopsTheTopicAfterTheBatchesBeforeIt() {
+    ByteBuf old =
+        Unpooled.buffer().writeLong(5).writeInt(22).writeInt(0).writeByte(1).writeZero(17);
+    beginEmpty();
+    fetched(0, 0, 6, batch(0, 4), old);
+    assertEquals(new Append(0, batch(0, 4)), done());
+    fetched(5, 0, 6, old);
+    assertEquals(StopReason.OLD_FORMAT, assertInstanceOf(Stop.class, next()).reason());
+  }
+
+  @Test
+  void impossibleLengthIsReportedAndFetchedAgain() {
+    beginEmpty();
+    fetched(0, 0, 5, batch(0, 4).setInt(RecordBatch.LENGTH_AT, Integer.MAX_VALUE));
+    assertEquals(
+        "At offset 0 of partition 3, the source has sent a corrupt batch.",
+        partition.lag().problem());
+    assertEquals(new FindLeader(), next());
+  }
+
+  @Test
+  void missingTopicStopsOnlyIfTheSourceKeepsSayingSo() {
+    next();
+    partition.onLocalLog(0, 0, Optional.empty());
+    missing();
+    partition.onFailed(next(), "No broker answers.", nowMs);
+    nowMs += CONFIRM_MS;
+    missing();
+    nowMs += CONFIRM_MS;
+    missing();
+    CopyStep stop = next();
+    assertEquals(StopReason.DELETED, assertInstanceOf(Stop.class, stop).reason());
+    partition.onFailed(stop, "No controller answers.", nowMs);
+    assertEquals(stop, next());
+  }
+
+  @Test
+  void pausedPartitionAsksForNothing() {
+    beginEmpty();
+    partition.onPaused(true);
+    assertEquals(Optional.empty(), partition.next(nowMs));
+    partition.onPaused(false);
+    assertEquals(new Fetch(LEADER, 0), next());
+  }
+
+  @Test
+  void endingIgnoresTheSourceAndReportsOnlyAfterTheEnd() {
+    beginEmpty();
+    next();
+    partition.onTopic(State.ENDING, false);
+    assertEquals(new End(), next());
+    partition.onFetched(0, 5, batch(0, 4), nowMs);
+    partition.onFailed(new End(), "Timed out.", nowMs);
+    assertEquals(new End(), done());
+    partition.onFailed(next(), "No controller answers.", nowMs);
+    assertEquals(new ReportEnd(), done());
+    assertEquals(Optional.empty(), partition.next(nowMs));
+  }
+
+  @Test
+  void endingWaitsForTheAppendInFlight() {
+    beginEmpty();
+    fetched(0, 0, 5, batch(0, 4));
+    next();
+    partition.onTopic(State.ENDING, false);
+    assertEquals(Optional.empty(), partition.next(nowMs));
+    partition.onDone();
+    assertEquals(new End(), next());
+  }
+
+  @Test
+  void copyIsCompleteAsOfTheAnswerWhoseEndItHasReached() {
+    beginEmpty();
+    assertEquals(OptionalLong.empty(), partition.lag().offsets());
+    fetched(0, 0, 10, batch(0, 4));
+    long firstMs = nowMs;
+    done();
+    assertEquals(OptionalLong.empty(), partition.lag().completeAtMs());
+    fetched(5, 0, 12, batch(5, 9));
+    done();
+    assertEquals(OptionalLong.of(2), partition.lag().offsets());
+    assertEquals(OptionalLong.of(firstMs), partition.lag().completeAtMs());
+    fetched(10, 0, 12, batch(10, 11));
+    long lastMs = nowMs;
+    done();
+    assertEquals(OptionalLong.of(lastMs), partition.lag().completeAtMs());
+    assertTrue(partition.lag().isCaughtUp());
+  }
+
+  private CopyStep next() {
+    nowMs += RETRY_MS;
+    return partition.next(nowMs).orElseThrow();
+  }
+
+  private CopyStep done() {
+    CopyStep step = next();
+    partition.onDone();
+    return step;
+  }
+
+  private void beginEmpty() {
+    assertEquals(new FindEnd(), next());
+    partition.onLocalLog(0, 0, Optional.empty());
+    find(LEADER);
+  }
+
+  private void beginWith(ByteBuf last) {
+    RecordBatch batch = new RecordBatch(last, 0);
+    assertEquals(new FindEnd(), next());
+    partition.onLocalLog(0, batch.nextOffset(), Optional.of(BatchHeader.of(batch)));
+    find(LEADER);
+  }
+
+  private void find(SourceLeader leader) {
+    assertEquals(new FindLeader(), next());
+    partition.onLeader(leader, nowMs);
+  }
+
+  private void missing() {
+    assertEquals(new FindLeader(), next());
+    partition.onTopicMissing(nowMs);
+  }
+
+  private void fetched(long offset, long start, long highWatermark, ByteBuf... batches) {
+    assertEquals(new Fetch(LEADER, offset), next());
+    partition.onFetched(start, highWatermark, Unpooled.copiedBuffer(batches), nowMs);
+  }
+
+  private void outOfRange(long offset, long earliest, long latest) {
+    assertEquals(new Fetch(LEADER, offset), next());
+    partition.onOutOfRange();
+    assertEquals(new FindRange(LEADER), next());
+    partition.onRange(earliest, latest, nowMs);
+  }
+
+  static ByteBuf batch(long baseOffset, long lastOffset) {
+    return batch(baseOffset, lastOffset, 0);
+  }
+
+  static ByteBuf batch(long baseOffset, long lastOffset, int value) {
+    RecordBatchBuilder builder = new RecordBatchBuilder(new UnpooledByteBufAllocator(false));
+    for (long offset = baseOffset; offset <= lastOffset; offset++) {
+      builder.add(0, new byte[] {1}, new byte[] {(byte) value});
+    }
+    ByteBuf bytes = Unpooled.copiedBuffer(builder.build());
+    new RecordBatch(bytes, 0).assign(baseOffset, 0);
+    return bytes;
+  }
+}

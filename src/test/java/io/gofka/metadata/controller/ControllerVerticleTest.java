@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Principal;
+import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.CommandAddresses.NextProducerId;
@@ -26,6 +27,7 @@ import io.gofka.metadata.raft.shell.LoneLog;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AllocateProducerIdsRequest;
+import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.gofka.protocol.message.CreateTopicsResponse;
@@ -96,6 +98,10 @@ class ControllerVerticleTest {
 
     ClusterImage image() throws Exception {
       return client.run(() -> bus.request(ImageAddresses.METADATA_IMAGE, new CurrentImage()));
+    }
+
+    long nextProducerId() throws Exception {
+      return client.run(() -> bus.request(CommandAddresses.NEXT_PRODUCER_ID, new NextProducerId()));
     }
 
     void stop() throws Exception {
@@ -195,13 +201,24 @@ class ControllerVerticleTest {
       int brokerId = node.register().brokerId();
       await(node.vertx.deployVerticle(new ProducerIdVerticle(node.bus, brokerId)));
       for (int i = 0; i < 1_500; i++) {
-        long id =
-            node.client.run(
-                () -> node.bus.request(CommandAddresses.NEXT_PRODUCER_ID, new NextProducerId()));
+        long id = node.nextProducerId();
         assertTrue(ids.add(id), "id " + id + " in run " + run);
       }
       node.stop();
     }
+  }
+
+  @Test
+  void firstProducerAfterTheFirstMirrorGetsAHighId() throws Exception {
+    Node node = new Node().start();
+    await(node.vertx.deployVerticle(new ProducerIdVerticle(node.bus, node.register().brokerId())));
+    assertEquals(0, node.nextProducerId());
+
+    node.ask(
+        Commands.ALTER_MIRROR,
+        new AlterMirrorRequest().name("old").source("127.0.0.1:9").sourceClusterId("other"));
+    long id = node.nextProducerId();
+    assertTrue(id >= ProducerIds.FIRST_HIGH_ID, "id " + id);
   }
 
   @Test

@@ -1,16 +1,29 @@
 package io.gofka.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
+import io.gofka.common.Principal;
+import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.MirrorAction;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.Wire;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.RequestHeader;
+import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -21,14 +34,18 @@ import java.io.DataOutputStream;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -78,6 +95,63 @@ class LoneBrokerTest {
     var remove = new AlterMirrorRequest().name("old").action(MirrorAction.REMOVE.code());
     assertEquals(ErrorCode.NONE, ask(remove));
     assertEquals(ErrorCode.RESOURCE_NOT_FOUND, ask(remove));
+  }
+
+  @Test
+  void promotedTopicRefusesProducersFromBeforeTheMirrorUntilTheyRestart() throws Exception {
+    var record = new ProducerRecord<String, String>("orders", "value");
+    Map<String, Object> billing = Map.of("transactional.id", "billing");
+    try (var idempotent = producer(Map.of());
+        var transactional = producer(billing)) {
+      idempotent.send(new ProducerRecord<>("local", "gets an id")).get();
+      transactional.initTransactions();
+      createPromotedTopic("orders");
+
+      transactional.beginTransaction();
+      for (var producer : List.of(idempotent, transactional)) {
+        Throwable refused =
+            assertThrows(ExecutionException.class, () -> producer.send(record).get()).getCause();
+        assertInstanceOf(PolicyViolationException.class, refused);
+        assertTrue(refused.getMessage().contains("restart this producer"), refused.getMessage());
+      }
+      transactional.abortTransaction();
+    }
+    try (var idempotent = producer(Map.of());
+        var transactional = producer(billing)) {
+      assertEquals(0, idempotent.send(record).get().offset()); // No marker came before it.
+      transactional.initTransactions();
+      transactional.beginTransaction();
+      assertEquals(1, transactional.send(record).get().offset());
+      transactional.commitTransaction();
+    }
+  }
+
+  private KafkaProducer<String, String> producer(Map<String, Object> settings) {
+    Map<String, Object> all = new HashMap<>(settings);
+    all.put("bootstrap.servers", node.bootstrapAddresses().get(0));
+    return new KafkaProducer<>(all, new StringSerializer(), new StringSerializer());
+  }
+
+  private void createPromotedTopic(String name) throws Exception {
+    String source = node.bootstrapAddresses().get(0); // Has another cluster id: nothing is copied.
+    ask(new AlterMirrorRequest().name("old").source(source).sourceClusterId("c"));
+    var creation = new MirroredCreation().name(name).partitions(1).replicationFactor((short) 1);
+    update(new UpdateMirrorCommand().creations(List.of(creation)));
+    UUID id = image().topic(name).orElseThrow().id();
+    update(new UpdateMirrorCommand().endings(List.of(id)).force(true));
+    var end = new MirroredEnd().topicId(id).partitions(List.of(new MirroredPartitionEnd()));
+    update(new UpdateMirrorCommand().ends(List.of(end)));
+    assertFalse(image().mirrors().isReadOnly(id));
+  }
+
+  private void update(UpdateMirrorCommand command) throws Exception {
+    command.mirror("old").mirrorVersion(image().mirrors().mirror("old").orElseThrow().version());
+    await(ForwardingVerticle.ask(node.bus(), Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS));
+  }
+
+  private ClusterImage image() throws Exception {
+    return await(
+        node.bus().request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
   }
 
   private ErrorCode ask(AlterMirrorRequest request) throws Exception {

@@ -3,6 +3,7 @@
  *
  * <p>Start with {@link ClusterImage}. A changed image shares nearly everything with the one before
  * ({@link PersistentList}), so that a change of one partition among 100,000 is cheap. {@link
- * ImageChange} tells what has changed.
+ * ImageChange} tells what has changed. {@link MirroredWrites} says which producers a mirrored topic
+ * refuses.
  */
 package io.gofka.metadata.image;

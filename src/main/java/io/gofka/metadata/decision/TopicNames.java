@@ -54,7 +54,7 @@ public final class TopicNames {
   }
 
   /** A topic whose name only differs in '.' and '_'. */
-  static Optional<String> colliding(String name, NavigableMap<String, ?> topics) {
+  public static Optional<String> colliding(String name, NavigableMap<String, ?> topics) {
     return colliding(name, "", topics);
   }
 

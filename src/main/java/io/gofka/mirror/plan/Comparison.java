@@ -1,0 +1,305 @@
+package io.gofka.mirror.plan;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.decision.TopicNames;
+import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.plan.GroupView.Offset;
+import io.gofka.mirror.plan.MirrorPlan.Kind;
+import io.gofka.mirror.plan.MirrorPlan.Problem;
+import io.gofka.platform.config.BrokerGroupKeys;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.platform.security.acl.Acl;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Computes one {@link MirrorPlan}. */
+final class Comparison {
+  private static final long MIN_STORE_INTERVAL_MS = 60_000;
+
+  /** How often {@code completeAt} is stored in the time after which a topic is unsure. */
+  private static final int STORES_PER_RETENTION = 4;
+
+  private final MirrorImage mirror;
+  private final MirrorSelection selection;
+  private final LocalView local;
+  private final ClusterImage image;
+  private final long timestampMs;
+  private final List<Step> steps = new ArrayList<>();
+  private final List<Problem> problems = new ArrayList<>();
+
+  /** The COPYING topics that are still the same at the source, so that its offsets fit them. */
+  private final Map<String, TopicImage> confirmed = new HashMap<>();
+
+  /** The settings that these have at the source. */
+  private final Map<String, Map<String, String>> sourceSettings = new HashMap<>();
+
+  /** Those of them that have all of the source's partitions. */
+  private final Set<String> withAllPartitions = new HashSet<>();
+
+  Comparison(MirrorImage mirror, LocalView local, long timestampMs) {
+    this.mirror = mirror;
+    this.selection = new MirrorSelection(mirror);
+    this.local = local;
+    this.image = local.image();
+    this.timestampMs = timestampMs;
+  }
+
+  MirrorPlan with(Listing<SourceView> answer) {
+    List<MirroredTopicImage> copying =
+        image.mirrors().topicsOf(mirror.name()).stream()
+            .filter(topic -> topic.state() == MirroredTopicImage.State.COPYING)
+            .collect(Collectors.toCollection(ArrayList::new));
+    read(answer, Kind.PAUSED, "", "The source " + mirror.source())
+        .filter(this::isSameCluster)
+        .ifPresent(
+            source -> {
+              copying.removeIf(topic -> !follow(topic, source));
+              new TreeMap<>(source.topics()).forEach(this::maybeCreate);
+              copyOffsets(source);
+              if (mirror.acls()) {
+                read(source.acls(), Kind.ACLS_UNREADABLE, "", "The source's ACLs")
+                    .ifPresent(this::copyAcls);
+              }
+            });
+    copying.forEach(this::maybeStoreCompleteAt);
+    return new MirrorPlan(mirror.version(), List.copyOf(steps), List.copyOf(problems));
+  }
+
+  private boolean isSameCluster(SourceView source) {
+    boolean same = source.clusterId().equals(mirror.sourceClusterId());
+    if (!same) {
+      String message =
+          "%s belongs to cluster %s, but the mirror copies cluster %s. Give it an address of that cluster."
+              .formatted(mirror.source(), source.clusterId(), mirror.sourceClusterId());
+      problems.add(new Problem(Kind.PAUSED, "", message));
+    }
+    return same;
+  }
+
+  private <T> Optional<T> read(Listing<T> listing, Kind kind, String name, String what) {
+    if (listing.value().isEmpty()) {
+      problems.add(new Problem(kind, name, what + " can't be read: " + listing.failure()));
+    }
+    return listing.value();
+  }
+
+  private <T> Optional<T> readOfTopic(Listing<T> listing, String topic, String what) {
+    return read(listing, Kind.TOPIC_UNREADABLE, topic, what + " " + topic + " at the source");
+  }
+
+  // ---- Topics
+
+  /** Returns false if the topic is stopped. */
+  private boolean follow(MirroredTopicImage mirrored, SourceView source) {
+    TopicImage here = image.topic(mirrored.topicId()).orElseThrow();
+    String name = here.name();
+    if (!source.topics().containsKey(name)) {
+      steps.add(new Step.StopTopic(name, here.id(), "it was deleted at the source"));
+      return false;
+    }
+    Optional<SourceView.Topic> there = readOfTopic(source.topics().get(name), name, "Topic");
+    Optional<String> recreation =
+        there.flatMap(it -> it.recreation(mirrored.sourceTopicId(), here.partitions().size()));
+    if (recreation.isPresent()) {
+      String detail = "it was created again at the source: " + recreation.get();
+      steps.add(new Step.StopTopic(name, here.id(), detail));
+      return false;
+    }
+    there.ifPresent(topic -> adjust(here, topic));
+    return true;
+  }
+
+  private void adjust(TopicImage here, SourceView.Topic there) {
+    String name = here.name();
+    confirmed.put(name, here);
+    if (there.partitions() > here.partitions().size()) {
+      steps.add(new Step.AddPartitions(name, here.id(), there.partitions()));
+    } else {
+      withAllPartitions.add(name);
+    }
+    readOfTopic(there.settings(), name, "The settings of topic")
+        .ifPresent(
+            source -> {
+              MirroredSettings wanted = settings(name, source);
+              sourceSettings.put(name, wanted.overrides());
+              Map<String, String> current = image.overrides(ConfigResource.topic(name));
+              Map<String, String> set = new TreeMap<>(wanted.overrides());
+              set.entrySet().removeIf(each -> each.getValue().equals(current.get(each.getKey())));
+              Set<String> removed = wanted.surplus(current, source);
+              if (!set.isEmpty() || !removed.isEmpty()) {
+                steps.add(new Step.SetSettings(name, here.id(), set, removed));
+              }
+            });
+  }
+
+  private MirroredSettings settings(String topic, SourceView.Settings source) {
+    MirroredSettings settings = MirroredSettings.of(topic, source, local.config());
+    if (!settings.omitted().isEmpty()) {
+      String message =
+          "Topic %s is copied without settings that Gofka doesn't accept: %s."
+              .formatted(topic, String.join(", ", settings.omitted()));
+      problems.add(new Problem(Kind.SETTINGS_OMITTED, topic, message));
+    }
+    return settings;
+  }
+
+  private void maybeCreate(String name, Listing<SourceView.Topic> listed) {
+    Optional<TopicImage> existing = image.topic(name);
+    boolean isOurs =
+        existing
+            .flatMap(topic -> image.mirrors().topic(topic.id()))
+            .filter(topic -> topic.mirror().equals(mirror.name()))
+            .isPresent();
+    if (isOurs || !selection.hasTopic(name)) {
+      return;
+    }
+    Optional<String> taken =
+        existing.map(TopicImage::name).or(() -> TopicNames.colliding(name, image.topicsByName()));
+    if (taken.isPresent()) {
+      String message =
+          "Topic %s is not copied, because topic %s exists here. Delete that, or exclude the name."
+              .formatted(name, taken.get());
+      problems.add(new Problem(Kind.NAME_TAKEN, name, message));
+    } else {
+      readOfTopic(listed, name, "Topic").ifPresent(there -> create(name, there));
+    }
+  }
+
+  /** Never without its settings: the default retention could delete what the source keeps. */
+  private void create(String name, SourceView.Topic there) {
+    int replicas = Math.max(1, Math.min(there.replicas(), image.brokers().size()));
+    readOfTopic(there.settings(), name, "The settings of topic")
+        .map(source -> settings(name, source).overrides())
+        .map(set -> new Step.CreateTopic(name, there.id(), there.partitions(), replicas, set))
+        .ifPresent(steps::add);
+  }
+
+  /**
+   * The stored time decides whether a topic is unsure: that it is complete again says nothing about
+   * the tombstones that the source has cleaned in between. The time is stored for every topic,
+   * because any can become compacted.
+   */
+  private void maybeStoreCompleteAt(MirroredTopicImage mirrored) {
+    TopicImage here = image.topic(mirrored.topicId()).orElseThrow();
+    Map<String, String> current = image.overrides(ConfigResource.topic(here.name()));
+    TopicConfig before = TopicConfig.of(local.config(), current);
+    TopicConfig after =
+        TopicConfig.of(local.config(), sourceSettings.getOrDefault(here.name(), current));
+    long retentionMs =
+        Math.max(
+            STORES_PER_RETENTION * MIN_STORE_INTERVAL_MS,
+            Math.min(
+                before.get(TopicConfigs.DELETE_RETENTION_MS),
+                after.get(TopicConfigs.DELETE_RETENTION_MS)));
+    long storedMs = mirrored.completeAtMs();
+    boolean becomesUnsure =
+        !mirrored.unsure()
+            && (before.compacts() || after.compacts())
+            && timestampMs - storedMs > retentionMs;
+    long completeAtMs = Math.max(storedMs, reportedCompleteAtMs(here));
+    if (becomesUnsure || completeAtMs - storedMs >= retentionMs / STORES_PER_RETENTION) {
+      steps.add(new Step.SetCompleteAt(here.name(), here.id(), completeAtMs, becomesUnsure));
+    }
+  }
+
+  /** The earliest time of all the source's partitions; 0 if one of them has none. */
+  private long reportedCompleteAtMs(TopicImage topic) {
+    long earliestMs = withAllPartitions.contains(topic.name()) ? timestampMs : 0;
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      LocalView.Progress progress = local.progress().get(topic.partition(i));
+      earliestMs = Math.min(earliestMs, progress == null ? 0 : progress.completeAtMs().orElse(0));
+    }
+    return earliestMs;
+  }
+
+  // ---- Groups
+
+  private void copyOffsets(SourceView source) {
+    var there = read(source.groups(), Kind.GROUPS_UNREADABLE, "", "The source's groups");
+    var here = read(local.groups(), Kind.GROUPS_UNREADABLE, "", "This cluster's groups");
+    if (there.isEmpty() || here.isEmpty()) {
+      return;
+    }
+    new TreeMap<>(there.get())
+        .forEach(
+            (name, group) -> {
+              GroupView own = here.get().getOrDefault(name, GroupView.NONE);
+              if (own.members() == 0 && selection.hasGroup(name)) {
+                copyOffsets(name, group, own);
+              }
+            });
+  }
+
+  private void copyOffsets(String group, GroupView there, GroupView here) {
+    int maxMetadata = local.config().get(BrokerGroupKeys.OFFSET_METADATA_MAX_BYTES);
+    Map<TopicIdPartition, Offset> commits = new LinkedHashMap<>();
+    for (var entry : new TreeMap<>(there.offsets()).entrySet()) {
+      TopicPartition named = entry.getKey();
+      TopicImage topic = confirmed.get(named.topic());
+      TopicIdPartition partition = topic == null ? null : topic.partition(named.partition());
+      if (partition == null || !local.progress().containsKey(partition)) {
+        continue;
+      }
+      long highWatermark = local.progress().get(partition).highWatermark();
+      Offset wanted =
+          new Offset(
+              Math.min(entry.getValue().offset(), highWatermark), entry.getValue().metadata());
+      Offset current = here.offsets().get(named);
+      // A group without members at the source may have moved, and read on here.
+      boolean isAhead =
+          current != null && current.offset() > wanted.offset() && there.members() == 0;
+      if (isAhead || wanted.equals(current)) {
+        continue;
+      }
+      if (wanted.metadata().length() <= maxMetadata) {
+        commits.put(partition, wanted);
+      } else {
+        String message =
+            "The offset of group %s in %s has %s characters of metadata. Raise offset.metadata.max.bytes, which is %s."
+                .formatted(group, named, wanted.metadata().length(), maxMetadata);
+        problems.add(new Problem(Kind.OFFSET_REFUSED, named.topic(), message));
+      }
+    }
+    if (!commits.isEmpty()) {
+      steps.add(new Step.CommitOffsets(group, commits));
+    }
+  }
+
+  // ---- ACLs
+
+  private void copyAcls(List<Acl> source) {
+    Set<Acl> there = copied(source.stream());
+    Set<Acl> here = copied(image.acls().values().stream().map(AclImage::acl));
+    if (!there.equals(here)) {
+      steps.add(new Step.ChangeAcls(without(there, here), without(here, there)));
+    }
+  }
+
+  private static Set<Acl> copied(Stream<Acl> acls) {
+    return acls.filter(acl -> MirrorSelection.hasAclsOf(acl.type())).collect(Collectors.toSet());
+  }
+
+  private static List<Acl> without(Set<Acl> acls, Set<Acl> others) {
+    return acls.stream()
+        .filter(acl -> !others.contains(acl))
+        .sorted(Comparator.comparing(Acl::toString))
+        .toList();
+  }
+}

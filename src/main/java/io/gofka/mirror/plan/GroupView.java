@@ -1,0 +1,17 @@
+package io.gofka.mirror.plan;
+
+import io.gofka.common.TopicPartition;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * A group in one of the two clusters.
+ *
+ * @param topics that its members read, with or without a committed offset
+ */
+public record GroupView(int members, Set<String> topics, Map<TopicPartition, Offset> offsets) {
+  static final GroupView NONE = new GroupView(0, Set.of(), Map.of());
+
+  /** A committed offset. Leader epochs are not copied. */
+  public record Offset(long offset, String metadata) {}
+}

@@ -1,0 +1,41 @@
+package io.gofka.mirror.plan;
+
+import io.gofka.coordinator.runtime.NamePattern;
+import io.gofka.metadata.decision.TopicNames;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.security.ResourceType;
+
+/** What a mirror copies. Its patterns are in the syntax of RE2, and match whole names. */
+final class MirrorSelection {
+  private final MirrorImage mirror;
+  private final NamePattern topics;
+  private final NamePattern excluded;
+  private final NamePattern groups;
+
+  MirrorSelection(MirrorImage mirror) {
+    this.mirror = mirror;
+    this.topics = new NamePattern(mirror.topics(), "topics");
+    this.excluded = new NamePattern(mirror.exclude(), "excluded topics");
+    this.groups = new NamePattern(mirror.groups(), "groups");
+  }
+
+  /** No pattern selects the state of the source's coordinators. */
+  boolean hasTopic(String name) {
+    return !TopicImage.isInternal(name)
+        && !name.equals(TopicNames.CLUSTER_METADATA)
+        && !mirror.exclusions().contains(name)
+        && topics.matches(name)
+        && !excluded.matches(name);
+  }
+
+  boolean hasGroup(String name) {
+    return groups.matches(name);
+  }
+
+  static boolean hasAclsOf(ResourceType type) {
+    return type == ResourceType.TOPIC
+        || type == ResourceType.GROUP
+        || type == ResourceType.TRANSACTIONAL_ID;
+  }
+}

@@ -1,0 +1,102 @@
+package io.gofka.mirror.plan;
+
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigError;
+import io.gofka.platform.config.TopicConfigs;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The overrides that a mirrored topic gets.
+ *
+ * @param omitted the source's settings that Gofka doesn't know or refuses, as {@code name=value}
+ */
+record MirroredSettings(SortedMap<String, String> overrides, SortedSet<String> omitted) {
+  private static final List<String> TIMESTAMP_LIMITS =
+      List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
+
+  /** Before Kafka 4.0, it applies where the two limits above are not set. */
+  private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
+
+  private static final String NO_LIMIT = Long.toString(Long.MAX_VALUE);
+
+  /** Copied also from the source's defaults, since Gofka's would delete or refuse other records. */
+  private static final Set<String> EFFECTIVE =
+      Set.of(
+          "cleanup.policy",
+          "retention.ms",
+          "retention.bytes",
+          "delete.retention.ms",
+          "min.compaction.lag.ms",
+          "max.compaction.lag.ms",
+          "max.message.bytes",
+          "message.timestamp.type",
+          TIMESTAMP_LIMITS.get(0),
+          TIMESTAMP_LIMITS.get(1));
+
+  /** For values that the source doesn't tell, or that Gofka refuses. */
+  private static final Map<String, String> KEEP_EVERYTHING =
+      Map.of("cleanup.policy", "", "retention.ms", "-1", "retention.bytes", "-1");
+
+  /** These describe a cluster's own replicas, so they are neither copied nor removed here. */
+  private static final Set<String> OF_REPLICAS =
+      Set.of(
+          "min.insync.replicas",
+          "unclean.leader.election.enable",
+          "leader.replication.throttled.replicas",
+          "follower.replication.throttled.replicas");
+
+  static MirroredSettings of(String topic, SourceView.Settings source, BrokerConfig config) {
+    Map<String, String> values = new HashMap<>(source.effective());
+    String difference = values.remove(TIMESTAMP_DIFFERENCE);
+    if (difference != null) {
+      TIMESTAMP_LIMITS.forEach(
+          name -> values.merge(name, difference, (own, old) -> own.equals(NO_LIMIT) ? old : own));
+    }
+    values.keySet().removeIf(name -> !isCopied(topic, name, source));
+    var settings = new MirroredSettings(new TreeMap<>(values), new TreeSet<>());
+    // Conflicts are reported only when each value by itself is allowed.
+    settings.omit(TopicConfigs.KEYS.validate(settings.overrides));
+    settings.omit(TopicConfigs.validate(settings.overrides, config));
+    KEEP_EVERYTHING.forEach(settings.overrides::putIfAbsent);
+    return settings;
+  }
+
+  private static boolean isCopied(String topic, String name, SourceView.Settings source) {
+    if (topic.equals(TopicImage.SCHEMAS) && name.equals("compression.type")) {
+      return false; // It is one of the settings by which the registry recognises its own topic.
+    }
+    if (name.startsWith("remote.log.") || name.startsWith("local.retention.")) {
+      return false; // They need remote.storage.enable, which is named among the omitted ones.
+    }
+    return EFFECTIVE.contains(name)
+        || (source.overridden().contains(name) && !OF_REPLICAS.contains(name));
+  }
+
+  private void omit(List<ConfigError> errors) {
+    for (ConfigError error : errors) {
+      String value = overrides.remove(error.key());
+      if (value != null) {
+        omitted.add(error.key() + "=" + value);
+      }
+    }
+  }
+
+  /** The local overrides to remove. Those of settings that the source doesn't have stay. */
+  Set<String> surplus(Map<String, String> local, SourceView.Settings source) {
+    SortedSet<String> names = new TreeSet<>(local.keySet());
+    names.removeIf(
+        name ->
+            overrides.containsKey(name)
+                || OF_REPLICAS.contains(name)
+                || !source.effective().containsKey(name));
+    return names;
+  }
+}

@@ -1,0 +1,218 @@
+package io.gofka.mirror.plan;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.plan.MirrorPlan.Kind;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Checks whether topics can be promoted without loss: the source has had no writes for ten seconds,
+ * no transaction is open, the groups have no members, and everything is here.
+ *
+ * <p>Its owner reads both clusters, carries out the steps of their {@link MirrorPlan}, and asks
+ * again until its own deadline. Confined to one thread, without I/O or clock.
+ */
+public final class PlannedPromotion {
+  public static final long QUIET_MS = 10_000;
+
+  /** Of each kind of reason, so many are told. */
+  private static final int MAX_TOLD = 5;
+
+  /** Where a partition of the source ends. The last stable offset is read after the other. */
+  public record End(long highWatermark, long lastStableOffset) {}
+
+  /**
+   * @param askedMs monotonic, before the first request
+   * @param answeredMs monotonic, after the last answer
+   */
+  public record Ends(Listing<Map<TopicPartition, End>> offsets, long askedMs, long answeredMs) {}
+
+  public sealed interface Verdict {}
+
+  /** These topics can go to ENDING. There are none if all that are asked for have got there. */
+  public record Ready(List<UUID> topicIds) implements Verdict {}
+
+  public record Waiting(List<String> reasons) implements Verdict {}
+
+  /** Waiting doesn't help. */
+  public record Refused(List<String> reasons) implements Verdict {}
+
+  private enum Reason {
+    REFUSAL,
+    UNREADABLE,
+    WRITES,
+    TRANSACTION,
+    MEMBERS,
+    RECORDS,
+    STEP
+  }
+
+  /** The source's end of a partition, and by when it was there. */
+  private record Seen(long highWatermark, long sinceMs) {}
+
+  private final Predicate<String> isAsked;
+  private final Map<TopicIdPartition, Seen> seen = new HashMap<>();
+  private final Map<Reason, List<String>> reasons = new TreeMap<>();
+
+  /**
+   * @param isAsked whether the topic with this name is to be promoted
+   */
+  public PlannedPromotion(Predicate<String> isAsked) {
+    this.isAsked = isAsked;
+  }
+
+  /**
+   * @param ends read before the source's view, which confirms that they are of the same topics
+   * @param timestampMs wall clock
+   */
+  public Verdict onViews(
+      MirrorImage mirror, Ends ends, Listing<SourceView> source, LocalView local, long timestampMs) {
+    reasons.clear();
+    Map<String, TopicImage> topics = copyingTopics(mirror, local);
+    MirrorPlan plan = MirrorPlan.of(mirror, source, local, timestampMs);
+    plan.steps().forEach(this::check);
+    plan.problems().forEach(this::check);
+    if (plan.problems().stream().noneMatch(problem -> problem.kind() == Kind.PAUSED)) {
+      checkGroups(new MirrorSelection(mirror), source.value().orElseThrow(), topics.keySet());
+      if (ends.offsets().value().isEmpty()) {
+        add(Reason.UNREADABLE, "The source's offsets can't be read: %s", ends.offsets().failure());
+      } else {
+        topics.values().forEach(topic -> checkRecords(topic, ends, local));
+      }
+    }
+    if (reasons.containsKey(Reason.REFUSAL)) {
+      return new Refused(told(reasons.get(Reason.REFUSAL)).toList());
+    }
+    return reasons.isEmpty()
+        ? new Ready(topics.values().stream().map(TopicImage::id).toList())
+        : new Waiting(reasons.values().stream().flatMap(PlannedPromotion::told).toList());
+  }
+
+  private Map<String, TopicImage> copyingTopics(MirrorImage mirror, LocalView local) {
+    Map<String, TopicImage> topics = new TreeMap<>();
+    for (MirroredTopicImage mirrored : local.image().mirrors().topicsOf(mirror.name())) {
+      TopicImage topic = local.image().topic(mirrored.topicId()).orElseThrow();
+      if (mirrored.state() == State.STOPPED) {
+        refuseStopped(topic.name(), mirrored.detail());
+      } else if (mirrored.state() == State.COPYING && isAsked.test(topic.name())) {
+        topics.put(topic.name(), topic);
+        if (mirrored.unsure()) {
+          refuseUnsure(topic.name());
+        }
+      }
+    }
+    return topics;
+  }
+
+  private void refuseStopped(String topic, String detail) {
+    String sentences = "Topic %s is stopped (%s). Promote it with --force, or delete it here.";
+    addFor(topic, Reason.REFUSAL, sentences, topic, detail);
+  }
+
+  private void refuseUnsure(String topic) {
+    String sentences = "Topic %s may have missed deletions. Run gofka mirror verify first.";
+    addFor(topic, Reason.REFUSAL, sentences, topic);
+  }
+
+  private void check(Step step) {
+    if (step instanceof Step.StopTopic stop) {
+      refuseStopped(stop.topic(), stop.detail());
+    } else if (step instanceof Step.SetCompleteAt set && set.becomesUnsure()) {
+      refuseUnsure(set.topic());
+    } else if (step instanceof Step.CreateTopic create) {
+      addFor(create.topic(), Reason.STEP, "Topic %s is not here yet.", create.topic());
+    } else if (step instanceof Step.AddPartitions add) {
+      addFor(add.topic(), Reason.STEP, "Topic %s has more partitions at the source.", add.topic());
+    } else if (step instanceof Step.SetSettings set) {
+      addFor(set.topic(), Reason.STEP, "Topic %s has other settings at the source.", set.topic());
+    } else if (step instanceof Step.CommitOffsets commit
+        && commit.offsets().keySet().stream().anyMatch(each -> isAsked.test(each.topic()))) {
+      add(Reason.STEP, "The offsets of group %s are not here yet.", commit.group());
+    } else if (step instanceof Step.ChangeAcls) {
+      add(Reason.STEP, "The source's ACLs are not here yet.");
+    }
+  }
+
+  private void check(MirrorPlan.Problem problem) {
+    boolean applies = problem.topic().isEmpty() || isAsked.test(problem.topic());
+    boolean stays = problem.kind() == Kind.NAME_TAKEN || problem.kind() == Kind.OFFSET_REFUSED;
+    if (applies && problem.kind() != Kind.SETTINGS_OMITTED) {
+      add(stays ? Reason.REFUSAL : Reason.UNREADABLE, "%s", problem.message());
+    }
+  }
+
+  private void checkGroups(MirrorSelection selection, SourceView source, Set<String> topics) {
+    for (var entry : new TreeMap<>(source.groups().value().orElse(Map.of())).entrySet()) {
+      GroupView group = entry.getValue();
+      Stream<String> committed = group.offsets().keySet().stream().map(TopicPartition::topic);
+      if (group.members() > 0
+          && selection.hasGroup(entry.getKey())
+          && Stream.concat(group.topics().stream(), committed).anyMatch(topics::contains)) {
+        add(Reason.MEMBERS, "Group %s has members at the source.", entry.getKey());
+      }
+    }
+  }
+
+  private void checkRecords(TopicImage topic, Ends ends, LocalView local) {
+    boolean quiet = true;
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      TopicPartition name = new TopicPartition(topic.name(), i);
+      End end = ends.offsets().value().orElseThrow().get(name);
+      LocalView.Progress here = local.progress().get(topic.partition(i));
+      if (end == null || here == null) {
+        String where = end == null ? "at the source" : "here";
+        add(Reason.UNREADABLE, "The leader of %s %s has not answered.", name, where);
+        continue;
+      }
+      Seen last =
+          seen.merge(
+              topic.partition(i),
+              new Seen(end.highWatermark, ends.answeredMs),
+              (before, now) -> before.highWatermark == now.highWatermark ? before : now);
+      quiet &= ends.askedMs - last.sinceMs >= QUIET_MS && end.lastStableOffset <= end.highWatermark;
+      if (end.lastStableOffset < end.highWatermark) {
+        String sentence = "A transaction is open in %s at the source, from offset %,d.";
+        add(Reason.TRANSACTION, sentence, name, end.lastStableOffset);
+      }
+      if (here.highWatermark() != end.highWatermark) {
+        String sentence = "%s ends at offset %,d here, and at %,d at the source.";
+        add(Reason.RECORDS, sentence, name, here.highWatermark(), end.highWatermark);
+      }
+    }
+    if (!quiet) {
+      String sentence = "Topic %s has not been seen without writes at the source for %d s.";
+      add(Reason.WRITES, sentence, topic.name(), QUIET_MS / 1_000);
+    }
+  }
+
+  private void addFor(String topic, Reason reason, String sentence, Object... values) {
+    if (isAsked.test(topic)) {
+      add(reason, sentence, values);
+    }
+  }
+
+  private void add(Reason reason, String sentence, Object... values) {
+    reasons
+        .computeIfAbsent(reason, none -> new ArrayList<>())
+        .add(String.format(Locale.ROOT, sentence, values));
+  }
+
+  private static Stream<String> told(List<String> all) {
+    int more = all.size() - MAX_TOLD;
+    String rest = String.format(Locale.ROOT, "There are %,d more of this kind.", more);
+    return more > 1 ? Stream.concat(all.stream().limit(MAX_TOLD), Stream.of(rest)) : all.stream();
+  }
+}

@@ -1,0 +1,292 @@
+package io.gofka.mirror.plan;
+
+import static io.gofka.mirror.plan.TwoClusters.START_MS;
+import static io.gofka.mirror.plan.TwoClusters.group;
+import static io.gofka.mirror.plan.TwoClusters.settings;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.Uuids;
+import io.gofka.metadata.decision.InternalTopics;
+import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.mirror.plan.MirrorPlan.Kind;
+import io.gofka.mirror.plan.MirrorPlan.Problem;
+import io.gofka.platform.security.ResourceType;
+import io.gofka.platform.security.acl.Acl;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+
+class MirrorPlanTest {
+  private static final long MINUTE_MS = 60_000;
+  private static final String[] COMPACTED = {"cleanup.policy=compact", "delete.retention.ms=2400000"};
+
+  private final TwoClusters both = new TwoClusters();
+
+  private List<Step> steps() {
+    return both.plan().steps();
+  }
+
+  private List<Kind> problems() {
+    return both.plan().problems().stream().map(Problem::kind).toList();
+  }
+
+  private List<String> created() {
+    return steps().stream().map(step -> ((Step.CreateTopic) step).topic()).toList();
+  }
+
+  @Test
+  void topicGetsTheSourcesRetentionAndAtMostOneReplicaForEachBroker() {
+    UUID id = new UUID(7, 7);
+    both.atSource("orders", id, 6, Listing.of(settings("segment.ms=1000", "min.insync.replicas=3")));
+    var wanted = Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1", "segment.ms", "1000");
+    assertEquals(List.of(new Step.CreateTopic("orders", id, 6, 2, wanted)), steps());
+    both.carryOut(both.plan());
+    assertEquals(new MirrorPlan(1, List.of(), List.of()), both.plan());
+  }
+
+  @Test
+  void patternsMatchWholeNamesAndNeverInternalTopics() {
+    List.of("_", "__x", "__consumer_offsets", "_schemas", "a", "a__b", "ab").forEach(name -> both.atSource(name, 1));
+    assertEquals(List.of("_", "_schemas", "a", "a__b", "ab"), created());
+    both.select("__.*|a", "", ".*", false);
+    assertEquals(List.of("__x", "a"), created());
+    both.select("[[:alpha:]]+", "a", ".*", false);
+    assertEquals(List.of("ab"), created());
+  }
+
+  @Test
+  void promotedTopicIsLeftAloneAndNotCopiedAgain() {
+    both.mirrored("orders", 1);
+    both.become("orders", State.PROMOTED);
+    both.atSource("orders", 2, "retention.ms=5");
+    assertEquals(List.of(), steps());
+    both.deleteHere("orders");
+    assertEquals(new MirrorPlan(1, List.of(), List.of()), both.plan());
+  }
+
+  @Test
+  void partitionsAndSettingsFollowTheSourceAndLocalSettingsStay() {
+    both.mirrored("orders", 1, "segment.ms=1000");
+    both.setHere("orders", "min.insync.replicas", Optional.of("2"));
+    both.setHere("orders", "gofka.durability", Optional.of("fsync"));
+    both.select("other", "", ".*", false);
+    both.atSource("orders", 3, "retention.ms=5");
+    UUID id = both.id("orders");
+    assertEquals(List.of(new Step.AddPartitions("orders", id, 3),
+        new Step.SetSettings("orders", id, Map.of("retention.ms", "5"), Set.of("segment.ms"))), steps());
+  }
+
+  @Test
+  void unknownAndRefusedSettingsAreNamedAndDeleteNothing() {
+    both.mirrored("t", 1, "message.format.version=2.8-IV1", "segment.bytes=1024", "retention.ms=-2",
+        "cleanup.policy=archive", "remote.storage.enable=true", "local.retention.ms=1000");
+    assertEquals(Map.of("cleanup.policy", "", "retention.ms", "-1", "retention.bytes", "-1"), both.overrides("t"));
+    assertEquals(List.of(), steps());
+    assertEquals("Topic t is copied without settings that Gofka doesn't accept: cleanup.policy=archive,"
+        + " message.format.version=2.8-IV1, remote.storage.enable=true, retention.ms=-2, segment.bytes=1024.",
+        both.plan().problems().get(0).message());
+  }
+
+  @Test
+  void timestampDifferenceOfOldBrokersBecomesBothLimits() {
+    both.mirrored("v2", 1, "message.timestamp.difference.max.ms=500");
+    both.mirrored("v3", 1, "message.timestamp.difference.max.ms=500", "message.timestamp.before.max.ms=7",
+        "message.timestamp.after.max.ms=" + Long.MAX_VALUE);
+    assertEquals("500", both.overrides("v2").get("message.timestamp.before.max.ms"));
+    assertEquals("7", both.overrides("v3").get("message.timestamp.before.max.ms"));
+    assertEquals("500", both.overrides("v3").get("message.timestamp.after.max.ms"));
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void schemasOfAnotherGofkaDontPassAsThisRegistrysOwn() {
+    both.mirrored("_schemas", 1, "cleanup.policy=compact", "compression.type=producer", "unclean.leader.election.enable=false");
+    both.setHere("_schemas", "unclean.leader.election.enable", Optional.of("false"));
+    assertEquals("compact", both.overrides("_schemas").get("cleanup.policy"));
+    assertFalse(InternalTopics.hasOwnSchemasTopic(both.image));
+  }
+
+  @Test
+  void nameIsTakenAlsoByOneThatDiffersInDotsAndUnderscores() {
+    both.createHere("orders", 1);
+    both.createHere("a.b", 1);
+    List.of("orders", "a_b", "free").forEach(name -> both.atSource(name, 1));
+    assertEquals(List.of("free"), created());
+    assertEquals(List.of(Kind.NAME_TAKEN, Kind.NAME_TAKEN), problems());
+    assertEquals("Topic a_b is not copied, because topic a.b exists here. Delete that, or exclude the name.",
+        both.plan().problems().get(0).message());
+  }
+
+  @Test
+  void deletedOrRecreatedTopicIsStoppedAndGetsNothingOfItsSuccessor() {
+    both.mirrored("orders", 1);
+    both.copied("orders", 0, 100);
+    both.sourceGroups.put("g", group(1, "orders", 5, ""));
+    both.topics.clear();
+    assertEquals(List.of(new Step.StopTopic("orders", both.id("orders"), "it was deleted at the source")), steps());
+    both.atSource("orders", 4, "retention.ms=1");
+    assertEquals(List.of(Step.StopTopic.class), steps().stream().map(Step::getClass).toList());
+    both.carryOut(both.plan());
+    assertEquals(List.of(), steps());
+    both.deleteHere("orders");
+    assertEquals(List.of("orders"), created());
+  }
+
+  @Test
+  void withoutTopicIdsOnlyFewerPartitionsShowARecreation() {
+    both.atSource("t", Uuids.ZERO, 3, Listing.of(settings()));
+    both.carryOut(both.plan());
+    assertEquals(List.of(), steps());
+    both.atSource("t", new UUID(7, 7), 3, Listing.of(settings())); // The source is upgraded.
+    assertEquals(List.of(), steps());
+    both.atSource("t", Uuids.ZERO, 2, Listing.of(settings()));
+    assertEquals(List.of(new Step.StopTopic("t", both.id("t"),
+        "it was created again at the source: it has 2 of its 3 partitions")), steps());
+  }
+
+  @Test
+  void failedListingsChangeNothing() {
+    both.mirrored("hidden", 1);
+    both.mirrored("secret", 1, "segment.ms=1000");
+    both.topics.put("hidden", Listing.failed("denied"));
+    both.atSource("secret", both.state("secret").sourceTopicId(), 1, Listing.failed("denied"));
+    both.atSource("new", new UUID(7, 7), 1, Listing.failed("denied"));
+    assertEquals(List.of(), steps());
+    assertEquals(Collections.nCopies(3, Kind.TOPIC_UNREADABLE), problems());
+    assertEquals(new MirrorPlan(1, List.of(), List.of(new Problem(Kind.PAUSED, "", "The source kafka:9092 can't be read: no answer"))),
+        both.plan(Listing.failed("no answer")));
+  }
+
+  @Test
+  void anotherClusterPausesTheMirror() {
+    both.mirrored("orders", 1);
+    both.topics.clear();
+    both.atSource("foreign", 1);
+    both.clusterId = "other";
+    assertEquals(List.of(), steps());
+    assertEquals(List.of(Kind.PAUSED), problems());
+  }
+
+  @Test
+  void completeAtIsThatOfTheSlowestPartitionAndIsStoredEveryQuarterOfTheRetention() {
+    both.mirrored("t", 2, COMPACTED);
+    both.timestampMs += 10 * MINUTE_MS - 1;
+    both.copied("t", 0, 1);
+    both.timestampMs += MINUTE_MS;
+    both.copied("t", 1, 1);
+    assertEquals(List.of(), steps());
+    both.timestampMs += MINUTE_MS;
+    both.copied("t", 0, 1);
+    assertEquals(List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs - MINUTE_MS, false)), steps());
+    both.atSource("t", 3, COMPACTED);
+    assertEquals(List.of(new Step.AddPartitions("t", both.id("t"), 3)), steps());
+  }
+
+  @Test
+  void compactedTopicBecomesUnsureWhileTheSourceIsAwayAndAlsoIfItHasCaughtUpSince() {
+    both.mirrored("t", 1, COMPACTED);
+    both.timestampMs += 40 * MINUTE_MS;
+    assertEquals(List.of(), steps());
+    both.timestampMs++;
+    assertEquals(List.of(new Step.SetCompleteAt("t", both.id("t"), START_MS, true)), both.plan(Listing.failed("away")).steps());
+    both.copied("t", 0, 1);
+    assertEquals(List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs, true)), steps());
+  }
+
+  @Test
+  void topicIsUnsureAfterFourMinutesAtTheEarliestAndOnlyIfEitherSideCompactsIt() {
+    both.mirrored("short", 1, "cleanup.policy=compact", "delete.retention.ms=100");
+    both.mirrored("plain", 1, "delete.retention.ms=100");
+    both.mirrored("changed", 1);
+    both.atSource("changed", 1, "cleanup.policy=compact", "delete.retention.ms=100");
+    both.timestampMs += 4 * MINUTE_MS;
+    assertEquals(List.of(Step.SetSettings.class), steps().stream().map(Step::getClass).toList());
+    both.timestampMs++;
+    both.carryOut(both.plan());
+    assertTrue(both.state("short").unsure());
+    assertTrue(both.state("changed").unsure());
+    assertFalse(both.state("plain").unsure());
+    assertEquals(List.of(), steps());
+  }
+
+  private List<Step> commit(long offset, String metadata) {
+    return List.of(new Step.CommitOffsets("g", Map.of(both.partition("t", 0), new GroupView.Offset(offset, metadata))));
+  }
+
+  @Test
+  void offsetsAreCappedAtTheHighWatermarkAndKeepTheirMetadata() {
+    both.mirrored("t", 1);
+    both.sourceGroups.put("g", group(0, "t", 80, "m"));
+    assertEquals(List.of(), steps());
+    both.copied("t", 0, 50);
+    assertEquals(commit(50, "m"), steps());
+    both.carryOut(both.plan());
+    assertEquals(List.of(), steps());
+    both.copied("t", 0, 100);
+    assertEquals(commit(80, "m"), steps());
+    both.select(".*", "", "other", false);
+    assertEquals(List.of(), steps());
+  }
+
+  @Test
+  void offsetIsLoweredOnlyWhileTheGroupHasMembersAtTheSourceAndNoneHere() {
+    both.mirrored("t", 1);
+    both.copied("t", 0, 100);
+    both.localGroups.put("g", group(0, "t", 90, ""));
+    both.sourceGroups.put("g", group(0, "t", 10, ""));
+    assertEquals(List.of(), steps());
+    both.sourceGroups.put("g", group(1, "t", 10, ""));
+    assertEquals(commit(10, ""), steps());
+    var blind = new LocalView(both.image, both.local().config(), both.progress, Listing.failed("loading"));
+    assertEquals(List.of(), MirrorPlan.of(both.mirror(), both.source(), blind, START_MS).steps());
+    both.localGroups.put("g", group(1, "t", 5, ""));
+    assertEquals(List.of(), steps());
+  }
+
+  @Test
+  void metadataThatIsTooLongIsNamed() {
+    both.mirrored("t", 1);
+    both.copied("t", 0, 100);
+    both.sourceGroups.put("g", group(0, "t", 10, "x".repeat(4097)));
+    assertEquals(List.of(), steps());
+    assertEquals(List.of(Kind.OFFSET_REFUSED), problems());
+  }
+
+  private static Acl acl(ResourceType type, String name, String user) {
+    return Acl.of(type.code(), name, (byte) 3, "User:" + user, "*", (byte) 2, (byte) 3);
+  }
+
+  @Test
+  void aclsBecomeEqualApartFromTheClustersAndAFailedListingDeletesNone() {
+    Acl local = acl(ResourceType.GROUP, "g", "local");
+    Acl wanted = acl(ResourceType.TOPIC, "t", "app");
+    both.apply(ToRecord.acl(AclImage.of(local)), ToRecord.acl(AclImage.of(acl(ResourceType.CLUSTER, "kafka-cluster", "admin"))));
+    both.acls = Listing.of(List.of(wanted, acl(ResourceType.CLUSTER, "kafka-cluster", "root")));
+    assertEquals(List.of(), steps());
+    both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);
+    assertEquals(List.of(new Step.ChangeAcls(List.of(wanted), List.of(local))), steps());
+    both.acls = Listing.failed("no authorizer");
+    assertEquals(List.of(), steps());
+    assertEquals(List.of(Kind.ACLS_UNREADABLE), problems());
+  }
+
+  @Test
+  void tenThousandTopicsNeedOneRound() {
+    for (int i = 0; i < 10_000; i++) {
+      both.atSource("team_" + i % 50 + ".topic-" + i, 1);
+    }
+    MirrorPlan first = both.plan();
+    assertEquals(10_000, first.steps().size());
+    both.carryOut(first);
+    assertEquals(new MirrorPlan(1, List.of(), List.of()), both.plan());
+  }
+}

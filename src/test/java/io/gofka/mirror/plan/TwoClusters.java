@@ -1,0 +1,230 @@
+package io.gofka.mirror.plan;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.ToRecord;
+import io.gofka.mirror.plan.GroupView.Offset;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigAlterations;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.security.acl.Acl;
+import io.gofka.protocol.message.AclRemovalRecord;
+import io.gofka.protocol.message.BrokerRecord;
+import io.gofka.protocol.message.MetadataRecord;
+import io.gofka.protocol.message.MirroredTopicRecord;
+import io.gofka.protocol.message.PartitionRecord;
+import io.gofka.protocol.message.TopicRecord;
+import io.gofka.protocol.message.TopicRemovalRecord;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.UnaryOperator;
+
+/** A source that tests change, and a cluster of two brokers that carries out steps. */
+final class TwoClusters {
+  static final String MIRROR = "old";
+  static final long START_MS = 1_700_000_000_000L;
+
+  final Map<String, Listing<SourceView.Topic>> topics = new TreeMap<>();
+  final Map<String, GroupView> sourceGroups = new TreeMap<>();
+  final Map<String, GroupView> localGroups = new TreeMap<>();
+  final Map<TopicIdPartition, LocalView.Progress> progress = new HashMap<>();
+  Listing<List<Acl>> acls = Listing.of(List.of());
+  String clusterId = "source";
+  ClusterImage image = ClusterImage.EMPTY;
+  long timestampMs = START_MS;
+  private long lastId = 10;
+
+  TwoClusters() {
+    apply(new BrokerRecord().brokerId(1).nodeId("n1"), new BrokerRecord().brokerId(2).nodeId("n2"));
+    select(MirrorImage.DEFAULT_TOPICS, "", ".*", false);
+  }
+
+  void select(String names, String exclude, String groups, boolean withAcls) {
+    long version = image.mirrors().mirror(MIRROR).map(MirrorImage::version).orElse(0L) + 1;
+    apply(ToRecord.mirror(new MirrorImage(MIRROR, "kafka:9092", "source", names, exclude, groups,
+        Set.of(), Map.of(), withAcls, 0, version)));
+  }
+
+  void apply(MetadataRecord... records) {
+    image = ImageUpdate.apply(image, image.metadataOffset() + 1, List.of(records)).image();
+  }
+
+  /** A broker's defaults, and overrides as {@code name=value}. */
+  static SourceView.Settings settings(String... overrides) {
+    Map<String, String> effective = new HashMap<>(Map.of("cleanup.policy", "delete",
+        "retention.ms", "-1", "retention.bytes", "-1", "segment.ms", "604800000", "min.insync.replicas", "2"));
+    Set<String> names = new HashSet<>();
+    for (String override : overrides) {
+      String[] parts = override.split("=", 2);
+      effective.put(parts[0], parts[1]);
+      names.add(parts[0]);
+    }
+    return new SourceView.Settings(effective, names);
+  }
+
+  /** Creates or changes a topic of the source. */
+  void atSource(String name, int partitions, String... overrides) {
+    UUID id = Optional.ofNullable(topics.get(name)).flatMap(Listing::value)
+        .map(SourceView.Topic::id).orElseGet(() -> new UUID(1, ++lastId));
+    atSource(name, id, partitions, Listing.of(settings(overrides)));
+  }
+
+  void atSource(String name, UUID id, int partitions, Listing<SourceView.Settings> settings) {
+    topics.put(name, Listing.of(new SourceView.Topic(id, partitions, 3, settings)));
+  }
+
+  void mirrored(String name, int partitions, String... overrides) {
+    atSource(name, partitions, overrides);
+    carryOut(plan());
+  }
+
+  UUID createHere(String name, int partitions) {
+    UUID id = new UUID(2, ++lastId);
+    apply(new TopicRecord().topicId(id).name(name));
+    grow(id, partitions);
+    return id;
+  }
+
+  private void grow(UUID id, int partitions) {
+    for (int i = image.topic(id).orElseThrow().partitions().size(); i < partitions; i++) {
+      apply(new PartitionRecord().topicId(id).partition(i));
+    }
+  }
+
+  void setHere(String topic, String name, Optional<String> value) {
+    apply(ToRecord.config(ConfigResource.topic(topic), name, value));
+  }
+
+  Map<String, String> overrides(String topic) {
+    return image.overrides(ConfigResource.topic(topic));
+  }
+
+  UUID id(String topic) {
+    return image.topic(topic).orElseThrow().id();
+  }
+
+  TopicIdPartition partition(String topic, int index) {
+    return new TopicIdPartition(id(topic), topic, index);
+  }
+
+  MirroredTopicImage state(String topic) {
+    return image.mirrors().topic(id(topic)).orElseThrow();
+  }
+
+  void change(String topic, UnaryOperator<MirroredTopicRecord> change) {
+    apply(change.apply(ToRecord.mirroredTopic(state(topic))));
+  }
+
+  void become(String topic, State state) {
+    change(topic, it -> it.state(state.code()));
+  }
+
+  /** The leader has caught up, at this offset. */
+  void copied(String topic, int index, long highWatermark) {
+    progress.put(partition(topic, index), new LocalView.Progress(highWatermark, OptionalLong.of(timestampMs)));
+  }
+
+  static GroupView group(int members, String topic, long offset, String metadata) {
+    return new GroupView(members, Set.of(), Map.of(new TopicPartition(topic, 0), new Offset(offset, metadata)));
+  }
+
+  MirrorImage mirror() {
+    return image.mirrors().mirror(MIRROR).orElseThrow();
+  }
+
+  Listing<SourceView> source() {
+    return Listing.of(new SourceView(clusterId, Map.copyOf(topics), Listing.of(Map.copyOf(sourceGroups)), acls));
+  }
+
+  LocalView local() {
+    return new LocalView(image, BrokerConfig.DEFAULTS, Map.copyOf(progress), Listing.of(Map.copyOf(localGroups)));
+  }
+
+  MirrorPlan plan() {
+    return plan(source());
+  }
+
+  MirrorPlan plan(Listing<SourceView> source) {
+    return MirrorPlan.of(mirror(), source, local(), timestampMs);
+  }
+
+  void carryOut(MirrorPlan plan) {
+    plan.steps().forEach(step -> carryOut(plan.version(), step));
+  }
+
+  boolean isCopying(UUID id) {
+    return image.mirrors().topic(id).filter(it -> it.state() == State.COPYING).isPresent();
+  }
+
+  /** With the conditions that {@link Step} names. */
+  void carryOut(long version, Step step) {
+    if (version != mirror().version()) {
+      return;
+    }
+    if (step instanceof Step.CreateTopic it && image.topic(it.topic()).isEmpty()) {
+      UUID id = createHere(it.topic(), it.partitions());
+      apply(ToRecord.mirroredTopic(MirroredTopicImage.copying(id, MIRROR, it.sourceTopicId(), timestampMs)));
+      set(it.topic(), it.settings());
+    } else if (step instanceof Step.AddPartitions it && isCopying(it.topicId())) {
+      grow(it.topicId(), it.partitions());
+    } else if (step instanceof Step.SetSettings it && isCopying(it.topicId())) {
+      set(it.topic(), it.set());
+      it.removed().forEach(name -> setHere(it.topic(), name, Optional.empty()));
+    } else if (step instanceof Step.StopTopic it && isCopying(it.topicId())) {
+      change(it.topic(), old -> old.state(State.STOPPED.code()).reason(StopReason.DELETED.code()).detail(it.detail()));
+    } else if (step instanceof Step.SetCompleteAt it && isCopying(it.topicId())) {
+      change(it.topic(), old -> old.completeAtMs(Math.max(old.completeAtMs(), it.completeAtMs()))
+          .unsure(old.unsure() || it.becomesUnsure()));
+    } else if (step instanceof Step.CommitOffsets it) {
+      commit(it);
+    } else if (step instanceof Step.ChangeAcls it) {
+      it.created().forEach(acl -> apply(ToRecord.acl(AclImage.of(acl))));
+      it.deleted().forEach(acl -> apply(new AclRemovalRecord().id(AclImage.of(acl).id())));
+    }
+  }
+
+  /** Fails for settings that the controller would refuse. */
+  private void set(String topic, Map<String, String> settings) {
+    ConfigAlterations.replaced(ConfigResource.topic(topic), settings, BrokerConfig.DEFAULTS)
+        .forEach((name, value) -> setHere(topic, name, Optional.of(value)));
+  }
+
+  private void commit(Step.CommitOffsets step) {
+    GroupView group = localGroups.getOrDefault(step.group(), GroupView.NONE);
+    if (group.members() == 0) {
+      Map<TopicPartition, Offset> offsets = new HashMap<>(group.offsets());
+      step.offsets().forEach((at, offset) -> {
+        if (isCopying(at.topicId())) {
+          offsets.put(new TopicPartition(at.topic(), at.partition()), offset);
+        }
+      });
+      localGroups.put(step.group(), new GroupView(0, Set.of(), offsets));
+    }
+  }
+
+  /** With the offsets of its groups. */
+  void deleteHere(String topic) {
+    UUID id = id(topic);
+    apply(new TopicRemovalRecord().topicId(id));
+    progress.keySet().removeIf(partition -> partition.topicId().equals(id));
+    localGroups.replaceAll((name, group) -> {
+      Map<TopicPartition, Offset> left = new HashMap<>(group.offsets());
+      left.keySet().removeIf(partition -> partition.topic().equals(topic));
+      return new GroupView(group.members(), group.topics(), left);
+    });
+  }
+}

@@ -1,0 +1,168 @@
+package io.gofka.mirror.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.TopicImage;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+
+/** Two managers read both clusters at different times; their steps are late, lost or repeated. */
+class TwoManagersTest {
+  private static final int SEEDS = 100;
+  private static final int EVENTS = 300;
+  private static final List<String> TOPICS = List.of("a", "b", "c");
+  private static final List<String> GROUPS = List.of("g", "h");
+
+  @Test
+  void offsetsStayWithinTheLogOnlyDeletedTopicsStopAndOneManagerMakesBothEqual() {
+    int commits = 0;
+    for (int seed = 0; seed < SEEDS; seed++) {
+      try {
+        commits += new Run(seed).run();
+      } catch (AssertionError failure) {
+        throw new AssertionError("seed " + seed, failure);
+      }
+    }
+    assertTrue(commits > SEEDS, "commits: " + commits);
+  }
+
+  private record Sent(long version, Step step) {}
+
+  private static final class Run {
+    private final TwoClusters both = new TwoClusters();
+    private final List<Sent> sent = new ArrayList<>();
+    private final Map<Integer, LocalView> reading = new HashMap<>();
+    private final Random random;
+    private int commits;
+
+    Run(int seed) {
+      random = new Random(seed);
+    }
+
+    int run() {
+      for (int i = 0; i < EVENTS; i++) {
+        String topic = TOPICS.get(random.nextInt(TOPICS.size()));
+        switch (random.nextInt(8)) {
+          case 0 -> changeSource(topic);
+          case 1 -> commitAtSource(topic);
+          case 2 -> changeHere(topic);
+          case 3, 4 -> advanceManager(random.nextInt(2));
+          default -> deliver();
+        }
+        check();
+      }
+      settle();
+      return commits;
+    }
+
+    private Optional<SourceView.Topic> there(String topic) {
+      return Optional.ofNullable(both.topics.get(topic)).flatMap(Listing::value);
+    }
+
+    private void changeSource(String topic) {
+      if (random.nextInt(8) == 0) {
+        both.topics.remove(topic);
+      } else {
+        int partitions = there(topic).map(SourceView.Topic::partitions).orElse(1);
+        both.atSource(topic, partitions + random.nextInt(2), "retention.ms=" + random.nextInt(3));
+      }
+    }
+
+    private void commitAtSource(String topic) {
+      both.sourceGroups.put(GROUPS.get(random.nextInt(GROUPS.size())),
+          TwoClusters.group(random.nextInt(2), topic, random.nextInt(200), ""));
+    }
+
+    private void changeHere(String topic) {
+      if (random.nextInt(20) == 0) {
+        both.select(".*", "", ".*", false);
+      } else if (both.image.topic(topic).isPresent()) {
+        if (random.nextInt(6) == 0) {
+          both.deleteHere(topic);
+        } else {
+          both.copied(topic, 0, highWatermark(topic) + random.nextInt(30));
+        }
+      }
+    }
+
+    private long highWatermark(String topic) {
+      LocalView.Progress progress = both.progress.get(both.partition(topic, 0));
+      return progress == null ? 0 : progress.highWatermark();
+    }
+
+    /** It reads this cluster in one event, and the source in a later one. */
+    private void advanceManager(int manager) {
+      LocalView local = reading.remove(manager);
+      if (local == null) {
+        reading.put(manager, both.local());
+        return;
+      }
+      Listing<SourceView> source = random.nextInt(8) == 0 ? Listing.failed("away") : both.source();
+      var mirror = local.image().mirrors().mirror(TwoClusters.MIRROR).orElseThrow();
+      MirrorPlan plan = MirrorPlan.of(mirror, source, local, both.timestampMs);
+      plan.steps().forEach(step -> sent.add(new Sent(plan.version(), step)));
+    }
+
+    private void deliver() {
+      if (!sent.isEmpty()) {
+        int index = random.nextInt(sent.size());
+        Sent next = random.nextInt(4) == 0 ? sent.get(index) : sent.remove(index);
+        if (random.nextInt(8) > 0) {
+          commits += next.step instanceof Step.CommitOffsets ? 1 : 0;
+          both.carryOut(next.version, next.step);
+        }
+      }
+    }
+
+    private void check() {
+      for (GroupView group : both.localGroups.values()) {
+        group.offsets().forEach((at, it) ->
+            assertTrue(it.offset() <= highWatermark(at.topic()), "offset beyond the end"));
+      }
+      for (TopicImage topic : both.image.topicsByName().values()) {
+        MirroredTopicImage state = both.state(topic.name());
+        var same = there(topic.name()).filter(it -> it.id().equals(state.sourceTopicId()));
+        assertTrue(same.isEmpty() || both.isCopying(topic.id()), "stopped without cause");
+        same.ifPresent(it -> assertTrue(topic.partitions().size() <= it.partitions()));
+      }
+    }
+
+    private void settle() {
+      both.carryOut(both.plan());
+      for (TopicImage topic : both.image.topicsByName().values()) {
+        if (!both.isCopying(topic.id())) {
+          both.deleteHere(topic.name());
+        }
+      }
+      both.carryOut(both.plan());
+      both.topics.keySet().forEach(topic -> both.copied(topic, 0, highWatermark(topic) + 200));
+      both.carryOut(both.plan());
+      assertEquals(List.of(), both.plan().steps());
+      assertEquals(both.topics.keySet(), both.image.topicsByName().keySet());
+      for (String name : both.topics.keySet()) {
+        SourceView.Topic topic = there(name).orElseThrow();
+        assertEquals(topic.id(), both.state(name).sourceTopicId());
+        assertEquals(topic.partitions(), both.image.topic(name).orElseThrow().partitions().size());
+        assertEquals(topic.settings().value().orElseThrow().effective().get("retention.ms"),
+            both.overrides(name).get("retention.ms"));
+      }
+      both.sourceGroups.forEach((name, group) -> group.offsets().forEach((at, it) -> checkCopied(name, group, at)));
+    }
+
+    private void checkCopied(String name, GroupView group, TopicPartition at) {
+      if (both.topics.containsKey(at.topic())) {
+        long here = both.localGroups.get(name).offsets().get(at).offset();
+        long there = group.offsets().get(at).offset();
+        assertTrue(group.members() > 0 ? here == there : here >= there, here + " for " + there);
+      }
+    }
+  }
+}

@@ -19,6 +19,7 @@ import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
+import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.TopicToCreate;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -37,6 +38,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * The one way to administer a cluster: an {@link Admin}, and what the command line and the
@@ -57,6 +59,7 @@ public final class ClientAdmin implements Admin {
   private final TopicDeletion topicDeletion;
   private final RecordDeletion recordDeletion;
   private final GroupReader groups;
+  private final ProgressReader progress;
   private final LagReader lags;
   private final OffsetResets resets;
   private final GroupDeletions groupDeletions;
@@ -85,7 +88,7 @@ public final class ClientAdmin implements Admin {
     CommittedOffsets offsets = new CommittedOffsets(calls, coordinators);
     this.groups = new GroupReader(calls, coordinators);
     ShareOffsets shares = new ShareOffsets(calls, coordinators);
-    ProgressReader progress = new ProgressReader(groups, offsets, shares);
+    this.progress = new ProgressReader(groups, offsets, shares);
     this.lags = new LagReader(calls, groups, progress);
     this.resets = new OffsetResets(calls, groups, progress, offsets, shares);
     this.groupDeletions = new GroupDeletions(calls, coordinators, groups, progress, shares);
@@ -302,6 +305,35 @@ public final class ClientAdmin implements Admin {
    */
   public Uni<Plan> planRemoveMember(String group, String member) {
     return loop.uni(() -> members.planRemoval(group, member));
+  }
+
+  // ---- For mirrors, which read many topics and groups at once
+
+  /** All topics that this user may see, as one broker knows them. */
+  public Uni<TopicListing> topicListing() {
+    return loop.uni(topics::listing);
+  }
+
+  /** What each running broker knows of these topics. Creates none. */
+  public Uni<List<TopicListing>> topicListingOfEachBroker(Collection<String> names) {
+    return loop.uni(() -> topics.listingOfEachBroker(names));
+  }
+
+  public Uni<List<TopicSettings>> topicSettings(List<String> names) {
+    return loop.uni(() -> settings.ofTopics(names));
+  }
+
+  /** Needs no permission on groups with other names. Share groups are left out. */
+  public Uni<List<GroupWithOffsets>> groupsWithOffsets(Predicate<String> names) {
+    return loop.uni(() -> progress.committedBy(names));
+  }
+
+  public Uni<Map<TopicPartition, Long>> highWatermarks(List<TopicPartition> of) {
+    return loop.uni(() -> new OffsetLookup(calls.cluster(), false).latest(of));
+  }
+
+  public Uni<Map<TopicPartition, Long>> lastStableOffsets(List<TopicPartition> of) {
+    return loop.uni(() -> new OffsetLookup(calls.cluster(), true).latest(of));
   }
 
   // ---- Nodes

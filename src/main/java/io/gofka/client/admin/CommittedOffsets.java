@@ -43,7 +43,7 @@ final class CommittedOffsets {
   }
 
   /** An offset in a response, which names the topic by its name or its id. */
-  private record Found(String topic, UUID id, int partition, long offset) {}
+  private record Found(String topic, UUID id, int partition, long offset, String metadata) {}
 
   /**
    * All offsets of a group, those of deleted topics included as long as the broker has them. None
@@ -54,7 +54,7 @@ final class CommittedOffsets {
   Future<Map<TopicPartition, Long>> of(String group, boolean stable) {
     return groups
         .ask(group, fetch(List.of(group), stable), response -> found(group, response))
-        .compose(found -> topicNames(List.of(found)).map(names -> named(found, names)));
+        .compose(found -> topicNames(List.of(found)).map(names -> named(found, names).offsets()));
   }
 
   /** Asks the coordinator of these groups once. An old one answers only for the first. */
@@ -72,10 +72,7 @@ final class CommittedOffsets {
                   .map(
                       names -> {
                         Map<String, GroupProgress> all = new HashMap<>();
-                        found.forEach(
-                            (group, its) ->
-                                all.put(
-                                    group, new GroupProgress(false, named(its, names), Map.of())));
+                        found.forEach((group, its) -> all.put(group, named(its, names)));
                         return all;
                       });
             });
@@ -105,7 +102,13 @@ final class CommittedOffsets {
     for (var topic : response.topics()) {
       for (var each : topic.partitions()) {
         check(group, each.errorCode());
-        found.add(new Found(topic.name(), null, each.partitionIndex(), each.committedOffset()));
+        found.add(
+            new Found(
+                topic.name(),
+                null,
+                each.partitionIndex(),
+                each.committedOffset(),
+                each.metadata()));
       }
     }
     response.groups().forEach(answer -> found.addAll(found(answer)));
@@ -122,7 +125,11 @@ final class CommittedOffsets {
         check(answer.groupId(), each.errorCode());
         found.add(
             new Found(
-                topic.name(), topic.topicId(), each.partitionIndex(), each.committedOffset()));
+                topic.name(),
+                topic.topicId(),
+                each.partitionIndex(),
+                each.committedOffset(),
+                each.metadata()));
       }
     }
     return found;
@@ -148,15 +155,20 @@ final class CommittedOffsets {
             });
   }
 
-  private static Map<TopicPartition, Long> named(List<Found> found, Map<UUID, String> names) {
+  private static GroupProgress named(List<Found> found, Map<UUID, String> names) {
     Map<TopicPartition, Long> offsets = new TreeMap<>();
+    Map<TopicPartition, String> metadata = new HashMap<>();
     for (Found each : found) {
       String name = each.topic.isEmpty() ? names.get(each.id) : each.topic;
       if (name != null && each.offset >= 0) { // A deleted topic has no name.
-        offsets.put(new TopicPartition(name, each.partition), each.offset);
+        TopicPartition partition = new TopicPartition(name, each.partition);
+        offsets.put(partition, each.offset);
+        if (each.metadata != null && !each.metadata.isEmpty()) {
+          metadata.put(partition, each.metadata);
+        }
       }
     }
-    return offsets;
+    return new GroupProgress(false, offsets, Map.of(), metadata);
   }
 
   /** Commits offsets of one topic. The coordinator refuses that while the group has members. */

@@ -11,13 +11,22 @@ import java.util.function.Predicate;
  * @param offsets the committed offsets, or the start offsets of a share group
  * @param lags records that a share group has not finished, where the broker tells it: some records
  *     after the start offset may be acknowledged already
+ * @param metadata as in {@link GroupWithOffsets}; only when all groups are listed
  */
 record GroupProgress(
-    boolean isShareGroup, Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> lags) {
+    boolean isShareGroup,
+    Map<TopicPartition, Long> offsets,
+    Map<TopicPartition, Long> lags,
+    Map<TopicPartition, String> metadata) {
+  GroupProgress(
+      boolean isShareGroup, Map<TopicPartition, Long> offsets, Map<TopicPartition, Long> lags) {
+    this(isShareGroup, offsets, lags, Map.of());
+  }
+
   GroupProgress without(Predicate<TopicPartition> gone) {
     Map<TopicPartition, Long> left = new HashMap<>(offsets);
     left.keySet().removeIf(gone);
-    return new GroupProgress(isShareGroup, left, lags);
+    return new GroupProgress(isShareGroup, left, lags, metadata);
   }
 
   /**

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Describes groups. Each type of group has a request of its own for that. */
 final class GroupReader {
@@ -191,16 +192,19 @@ final class GroupReader {
 
   /** In the order of their names. */
   Future<List<GroupDetails>> groups() {
-    return this.<GroupDetails>fromCoordinators((brokerId, found) -> Future.succeededFuture(found))
+    return this.<GroupDetails>fromCoordinators(
+            any -> true, (brokerId, found) -> Future.succeededFuture(found))
         .map(found -> found.stream().sorted(Comparator.comparing(GroupDetails::name)).toList());
   }
 
   /**
    * Groups that move to another coordinator meanwhile are found by the next attempt.
    *
+   * @param wanted tells which of the listed groups are described
    * @param more gets the id of each broker and its groups, and may ask it more about them
    */
   <T> Future<List<T>> fromCoordinators(
+      Predicate<ListedGroup> wanted,
       BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more) {
     return calls.repeat(
         ApiKey.LIST_GROUPS,
@@ -213,7 +217,9 @@ final class GroupReader {
                             brokers.stream()
                                 .map(broker -> broker.nodeId())
                                 .map(
-                                    id -> coordinatedBy(id).compose(found -> more.apply(id, found)))
+                                    id ->
+                                        coordinatedBy(id, wanted)
+                                            .compose(found -> more.apply(id, found)))
                                 .toList())));
   }
 
@@ -227,7 +233,7 @@ final class GroupReader {
             });
   }
 
-  private Future<List<GroupDetails>> coordinatedBy(int brokerId) {
+  private Future<List<GroupDetails>> coordinatedBy(int brokerId, Predicate<ListedGroup> wanted) {
     return calls
         .send(brokerId, listCall())
         .compose(
@@ -236,7 +242,10 @@ final class GroupReader {
               List<Future<List<GroupDetails>>> parts = new ArrayList<>();
               for (GroupDetails.Type type : GroupDetails.Type.values()) {
                 List<ListedGroup> listed =
-                    response.groups().stream().filter(group -> isOf(type, group)).toList();
+                    response.groups().stream()
+                        .filter(group -> isOf(type, group))
+                        .filter(wanted)
+                        .toList();
                 for (int i = 0; i < listed.size(); i += BATCH) {
                   List<ListedGroup> batch = listed.subList(i, Math.min(listed.size(), i + BATCH));
                   parts.add(describe(brokerId, type, batch));

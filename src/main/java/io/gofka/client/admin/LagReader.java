@@ -48,7 +48,7 @@ final class LagReader {
   /** Of all groups, in the order of their names. */
   Future<List<GroupWithLag>> all() {
     return groups
-        .fromCoordinators(offsets::of)
+        .fromCoordinators(any -> true, offsets::of)
         .compose(
             found -> {
               found.sort(Comparator.comparing(each -> each.group().name()));

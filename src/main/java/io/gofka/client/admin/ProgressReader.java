@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** Reads the offsets of groups of any type. */
 final class ProgressReader {
@@ -48,6 +49,23 @@ final class ProgressReader {
                                 found.isPresent()
                                     ? shares.of(group)
                                     : Future.succeededFuture(progress)));
+  }
+
+  /** Of the groups with these names, apart from share groups, which commit no offsets. */
+  Future<List<GroupWithOffsets>> committedBy(Predicate<String> names) {
+    String share = GroupDetails.Type.SHARE.name();
+    return groups
+        .<Listed>fromCoordinators(
+            group -> !group.groupType().equalsIgnoreCase(share) && names.test(group.groupId()),
+            this::of)
+        .map(
+            all ->
+                all.stream()
+                    .map(
+                        it ->
+                            new GroupWithOffsets(
+                                it.group, it.progress.offsets(), it.progress.metadata()))
+                    .toList());
   }
 
   /** Of groups that this broker coordinates. Asks once. */

@@ -6,12 +6,14 @@ import io.gofka.client.Setting.Source;
 import io.gofka.client.connection.Call;
 import io.gofka.client.value.NamedResource;
 import io.gofka.client.value.NamedResource.Kind;
+import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeConfigsRequest;
 import io.gofka.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.gofka.protocol.message.DescribeConfigsResponse;
 import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -72,13 +74,36 @@ final class ResourceSettings {
 
   private static DescribeConfigsRequest question(NamedResource resource, int version) {
     return new DescribeConfigsRequest()
-        .resources(
-            List.of(
-                new DescribeConfigsResource()
-                    .resourceType(resource.kind().code())
-                    .resourceName(resource.name())
-                    .configurationKeys(null)))
+        .resources(List.of(allOf(resource)))
         .includeDocumentation(version >= WITH_DOCUMENTATION);
+  }
+
+  private static DescribeConfigsResource allOf(NamedResource resource) {
+    return new DescribeConfigsResource()
+        .resourceType(resource.kind().code())
+        .resourceName(resource.name())
+        .configurationKeys(null);
+  }
+
+  /** In one request. */
+  Future<List<TopicSettings>> ofTopics(List<String> names) {
+    var request =
+        new DescribeConfigsRequest()
+            .resources(names.stream().map(name -> allOf(topic(name))).toList());
+    return calls
+        .cluster()
+        .ask(new Call<>(ApiKey.DESCRIBE_CONFIGS, version -> request, DescribeConfigsResponse.class))
+        .map(response -> response.results().stream().map(ResourceSettings::ofTopic).toList());
+  }
+
+  private static TopicSettings ofTopic(DescribeConfigsResult answer) {
+    String name = answer.resourceName();
+    return new TopicSettings(
+        name, ErrorCode.of(answer.errorCode()), settings(topic(name), answer.configs()));
+  }
+
+  private static NamedResource topic(String name) {
+    return NamedResource.of(ConfigResource.topic(name));
   }
 
   private static Map<String, DescribedSetting> settings(

@@ -3,12 +3,18 @@ package io.gofka.client.admin;
 import io.gofka.client.Position;
 import io.gofka.client.TopicDescription;
 import io.gofka.client.TopicDescription.Partition;
+import io.gofka.client.connection.Call;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.value.Place;
 import io.gofka.common.TopicPartition;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.MetadataRequest;
+import io.gofka.protocol.message.MetadataRequest.MetadataRequestTopic;
+import io.gofka.protocol.message.MetadataResponse;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +44,34 @@ final class TopicReader {
                   .map(topic -> description(topic, both.resultAt(1)))
                   .toList();
             });
+  }
+
+  Future<TopicListing> listing() {
+    return calls.cluster().ask(metadata(null)).map(TopicListing::of);
+  }
+
+  /** Asks each running broker once. */
+  Future<List<TopicListing>> listingOfEachBroker(Collection<String> names) {
+    Call<MetadataResponse> call =
+        metadata(names.stream().map(name -> new MetadataRequestTopic().name(name)).toList());
+    return calls
+        .brokers()
+        .map(
+            all ->
+                all.stream()
+                    .map(it -> calls.send(it.nodeId(), call).map(TopicListing::of))
+                    .toList())
+        .compose(answers -> Future.all(answers).map(all -> all.<TopicListing>list()));
+  }
+
+  /**
+   * @param topics null for all
+   */
+  private static Call<MetadataResponse> metadata(List<MetadataRequestTopic> topics) {
+    return new Call<>(
+        ApiKey.METADATA,
+        version -> new MetadataRequest().allowAutoTopicCreation(false).topics(topics),
+        MetadataResponse.class);
   }
 
   Future<TopicDescription> topic(String name) {

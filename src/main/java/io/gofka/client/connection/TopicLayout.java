@@ -42,7 +42,7 @@ public record TopicLayout(
   /**
    * @throws ClientException UNREADABLE when partitions are missing
    */
-  static TopicLayout of(MetadataResponseTopic answer) {
+  public static TopicLayout of(MetadataResponseTopic answer) {
     List<PartitionLayout> partitions =
         answer.partitions().stream()
             .map(

@@ -293,7 +293,8 @@ final class Comparison {
   }
 
   private static Set<Acl> copied(Stream<Acl> acls) {
-    return acls.filter(acl -> MirrorSelection.hasAclsOf(acl.type())).collect(Collectors.toSet());
+    return acls.filter(acl -> MirrorSelection.hasAclsOf(acl.type().code()))
+        .collect(Collectors.toSet());
   }
 
   private static List<Acl> without(Set<Acl> acls, Set<Acl> others) {

@@ -33,9 +33,9 @@ final class MirrorSelection {
     return groups.matches(name);
   }
 
-  static boolean hasAclsOf(ResourceType type) {
-    return type == ResourceType.TOPIC
-        || type == ResourceType.GROUP
-        || type == ResourceType.TRANSACTIONAL_ID;
+  static boolean hasAclsOf(byte resourceType) {
+    return resourceType == ResourceType.TOPIC.code()
+        || resourceType == ResourceType.GROUP.code()
+        || resourceType == ResourceType.TRANSACTIONAL_ID.code();
   }
 }

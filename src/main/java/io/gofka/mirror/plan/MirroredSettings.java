@@ -7,9 +7,9 @@ import io.gofka.platform.config.TopicConfigs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -18,7 +18,7 @@ import java.util.TreeSet;
  *
  * @param omitted the source's settings that Gofka doesn't know or refuses, as {@code name=value}
  */
-record MirroredSettings(SortedMap<String, String> overrides, SortedSet<String> omitted) {
+record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<String> omitted) {
   private static final List<String> TIMESTAMP_LIMITS =
       List.of("message.timestamp.before.max.ms", "message.timestamp.after.max.ms");
 
@@ -91,7 +91,7 @@ record MirroredSettings(SortedMap<String, String> overrides, SortedSet<String> o
 
   /** The local overrides to remove. Those of settings that the source doesn't have stay. */
   Set<String> surplus(Map<String, String> local, SourceView.Settings source) {
-    SortedSet<String> names = new TreeSet<>(local.keySet());
+    NavigableSet<String> names = new TreeSet<>(local.keySet());
     names.removeIf(
         name ->
             overrides.containsKey(name)

@@ -79,7 +79,11 @@ public final class PlannedPromotion {
    * @param timestampMs wall clock
    */
   public Verdict onViews(
-      MirrorImage mirror, Ends ends, Listing<SourceView> source, LocalView local, long timestampMs) {
+      MirrorImage mirror,
+      Ends ends,
+      Listing<SourceView> source,
+      LocalView local,
+      long timestampMs) {
     reasons.clear();
     Map<String, TopicImage> topics = copyingTopics(mirror, local);
     MirrorPlan plan = MirrorPlan.of(mirror, source, local, timestampMs);

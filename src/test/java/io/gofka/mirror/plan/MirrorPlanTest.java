@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 
 class MirrorPlanTest {
   private static final long MINUTE_MS = 60_000;
-  private static final String[] COMPACTED = {"cleanup.policy=compact", "delete.retention.ms=2400000"};
+  private static final String[] COMPACTED = {
+    "cleanup.policy=compact", "delete.retention.ms=2400000"
+  };
 
   private final TwoClusters both = new TwoClusters();
 
@@ -46,8 +48,18 @@ class MirrorPlanTest {
   @Test
   void topicGetsTheSourcesRetentionAndAtMostOneReplicaForEachBroker() {
     UUID id = new UUID(7, 7);
-    both.atSource("orders", id, 6, Listing.of(settings("segment.ms=1000", "min.insync.replicas=3")));
-    var wanted = Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1", "segment.ms", "1000");
+    both.atSource(
+        "orders", id, 6, Listing.of(settings("segment.ms=1000", "min.insync.replicas=3")));
+    var wanted =
+        Map.of(
+            "cleanup.policy",
+            "delete",
+            "retention.ms",
+            "-1",
+            "retention.bytes",
+            "-1",
+            "segment.ms",
+            "1000");
     assertEquals(List.of(new Step.CreateTopic("orders", id, 6, 2, wanted)), steps());
     both.carryOut(both.plan());
     assertEquals(new MirrorPlan(1, List.of(), List.of()), both.plan());
@@ -55,7 +67,8 @@ class MirrorPlanTest {
 
   @Test
   void patternsMatchWholeNamesAndNeverInternalTopics() {
-    List.of("_", "__x", "__consumer_offsets", "_schemas", "a", "a__b", "ab").forEach(name -> both.atSource(name, 1));
+    List.of("_", "__x", "__consumer_offsets", "_schemas", "a", "a__b", "ab")
+        .forEach(name -> both.atSource(name, 1));
     assertEquals(List.of("_", "_schemas", "a", "a__b", "ab"), created());
     both.select("__.*|a", "", ".*", false);
     assertEquals(List.of("__x", "a"), created());
@@ -81,25 +94,42 @@ class MirrorPlanTest {
     both.select("other", "", ".*", false);
     both.atSource("orders", 3, "retention.ms=5");
     UUID id = both.id("orders");
-    assertEquals(List.of(new Step.AddPartitions("orders", id, 3),
-        new Step.SetSettings("orders", id, Map.of("retention.ms", "5"), Set.of("segment.ms"))), steps());
+    assertEquals(
+        List.of(
+            new Step.AddPartitions("orders", id, 3),
+            new Step.SetSettings("orders", id, Map.of("retention.ms", "5"), Set.of("segment.ms"))),
+        steps());
   }
 
   @Test
   void unknownAndRefusedSettingsAreNamedAndDeleteNothing() {
-    both.mirrored("t", 1, "message.format.version=2.8-IV1", "segment.bytes=1024", "retention.ms=-2",
-        "cleanup.policy=archive", "remote.storage.enable=true", "local.retention.ms=1000");
-    assertEquals(Map.of("cleanup.policy", "", "retention.ms", "-1", "retention.bytes", "-1"), both.overrides("t"));
+    both.mirrored(
+        "t",
+        1,
+        "message.format.version=2.8-IV1",
+        "segment.bytes=1024",
+        "retention.ms=-2",
+        "cleanup.policy=archive",
+        "remote.storage.enable=true",
+        "local.retention.ms=1000");
+    assertEquals(
+        Map.of("cleanup.policy", "", "retention.ms", "-1", "retention.bytes", "-1"),
+        both.overrides("t"));
     assertEquals(List.of(), steps());
-    assertEquals("Topic t is copied without settings that Gofka doesn't accept: cleanup.policy=archive,"
-        + " message.format.version=2.8-IV1, remote.storage.enable=true, retention.ms=-2, segment.bytes=1024.",
+    assertEquals(
+        "Topic t is copied without settings that Gofka doesn't accept: cleanup.policy=archive,"
+            + " message.format.version=2.8-IV1, remote.storage.enable=true, retention.ms=-2, segment.bytes=1024.",
         both.plan().problems().get(0).message());
   }
 
   @Test
   void timestampDifferenceOfOldBrokersBecomesBothLimits() {
     both.mirrored("v2", 1, "message.timestamp.difference.max.ms=500");
-    both.mirrored("v3", 1, "message.timestamp.difference.max.ms=500", "message.timestamp.before.max.ms=7",
+    both.mirrored(
+        "v3",
+        1,
+        "message.timestamp.difference.max.ms=500",
+        "message.timestamp.before.max.ms=7",
         "message.timestamp.after.max.ms=" + Long.MAX_VALUE);
     assertEquals("500", both.overrides("v2").get("message.timestamp.before.max.ms"));
     assertEquals("7", both.overrides("v3").get("message.timestamp.before.max.ms"));
@@ -109,7 +139,12 @@ class MirrorPlanTest {
 
   @Test
   void schemasOfAnotherGofkaDontPassAsThisRegistrysOwn() {
-    both.mirrored("_schemas", 1, "cleanup.policy=compact", "compression.type=producer", "unclean.leader.election.enable=false");
+    both.mirrored(
+        "_schemas",
+        1,
+        "cleanup.policy=compact",
+        "compression.type=producer",
+        "unclean.leader.election.enable=false");
     both.setHere("_schemas", "unclean.leader.election.enable", Optional.of("false"));
     assertEquals("compact", both.overrides("_schemas").get("cleanup.policy"));
     assertFalse(InternalTopics.hasOwnSchemasTopic(both.image));
@@ -122,7 +157,8 @@ class MirrorPlanTest {
     List.of("orders", "a_b", "free").forEach(name -> both.atSource(name, 1));
     assertEquals(List.of("free"), created());
     assertEquals(List.of(Kind.NAME_TAKEN, Kind.NAME_TAKEN), problems());
-    assertEquals("Topic a_b is not copied, because topic a.b exists here. Delete that, or exclude the name.",
+    assertEquals(
+        "Topic a_b is not copied, because topic a.b exists here. Delete that, or exclude the name.",
         both.plan().problems().get(0).message());
   }
 
@@ -132,7 +168,9 @@ class MirrorPlanTest {
     both.copied("orders", 0, 100);
     both.sourceGroups.put("g", group(1, "orders", 5, ""));
     both.topics.clear();
-    assertEquals(List.of(new Step.StopTopic("orders", both.id("orders"), "it was deleted at the source")), steps());
+    assertEquals(
+        List.of(new Step.StopTopic("orders", both.id("orders"), "it was deleted at the source")),
+        steps());
     both.atSource("orders", 4, "retention.ms=1");
     assertEquals(List.of(Step.StopTopic.class), steps().stream().map(Step::getClass).toList());
     both.carryOut(both.plan());
@@ -149,8 +187,13 @@ class MirrorPlanTest {
     both.atSource("t", new UUID(7, 7), 3, Listing.of(settings())); // The source is upgraded.
     assertEquals(List.of(), steps());
     both.atSource("t", Uuids.ZERO, 2, Listing.of(settings()));
-    assertEquals(List.of(new Step.StopTopic("t", both.id("t"),
-        "it was created again at the source: it has 2 of its 3 partitions")), steps());
+    assertEquals(
+        List.of(
+            new Step.StopTopic(
+                "t",
+                both.id("t"),
+                "it was created again at the source: it has 2 of its 3 partitions")),
+        steps());
   }
 
   @Test
@@ -162,7 +205,12 @@ class MirrorPlanTest {
     both.atSource("new", new UUID(7, 7), 1, Listing.failed("denied"));
     assertEquals(List.of(), steps());
     assertEquals(Collections.nCopies(3, Kind.TOPIC_UNREADABLE), problems());
-    assertEquals(new MirrorPlan(1, List.of(), List.of(new Problem(Kind.PAUSED, "", "The source kafka:9092 can't be read: no answer"))),
+    assertEquals(
+        new MirrorPlan(
+            1,
+            List.of(),
+            List.of(
+                new Problem(Kind.PAUSED, "", "The source kafka:9092 can't be read: no answer"))),
         both.plan(Listing.failed("no answer")));
   }
 
@@ -186,7 +234,9 @@ class MirrorPlanTest {
     assertEquals(List.of(), steps());
     both.timestampMs += MINUTE_MS;
     both.copied("t", 0, 1);
-    assertEquals(List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs - MINUTE_MS, false)), steps());
+    assertEquals(
+        List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs - MINUTE_MS, false)),
+        steps());
     both.atSource("t", 3, COMPACTED);
     assertEquals(List.of(new Step.AddPartitions("t", both.id("t"), 3)), steps());
   }
@@ -197,9 +247,12 @@ class MirrorPlanTest {
     both.timestampMs += 40 * MINUTE_MS;
     assertEquals(List.of(), steps());
     both.timestampMs++;
-    assertEquals(List.of(new Step.SetCompleteAt("t", both.id("t"), START_MS, true)), both.plan(Listing.failed("away")).steps());
+    assertEquals(
+        List.of(new Step.SetCompleteAt("t", both.id("t"), START_MS, true)),
+        both.plan(Listing.failed("away")).steps());
     both.copied("t", 0, 1);
-    assertEquals(List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs, true)), steps());
+    assertEquals(
+        List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs, true)), steps());
   }
 
   @Test
@@ -219,7 +272,9 @@ class MirrorPlanTest {
   }
 
   private List<Step> commit(long offset, String metadata) {
-    return List.of(new Step.CommitOffsets("g", Map.of(both.partition("t", 0), new GroupView.Offset(offset, metadata))));
+    return List.of(
+        new Step.CommitOffsets(
+            "g", Map.of(both.partition("t", 0), new GroupView.Offset(offset, metadata))));
   }
 
   @Test
@@ -246,7 +301,8 @@ class MirrorPlanTest {
     assertEquals(List.of(), steps());
     both.sourceGroups.put("g", group(1, "t", 10, ""));
     assertEquals(commit(10, ""), steps());
-    var blind = new LocalView(both.image, both.local().config(), both.progress, Listing.failed("loading"));
+    var blind =
+        new LocalView(both.image, both.local().config(), both.progress, Listing.failed("loading"));
     assertEquals(List.of(), MirrorPlan.of(both.mirror(), both.source(), blind, START_MS).steps());
     both.localGroups.put("g", group(1, "t", 5, ""));
     assertEquals(List.of(), steps());
@@ -269,7 +325,9 @@ class MirrorPlanTest {
   void aclsBecomeEqualApartFromTheClustersAndAFailedListingDeletesNone() {
     Acl local = acl(ResourceType.GROUP, "g", "local");
     Acl wanted = acl(ResourceType.TOPIC, "t", "app");
-    both.apply(ToRecord.acl(AclImage.of(local)), ToRecord.acl(AclImage.of(acl(ResourceType.CLUSTER, "kafka-cluster", "admin"))));
+    both.apply(
+        ToRecord.acl(AclImage.of(local)),
+        ToRecord.acl(AclImage.of(acl(ResourceType.CLUSTER, "kafka-cluster", "admin"))));
     both.acls = Listing.of(List.of(wanted, acl(ResourceType.CLUSTER, "kafka-cluster", "root")));
     assertEquals(List.of(), steps());
     both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);

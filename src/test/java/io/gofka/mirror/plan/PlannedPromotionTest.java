@@ -21,10 +21,12 @@ import org.junit.jupiter.api.Test;
 
 class PlannedPromotionTest {
   private static final long READING_MS = 100;
-  private static final String WRITES = "Topic orders has not been seen without writes at the source for 10 s.";
+  private static final String WRITES =
+      "Topic orders has not been seen without writes at the source for 10 s.";
 
   private final TwoClusters both = new TwoClusters();
-  private final PlannedPromotion promotion = new PlannedPromotion(name -> name.startsWith("orders"));
+  private final PlannedPromotion promotion =
+      new PlannedPromotion(name -> name.startsWith("orders"));
   private final Map<TopicPartition, End> ends = new HashMap<>();
   private long nowMs;
 
@@ -44,9 +46,15 @@ class PlannedPromotionTest {
     return after(ms, Listing.of(ends), both.source());
   }
 
-  private Verdict after(long ms, Listing<Map<TopicPartition, End>> offsets, Listing<SourceView> source) {
+  private Verdict after(
+      long ms, Listing<Map<TopicPartition, End>> offsets, Listing<SourceView> source) {
     nowMs += ms + READING_MS;
-    return promotion.onViews(both.mirror(), new Ends(offsets, nowMs - READING_MS, nowMs), source, both.local(), both.timestampMs);
+    return promotion.onViews(
+        both.mirror(),
+        new Ends(offsets, nowMs - READING_MS, nowMs),
+        source,
+        both.local(),
+        both.timestampMs);
   }
 
   private static Verdict waiting(String... reasons) {
@@ -81,11 +89,17 @@ class PlannedPromotionTest {
     both.sourceGroups.put("fresh", new GroupView(1, Set.of("orders"), Map.of()));
     both.atSource("orders", 2, "cleanup.policy=compact", "retention.ms=5");
     both.atSource("orders-eu", 1);
-    assertEquals(waiting("A transaction is open in orders-0 at the source, from offset 990.",
-        "Group billing has members at the source.", "Group fresh has members at the source.",
-        "orders-0 ends at offset 995 here, and at 1,000 at the source.",
-        "Topic orders has more partitions at the source.", "Topic orders has other settings at the source.",
-        "Topic orders-eu is not here yet.", "The offsets of group billing are not here yet."), after(10_000));
+    assertEquals(
+        waiting(
+            "A transaction is open in orders-0 at the source, from offset 990.",
+            "Group billing has members at the source.",
+            "Group fresh has members at the source.",
+            "orders-0 ends at offset 995 here, and at 1,000 at the source.",
+            "Topic orders has more partitions at the source.",
+            "Topic orders has other settings at the source.",
+            "Topic orders-eu is not here yet.",
+            "The offsets of group billing are not here yet."),
+        after(10_000));
   }
 
   @Test
@@ -111,25 +125,38 @@ class PlannedPromotionTest {
 
   @Test
   void whatCantBeReadIsNotTakenForQuiet() {
-    assertEquals(waiting("The source kafka:9092 can't be read: away"), after(10_000, Listing.of(ends), Listing.failed("away")));
-    assertEquals(waiting("The source's offsets can't be read: away"), after(0, Listing.failed("away"), both.source()));
-    assertEquals(waiting("The leader of orders-0 at the source has not answered."), after(0, Listing.of(Map.of()), both.source()));
+    assertEquals(
+        waiting("The source kafka:9092 can't be read: away"),
+        after(10_000, Listing.of(ends), Listing.failed("away")));
+    assertEquals(
+        waiting("The source's offsets can't be read: away"),
+        after(0, Listing.failed("away"), both.source()));
+    assertEquals(
+        waiting("The leader of orders-0 at the source has not answered."),
+        after(0, Listing.of(Map.of()), both.source()));
     var noGroups = new SourceView("source", both.topics, Listing.failed("denied"), both.acls);
-    assertEquals(waiting("The source's groups can't be read: denied"), after(0, Listing.of(ends), Listing.of(noGroups)));
+    assertEquals(
+        waiting("The source's groups can't be read: denied"),
+        after(0, Listing.of(ends), Listing.of(noGroups)));
     both.progress.clear();
     assertEquals(waiting("The leader of orders-0 here has not answered."), after(0));
   }
 
   @Test
   void unsureStoppedAndUncopiedTopicsAreRefusedAlsoBeforeThatIsStored() {
-    var unsure = new Refused(List.of("Topic orders may have missed deletions. Run gofka mirror verify first."));
+    var unsure =
+        new Refused(
+            List.of("Topic orders may have missed deletions. Run gofka mirror verify first."));
     both.timestampMs += 25 * 3_600_000;
     assertEquals(unsure, after(10_000));
     both.carryOut(both.plan());
     assertEquals(unsure, after(0));
     both.change("orders", it -> it.unsure(false));
     both.topics.clear();
-    var stopped = new Refused(List.of("Topic orders is stopped (it was deleted at the source). Promote it with --force, or delete it here."));
+    var stopped =
+        new Refused(
+            List.of(
+                "Topic orders is stopped (it was deleted at the source). Promote it with --force, or delete it here."));
     assertEquals(stopped, after(0));
     both.carryOut(both.plan());
     assertEquals(stopped, after(0));

@@ -43,20 +43,39 @@ final class TwoClusters {
   final Map<String, GroupView> localGroups = new TreeMap<>();
   final Map<TopicIdPartition, LocalView.Progress> progress = new HashMap<>();
   Listing<List<Acl>> acls = Listing.of(List.of());
-  String clusterId = "source";
+  private final String mirroredClusterId;
+  String clusterId;
   ClusterImage image = ClusterImage.EMPTY;
   long timestampMs = START_MS;
   private long lastId = 10;
 
   TwoClusters() {
+    this("source");
+  }
+
+  TwoClusters(String clusterId) {
+    this.clusterId = clusterId;
+    this.mirroredClusterId = clusterId;
     apply(new BrokerRecord().brokerId(1).nodeId("n1"), new BrokerRecord().brokerId(2).nodeId("n2"));
     select(MirrorImage.DEFAULT_TOPICS, "", ".*", false);
   }
 
   void select(String names, String exclude, String groups, boolean withAcls) {
     long version = image.mirrors().mirror(MIRROR).map(MirrorImage::version).orElse(0L) + 1;
-    apply(ToRecord.mirror(new MirrorImage(MIRROR, "kafka:9092", "source", names, exclude, groups,
-        Set.of(), Map.of(), withAcls, 0, version)));
+    apply(
+        ToRecord.mirror(
+            new MirrorImage(
+                MIRROR,
+                "kafka:9092",
+                mirroredClusterId,
+                names,
+                exclude,
+                groups,
+                Set.of(),
+                Map.of(),
+                withAcls,
+                0,
+                version)));
   }
 
   void apply(MetadataRecord... records) {
@@ -65,8 +84,19 @@ final class TwoClusters {
 
   /** A broker's defaults, and overrides as {@code name=value}. */
   static SourceView.Settings settings(String... overrides) {
-    Map<String, String> effective = new HashMap<>(Map.of("cleanup.policy", "delete",
-        "retention.ms", "-1", "retention.bytes", "-1", "segment.ms", "604800000", "min.insync.replicas", "2"));
+    Map<String, String> effective =
+        new HashMap<>(
+            Map.of(
+                "cleanup.policy",
+                "delete",
+                "retention.ms",
+                "-1",
+                "retention.bytes",
+                "-1",
+                "segment.ms",
+                "604800000",
+                "min.insync.replicas",
+                "2"));
     Set<String> names = new HashSet<>();
     for (String override : overrides) {
       String[] parts = override.split("=", 2);
@@ -78,8 +108,11 @@ final class TwoClusters {
 
   /** Creates or changes a topic of the source. */
   void atSource(String name, int partitions, String... overrides) {
-    UUID id = Optional.ofNullable(topics.get(name)).flatMap(Listing::value)
-        .map(SourceView.Topic::id).orElseGet(() -> new UUID(1, ++lastId));
+    UUID id =
+        Optional.ofNullable(topics.get(name))
+            .flatMap(Listing::value)
+            .map(SourceView.Topic::id)
+            .orElseGet(() -> new UUID(1, ++lastId));
     atSource(name, id, partitions, Listing.of(settings(overrides)));
   }
 
@@ -135,11 +168,14 @@ final class TwoClusters {
 
   /** The leader has caught up, at this offset. */
   void copied(String topic, int index, long highWatermark) {
-    progress.put(partition(topic, index), new LocalView.Progress(highWatermark, OptionalLong.of(timestampMs)));
+    progress.put(
+        partition(topic, index),
+        new LocalView.Progress(highWatermark, OptionalLong.of(timestampMs)));
   }
 
   static GroupView group(int members, String topic, long offset, String metadata) {
-    return new GroupView(members, Set.of(), Map.of(new TopicPartition(topic, 0), new Offset(offset, metadata)));
+    return new GroupView(
+        members, Set.of(), Map.of(new TopicPartition(topic, 0), new Offset(offset, metadata)));
   }
 
   MirrorImage mirror() {
@@ -147,11 +183,13 @@ final class TwoClusters {
   }
 
   Listing<SourceView> source() {
-    return Listing.of(new SourceView(clusterId, Map.copyOf(topics), Listing.of(Map.copyOf(sourceGroups)), acls));
+    return Listing.of(
+        new SourceView(clusterId, Map.copyOf(topics), Listing.of(Map.copyOf(sourceGroups)), acls));
   }
 
   LocalView local() {
-    return new LocalView(image, BrokerConfig.DEFAULTS, Map.copyOf(progress), Listing.of(Map.copyOf(localGroups)));
+    return new LocalView(
+        image, BrokerConfig.DEFAULTS, Map.copyOf(progress), Listing.of(Map.copyOf(localGroups)));
   }
 
   MirrorPlan plan() {
@@ -177,7 +215,9 @@ final class TwoClusters {
     }
     if (step instanceof Step.CreateTopic it && image.topic(it.topic()).isEmpty()) {
       UUID id = createHere(it.topic(), it.partitions());
-      apply(ToRecord.mirroredTopic(MirroredTopicImage.copying(id, MIRROR, it.sourceTopicId(), timestampMs)));
+      apply(
+          ToRecord.mirroredTopic(
+              MirroredTopicImage.copying(id, MIRROR, it.sourceTopicId(), timestampMs)));
       set(it.topic(), it.settings());
     } else if (step instanceof Step.AddPartitions it && isCopying(it.topicId())) {
       grow(it.topicId(), it.partitions());
@@ -185,10 +225,18 @@ final class TwoClusters {
       set(it.topic(), it.set());
       it.removed().forEach(name -> setHere(it.topic(), name, Optional.empty()));
     } else if (step instanceof Step.StopTopic it && isCopying(it.topicId())) {
-      change(it.topic(), old -> old.state(State.STOPPED.code()).reason(StopReason.DELETED.code()).detail(it.detail()));
+      change(
+          it.topic(),
+          old ->
+              old.state(State.STOPPED.code())
+                  .reason(StopReason.DELETED.code())
+                  .detail(it.detail()));
     } else if (step instanceof Step.SetCompleteAt it && isCopying(it.topicId())) {
-      change(it.topic(), old -> old.completeAtMs(Math.max(old.completeAtMs(), it.completeAtMs()))
-          .unsure(old.unsure() || it.becomesUnsure()));
+      change(
+          it.topic(),
+          old ->
+              old.completeAtMs(Math.max(old.completeAtMs(), it.completeAtMs()))
+                  .unsure(old.unsure() || it.becomesUnsure()));
     } else if (step instanceof Step.CommitOffsets it) {
       commit(it);
     } else if (step instanceof Step.ChangeAcls it) {
@@ -207,11 +255,13 @@ final class TwoClusters {
     GroupView group = localGroups.getOrDefault(step.group(), GroupView.NONE);
     if (group.members() == 0) {
       Map<TopicPartition, Offset> offsets = new HashMap<>(group.offsets());
-      step.offsets().forEach((at, offset) -> {
-        if (isCopying(at.topicId())) {
-          offsets.put(new TopicPartition(at.topic(), at.partition()), offset);
-        }
-      });
+      step.offsets()
+          .forEach(
+              (at, offset) -> {
+                if (isCopying(at.topicId())) {
+                  offsets.put(new TopicPartition(at.topic(), at.partition()), offset);
+                }
+              });
       localGroups.put(step.group(), new GroupView(0, Set.of(), offsets));
     }
   }
@@ -221,10 +271,11 @@ final class TwoClusters {
     UUID id = id(topic);
     apply(new TopicRemovalRecord().topicId(id));
     progress.keySet().removeIf(partition -> partition.topicId().equals(id));
-    localGroups.replaceAll((name, group) -> {
-      Map<TopicPartition, Offset> left = new HashMap<>(group.offsets());
-      left.keySet().removeIf(partition -> partition.topic().equals(topic));
-      return new GroupView(group.members(), group.topics(), left);
-    });
+    localGroups.replaceAll(
+        (name, group) -> {
+          Map<TopicPartition, Offset> left = new HashMap<>(group.offsets());
+          left.keySet().removeIf(partition -> partition.topic().equals(topic));
+          return new GroupView(group.members(), group.topics(), left);
+        });
   }
 }

@@ -77,7 +77,8 @@ class TwoManagersTest {
     }
 
     private void commitAtSource(String topic) {
-      both.sourceGroups.put(GROUPS.get(random.nextInt(GROUPS.size())),
+      both.sourceGroups.put(
+          GROUPS.get(random.nextInt(GROUPS.size())),
           TwoClusters.group(random.nextInt(2), topic, random.nextInt(200), ""));
     }
 
@@ -124,8 +125,11 @@ class TwoManagersTest {
 
     private void check() {
       for (GroupView group : both.localGroups.values()) {
-        group.offsets().forEach((at, it) ->
-            assertTrue(it.offset() <= highWatermark(at.topic()), "offset beyond the end"));
+        group
+            .offsets()
+            .forEach(
+                (at, it) ->
+                    assertTrue(it.offset() <= highWatermark(at.topic()), "offset beyond the end"));
       }
       for (TopicImage topic : both.image.topicsByName().values()) {
         MirroredTopicImage state = both.state(topic.name());
@@ -151,10 +155,12 @@ class TwoManagersTest {
         SourceView.Topic topic = there(name).orElseThrow();
         assertEquals(topic.id(), both.state(name).sourceTopicId());
         assertEquals(topic.partitions(), both.image.topic(name).orElseThrow().partitions().size());
-        assertEquals(topic.settings().value().orElseThrow().effective().get("retention.ms"),
+        assertEquals(
+            topic.settings().value().orElseThrow().effective().get("retention.ms"),
             both.overrides(name).get("retention.ms"));
       }
-      both.sourceGroups.forEach((name, group) -> group.offsets().forEach((at, it) -> checkCopied(name, group, at)));
+      both.sourceGroups.forEach(
+          (name, group) -> group.offsets().forEach((at, it) -> checkCopied(name, group, at)));
     }
 
     private void checkCopied(String name, GroupView group, TopicPartition at) {

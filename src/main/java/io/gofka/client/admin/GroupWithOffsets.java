@@ -1,0 +1,13 @@
+package io.gofka.client.admin;
+
+import io.gofka.client.GroupDetails;
+import io.gofka.common.TopicPartition;
+import java.util.Map;
+
+/**
+ * A group and its committed offsets.
+ *
+ * @param metadata the strings that were committed with the offsets, apart from empty ones
+ */
+public record GroupWithOffsets(
+    GroupDetails group, Map<TopicPartition, Long> offsets, Map<TopicPartition, String> metadata) {}

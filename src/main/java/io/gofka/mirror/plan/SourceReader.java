@@ -1,0 +1,271 @@
+package io.gofka.mirror.plan;
+
+import io.gofka.client.Setting;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.GroupWithOffsets;
+import io.gofka.client.admin.TopicListing;
+import io.gofka.client.admin.TopicSettings;
+import io.gofka.client.connection.TopicLayout;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.plan.PlannedPromotion.End;
+import io.gofka.mirror.plan.PlannedPromotion.Ends;
+import io.gofka.mirror.plan.SourceView.Settings;
+import io.gofka.mirror.plan.SourceView.Topic;
+import io.gofka.platform.security.acl.Acl;
+import io.gofka.platform.security.acl.PatternType;
+import io.gofka.platform.security.acl.Permission;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Reads the source of one version of a mirror. Its results never fail: what can't be read, within
+ * the client's time-outs, is a failed {@link Listing}.
+ */
+public final class SourceReader {
+  /** One request asks for the settings of so many topics. */
+  private static final int SETTINGS_BATCH = 200;
+
+  private static final Listing<Settings> NO_SETTINGS = Listing.failed("the broker left them out");
+
+  private final ClientAdmin source;
+  private final MirrorImage mirror;
+  private final MirrorSelection selection;
+
+  public SourceReader(ClientAdmin source, MirrorImage mirror) {
+    this.source = source;
+    this.mirror = mirror;
+    this.selection = new MirrorSelection(mirror);
+  }
+
+  /**
+   * @param image that of the {@link LocalView}
+   */
+  public Uni<Listing<SourceView>> read(ClusterImage image) {
+    Uni<List<Acl>> acls =
+        mirror.acls() ? source.acls().map(SourceReader::copied) : Uni.createFrom().item(List.of());
+    return listing(
+        Uni.combine()
+            .all()
+            .unis(groups(source), listing(acls))
+            .withUni(
+                (groups, rules) ->
+                    source
+                        .topicListing()
+                        .chain(
+                            listed ->
+                                topics(listed, image)
+                                    .map(
+                                        it ->
+                                            new SourceView(
+                                                listed.clusterId(), it, groups, rules)))));
+  }
+
+  /** The groups that the mirror selects, in the source or in this cluster. */
+  public Uni<Listing<Map<String, GroupView>>> groups(ClientAdmin cluster) {
+    return listing(
+        cluster
+            .groupsWithOffsets(selection::hasGroup)
+            .map(
+                all ->
+                    all.stream()
+                        .collect(Collectors.toMap(it -> it.group().name(), SourceReader::group))));
+  }
+
+  public Uni<Ends> ends(List<TopicPartition> partitions, Clock clock) {
+    Uni<Map<TopicPartition, End>> ends =
+        source
+            .highWatermarks(partitions)
+            .chain(high -> source.lastStableOffsets(partitions).map(stable -> ends(high, stable)));
+    return Uni.createFrom()
+        .item(clock::nowMs)
+        .chain(askedMs -> listing(ends).map(found -> new Ends(found, askedMs, clock.nowMs())));
+  }
+
+  private static Map<TopicPartition, End> ends(
+      Map<TopicPartition, Long> high, Map<TopicPartition, Long> stable) {
+    Map<TopicPartition, End> ends = new HashMap<>();
+    high.forEach((partition, end) -> ends.put(partition, new End(end, stable.get(partition))));
+    return ends;
+  }
+
+  private static <T> Uni<Listing<T>> listing(Uni<T> answer) {
+    return answer
+        .map(Listing::of)
+        .onFailure()
+        .recoverWithItem(
+            cause -> Listing.failed(Objects.toString(cause.getMessage(), cause.toString())));
+  }
+
+  private Uni<Map<String, Listing<Topic>>> topics(TopicListing listed, ClusterImage image) {
+    Map<String, Listing<Topic>> topics = new HashMap<>();
+    if (!listed.clusterId().equals(mirror.sourceClusterId())) {
+      return Uni.createFrom().item(topics);
+    }
+    Map<String, Copied> copied = new HashMap<>();
+    for (MirroredTopicImage topic : image.mirrors().topicsOf(mirror.name())) {
+      if (topic.state() == MirroredTopicImage.State.COPYING) {
+        TopicImage here = image.topic(topic.topicId()).orElseThrow();
+        copied.put(here.name(), new Copied(here, topic));
+      }
+    }
+    Set<String> names = new HashSet<>(listed.topics().keySet());
+    names.addAll(listed.errors().keySet());
+    names.removeIf(name -> !copied.containsKey(name) && !selection.hasTopic(name));
+    List<Copied> doubted = copied.values().stream().filter(it -> it.isGoneFrom(listed)).toList();
+    return settings(names)
+        .invoke(settings -> names.forEach(name -> topics.put(name, topic(name, listed, settings))))
+        .call(() -> confirm(doubted, topics))
+        .replaceWith(topics);
+  }
+
+  private static Listing<Topic> topic(
+      String name, TopicListing listed, Map<String, Listing<Settings>> settings) {
+    TopicLayout layout = listed.topics().get(name);
+    return layout == null || layout.partitions().isEmpty()
+        ? Listing.failed(cause(listed.errors().getOrDefault(name, ErrorCode.LEADER_NOT_AVAILABLE)))
+        : Listing.of(topic(layout, settings.getOrDefault(name, NO_SETTINGS)));
+  }
+
+  private static String cause(ErrorCode error) {
+    return error == ErrorCode.TOPIC_AUTHORIZATION_FAILED
+        ? "the mirror's user needs Read and DescribeConfigs on it"
+        : error.toString();
+  }
+
+  /** A partition that is being moved has more replicas than the others. */
+  private static Topic topic(TopicLayout layout, Listing<Settings> settings) {
+    int replicas =
+        layout.partitions().stream().mapToInt(it -> it.replicas().size()).min().orElse(1);
+    return new Topic(layout.id(), layout.partitions().size(), replicas, settings);
+  }
+
+  /** A topic that is being copied. */
+  record Copied(TopicImage here, MirroredTopicImage state) {
+    boolean isGoneFrom(TopicListing listed) {
+      TopicLayout layout = listed.topics().get(here.name());
+      return layout == null
+          || topic(layout, NO_SETTINGS)
+              .recreation(state.sourceTopicId(), here.partitions().size())
+              .isPresent();
+    }
+
+    /**
+     * Why these answers to a question for its name don't prove that it's gone; empty if they do.
+     */
+    Optional<String> doubt(List<TopicListing> answers, String clusterId) {
+      for (TopicListing answer : answers) {
+        ErrorCode error = answer.errors().get(here.name());
+        if (error != null && error != ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
+          return Optional.of(cause(error));
+        }
+      }
+      boolean agree =
+          !answers.isEmpty()
+              && answers.stream()
+                  .allMatch(it -> it.clusterId().equals(clusterId) && isGoneFrom(it));
+      return agree ? Optional.empty() : Optional.of("the brokers don't agree on it");
+    }
+  }
+
+  /**
+   * A stop is final, so one list doesn't suffice: it also lacks the topics that the user may not
+   * see, and those of which its broker hasn't heard yet.
+   */
+  private Uni<?> confirm(List<Copied> doubted, Map<String, Listing<Topic>> topics) {
+    if (doubted.isEmpty()) {
+      return Uni.createFrom().voidItem();
+    }
+    List<String> names = doubted.stream().map(it -> it.here.name()).toList();
+    return listing(source.topicListingOfEachBroker(names))
+        .invoke(
+            answers -> {
+              for (Copied topic : doubted) {
+                answers
+                    .value()
+                    .map(all -> topic.doubt(all, mirror.sourceClusterId()))
+                    .orElse(Optional.of(answers.failure()))
+                    .ifPresent(cause -> topics.put(topic.here.name(), Listing.failed(cause)));
+              }
+            });
+  }
+
+  /** Topics with equal settings share them, which most do. A failed request fails the view. */
+  private Uni<Map<String, Listing<Settings>>> settings(Set<String> names) {
+    Map<Listing<Settings>, Listing<Settings>> shared = new HashMap<>();
+    return Multi.createFrom()
+        .iterable(names)
+        .group()
+        .intoLists()
+        .of(SETTINGS_BATCH)
+        .onItem()
+        .transformToUniAndConcatenate(source::topicSettings)
+        .onItem()
+        .transformToIterable(answers -> answers)
+        .collect()
+        .asMap(TopicSettings::topic, it -> shared.computeIfAbsent(settings(it), same -> same));
+  }
+
+  private static Listing<Settings> settings(TopicSettings answer) {
+    if (answer.error() != ErrorCode.NONE) {
+      return Listing.failed(cause(answer.error()));
+    }
+    Settings settings = new Settings(new HashMap<>(), new HashSet<>());
+    answer
+        .settings()
+        .forEach(
+            (name, described) -> {
+              described.setting().value().ifPresent(value -> settings.effective().put(name, value));
+              if (described.setting().source() == Setting.Source.OWN) {
+                settings.overridden().add(name);
+              }
+            });
+    return Listing.of(settings);
+  }
+
+  private static GroupView group(GroupWithOffsets listed) {
+    Set<String> topics = new HashSet<>();
+    for (var member : listed.group().members()) {
+      topics.addAll(member.topics());
+      member.assignment().partitions().forEach(partition -> topics.add(partition.topic()));
+    }
+    Map<TopicPartition, GroupView.Offset> offsets = new HashMap<>();
+    listed
+        .offsets()
+        .forEach(
+            (at, offset) ->
+                offsets.put(
+                    at, new GroupView.Offset(offset, listed.metadata().getOrDefault(at, ""))));
+    return new GroupView(listed.group().members().size(), topics, offsets);
+  }
+
+  /** One that Gofka can't store fails all: without a DENY, the others would allow too much. */
+  private static List<Acl> copied(List<io.gofka.client.admin.Acl> acls) {
+    return acls.stream()
+        .filter(acl -> MirrorSelection.hasAclsOf((byte) acl.type().ordinal()))
+        .map(
+            acl ->
+                Acl.of(
+                    (byte) acl.type().ordinal(),
+                    acl.name(),
+                    (acl.isPrefix() ? PatternType.PREFIXED : PatternType.LITERAL).code(),
+                    acl.principal(),
+                    acl.host(),
+                    (byte) acl.operation().ordinal(),
+                    (acl.allows() ? Permission.ALLOW : Permission.DENY).code()))
+        .toList();
+  }
+}

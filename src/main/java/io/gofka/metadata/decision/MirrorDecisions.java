@@ -8,6 +8,7 @@ import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.NamePattern;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
@@ -24,7 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.regex.PatternSyntaxException;
 
 /** Decisions about creating, changing and removing mirrors. No message repeats a secret. */
 final class MirrorDecisions {
@@ -166,12 +166,14 @@ final class MirrorDecisions {
   }
 
   private static String pattern(String what, String given, String old) {
+    if (given == null) {
+      return old;
+    }
     try {
-      return given == null ? old : Pattern.compile(given).pattern();
-    } catch (PatternSyntaxException mistake) {
-      throw invalid(
-          "the pattern for %s is no regular expression: %s"
-              .formatted(what, mistake.getDescription()));
+      NamePattern.check(given, what);
+      return given;
+    } catch (ApiException mistake) {
+      throw invalid(mistake.getMessage());
     }
   }
 

@@ -78,7 +78,7 @@ final class Comparison {
                     .ifPresent(this::copyAcls);
               }
             });
-    copying.forEach(this::maybeStoreCompleteAt);
+    copying.stream().filter(topic -> !topic.unsure()).forEach(this::checkCompleteness);
     return new MirrorPlan(mirror.version(), List.copyOf(steps), List.copyOf(problems));
   }
 
@@ -142,7 +142,7 @@ final class Comparison {
               Map<String, String> current = image.overrides(ConfigResource.topic(name));
               Map<String, String> set = new TreeMap<>(wanted.overrides());
               set.entrySet().removeIf(each -> each.getValue().equals(current.get(each.getKey())));
-              Set<String> removed = wanted.surplus(current, source);
+              Set<String> removed = wanted.surplus(current);
               if (!set.isEmpty() || !removed.isEmpty()) {
                 steps.add(new Step.SetSettings(name, here.id(), set, removed));
               }
@@ -196,7 +196,7 @@ final class Comparison {
    * the tombstones that the source has cleaned in between. The time is stored for every topic,
    * because any can become compacted.
    */
-  private void maybeStoreCompleteAt(MirroredTopicImage mirrored) {
+  private void checkCompleteness(MirroredTopicImage mirrored) {
     TopicImage here = image.topic(mirrored.topicId()).orElseThrow();
     Map<String, String> current = image.overrides(ConfigResource.topic(here.name()));
     TopicConfig before = TopicConfig.of(local.config(), current);
@@ -208,14 +208,12 @@ final class Comparison {
             Math.min(
                 before.get(TopicConfigs.DELETE_RETENTION_MS),
                 after.get(TopicConfigs.DELETE_RETENTION_MS)));
-    long storedMs = mirrored.completeAtMs();
-    boolean becomesUnsure =
-        !mirrored.unsure()
-            && (before.compacts() || after.compacts())
-            && timestampMs - storedMs > retentionMs;
-    long completeAtMs = Math.max(storedMs, reportedCompleteAtMs(here));
-    if (becomesUnsure || completeAtMs - storedMs >= retentionMs / STORES_PER_RETENTION) {
-      steps.add(new Step.SetCompleteAt(here.name(), here.id(), completeAtMs, becomesUnsure));
+    long completeAtMs = reportedCompleteAtMs(here);
+    if ((before.compacts() || after.compacts())
+        && timestampMs - mirrored.completeAtMs() > retentionMs) {
+      steps.add(new Step.MarkUnsure(here.name(), here.id()));
+    } else if (completeAtMs - mirrored.completeAtMs() >= retentionMs / STORES_PER_RETENTION) {
+      steps.add(new Step.SetCompleteAt(here.name(), here.id(), completeAtMs));
     }
   }
 

@@ -1,8 +1,8 @@
 package io.gofka.mirror.plan;
 
-import io.gofka.coordinator.runtime.NamePattern;
 import io.gofka.metadata.decision.TopicNames;
 import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.NamePattern;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.ResourceType;
 

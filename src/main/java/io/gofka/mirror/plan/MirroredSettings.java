@@ -1,5 +1,6 @@
 package io.gofka.mirror.plan;
 
+import io.gofka.metadata.decision.MirrorOwnership;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigError;
@@ -45,14 +46,6 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
   private static final Map<String, String> KEEP_EVERYTHING =
       Map.of("cleanup.policy", "", "retention.ms", "-1", "retention.bytes", "-1");
 
-  /** These describe a cluster's own replicas, so they are neither copied nor removed here. */
-  private static final Set<String> OF_REPLICAS =
-      Set.of(
-          "min.insync.replicas",
-          "unclean.leader.election.enable",
-          "leader.replication.throttled.replicas",
-          "follower.replication.throttled.replicas");
-
   static MirroredSettings of(String topic, SourceView.Settings source, BrokerConfig config) {
     Map<String, String> values = new HashMap<>(source.effective());
     String difference = values.remove(TIMESTAMP_DIFFERENCE);
@@ -77,7 +70,7 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
       return false; // They need remote.storage.enable, which is named among the omitted ones.
     }
     return EFFECTIVE.contains(name)
-        || (source.overridden().contains(name) && !OF_REPLICAS.contains(name));
+        || (source.overridden().contains(name) && !MirrorOwnership.isLocal(name));
   }
 
   private void omit(List<ConfigError> errors) {
@@ -89,14 +82,10 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
     }
   }
 
-  /** The local overrides to remove. Those of settings that the source doesn't have stay. */
-  Set<String> surplus(Map<String, String> local, SourceView.Settings source) {
-    NavigableSet<String> names = new TreeSet<>(local.keySet());
-    names.removeIf(
-        name ->
-            overrides.containsKey(name)
-                || OF_REPLICAS.contains(name)
-                || !source.effective().containsKey(name));
+  /** The local overrides to remove. Those about this cluster's replicas stay. */
+  Set<String> surplus(Map<String, String> local) {
+    Set<String> names = new TreeSet<>(local.keySet());
+    names.removeIf(name -> overrides.containsKey(name) || MirrorOwnership.isLocal(name));
     return names;
   }
 }

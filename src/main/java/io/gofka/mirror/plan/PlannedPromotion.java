@@ -134,8 +134,8 @@ public final class PlannedPromotion {
   private void check(Step step) {
     if (step instanceof Step.StopTopic stop) {
       refuseStopped(stop.topic(), stop.detail());
-    } else if (step instanceof Step.SetCompleteAt set && set.becomesUnsure()) {
-      refuseUnsure(set.topic());
+    } else if (step instanceof Step.MarkUnsure mark) {
+      refuseUnsure(mark.topic());
     } else if (step instanceof Step.CreateTopic create) {
       addFor(create.topic(), Reason.STEP, "Topic %s is not here yet.", create.topic());
     } else if (step instanceof Step.AddPartitions add) {

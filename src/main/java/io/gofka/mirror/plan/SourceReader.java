@@ -55,12 +55,14 @@ public final class SourceReader {
    * @param image that of the {@link LocalView}
    */
   public Uni<Listing<SourceView>> read(ClusterImage image) {
-    Uni<List<Acl>> acls =
-        mirror.acls() ? source.acls().map(SourceReader::copied) : Uni.createFrom().item(List.of());
+    Uni<Listing<List<Acl>>> acls =
+        mirror.acls()
+            ? listing(source.acls().map(SourceReader::copied))
+            : Uni.createFrom().item(Listing.failed("they were not asked for"));
     return listing(
         Uni.combine()
             .all()
-            .unis(groups(source), listing(acls))
+            .unis(groups(source), acls)
             .withUni(
                 (groups, rules) ->
                     source
@@ -253,6 +255,7 @@ public final class SourceReader {
   }
 
   /** One that Gofka can't store fails all: without a DENY, the others would allow too much. */
+  @SuppressWarnings("EnumOrdinal") // The client's constants are in the order of their codes.
   private static List<Acl> copied(List<io.gofka.client.admin.Acl> acls) {
     return acls.stream()
         .filter(acl -> MirrorSelection.hasAclsOf((byte) acl.type().ordinal()))

@@ -27,14 +27,15 @@ public sealed interface Step {
   /** The topic was deleted at the source, or created again. */
   record StopTopic(String topic, UUID topicId, String detail) implements Step {}
 
-  /**
-   * Both values are stored together. The time never goes back, and only {@code verify} clears
-   * {@code unsure}.
-   */
-  record SetCompleteAt(String topic, UUID topicId, long completeAtMs, boolean becomesUnsure)
-      implements Step {}
+  record SetCompleteAt(String topic, UUID topicId, long completeAtMs) implements Step {}
 
-  /** A commit with the leader epoch -1, which is refused if the group has members. */
+  /** The topic may have missed deletions. Only {@code verify} takes that back. */
+  record MarkUnsure(String topic, UUID topicId) implements Step {}
+
+  /**
+   * An ordinary commit with the leader epoch -1. The coordinator checks only that the group has no
+   * members and that the topic ids exist, so the sender checks version and states just before.
+   */
   record CommitOffsets(String group, Map<TopicIdPartition, GroupView.Offset> offsets)
       implements Step {}
 

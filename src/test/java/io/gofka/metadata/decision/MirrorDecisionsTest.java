@@ -115,6 +115,7 @@ class MirrorDecisionsTest {
             newMirror("m").sourceClusterId("a-cluster"),
             newMirror("m").topics("("),
             newMirror("m").exclude("["),
+            newMirror("m").exclude("(?!not-re2).*"),
             newMirror("m").groups("*"),
             newMirror("m").acls((byte) 2),
             newMirror("m").throttleBytesPerSecond(-2),

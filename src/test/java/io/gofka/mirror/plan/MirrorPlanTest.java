@@ -235,8 +235,7 @@ class MirrorPlanTest {
     both.timestampMs += MINUTE_MS;
     both.copied("t", 0, 1);
     assertEquals(
-        List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs - MINUTE_MS, false)),
-        steps());
+        List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs - MINUTE_MS)), steps());
     both.atSource("t", 3, COMPACTED);
     assertEquals(List.of(new Step.AddPartitions("t", both.id("t"), 3)), steps());
   }
@@ -248,11 +247,11 @@ class MirrorPlanTest {
     assertEquals(List.of(), steps());
     both.timestampMs++;
     assertEquals(
-        List.of(new Step.SetCompleteAt("t", both.id("t"), START_MS, true)),
-        both.plan(Listing.failed("away")).steps());
+        List.of(new Step.MarkUnsure("t", both.id("t"))), both.plan(Listing.failed("away")).steps());
     both.copied("t", 0, 1);
-    assertEquals(
-        List.of(new Step.SetCompleteAt("t", both.id("t"), both.timestampMs, true)), steps());
+    assertEquals(List.of(new Step.MarkUnsure("t", both.id("t"))), steps());
+    both.carryOut(both.plan());
+    assertEquals(List.of(), steps());
   }
 
   @Test

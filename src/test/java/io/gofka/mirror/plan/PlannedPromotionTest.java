@@ -151,7 +151,7 @@ class PlannedPromotionTest {
     assertEquals(unsure, after(10_000));
     both.carryOut(both.plan());
     assertEquals(unsure, after(0));
-    both.change("orders", it -> it.unsure(false));
+    both.change("orders", it -> it.unsure(false).completeAtMs(both.timestampMs));
     both.topics.clear();
     var stopped =
         new Refused(

@@ -232,11 +232,9 @@ final class TwoClusters {
                   .reason(StopReason.DELETED.code())
                   .detail(it.detail()));
     } else if (step instanceof Step.SetCompleteAt it && isCopying(it.topicId())) {
-      change(
-          it.topic(),
-          old ->
-              old.completeAtMs(Math.max(old.completeAtMs(), it.completeAtMs()))
-                  .unsure(old.unsure() || it.becomesUnsure()));
+      change(it.topic(), old -> old.completeAtMs(it.completeAtMs()));
+    } else if (step instanceof Step.MarkUnsure it && isCopying(it.topicId())) {
+      change(it.topic(), old -> old.unsure(true));
     } else if (step instanceof Step.CommitOffsets it) {
       commit(it);
     } else if (step instanceof Step.ChangeAcls it) {

@@ -1,8 +1,8 @@
 package io.gofka.coordinator.group.consumer;
 
 import io.gofka.coordinator.group.epoch.RecordSizes;
-import io.gofka.coordinator.runtime.NamePattern;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.NamePattern;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Iterator;

@@ -1,4 +1,4 @@
-package io.gofka.coordinator.runtime;
+package io.gofka.metadata.image;
 
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;

@@ -1,4 +1,4 @@
-package io.gofka.coordinator.runtime;
+package io.gofka.metadata.image;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

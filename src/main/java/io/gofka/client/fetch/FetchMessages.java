@@ -1,7 +1,5 @@
 package io.gofka.client.fetch;
 
-import io.gofka.client.fetch.FetchPlan.Ask;
-import io.gofka.client.fetch.FetchPlan.Part;
 import io.gofka.client.fetch.FetchSession.Delta;
 import io.gofka.client.fetch.FetchSession.Wanted;
 import io.gofka.common.HostPort;
@@ -107,10 +105,10 @@ final class FetchMessages {
   }
 
   /** What the node says of each partition that it names. */
-  static Map<TopicPartition, PartitionData> answers(Ask ask, FetchResponse response) {
+  static Map<TopicPartition, PartitionData> answers(List<Wanted> wanted, FetchResponse response) {
     Map<UUID, String> names = new HashMap<>();
-    for (Part part : ask.parts().values()) {
-      names.put(part.wanted().topicId(), part.wanted().partition().topic());
+    for (Wanted one : wanted) {
+      names.put(one.topicId(), one.partition().topic());
     }
     Map<TopicPartition, PartitionData> answers = new HashMap<>();
     for (FetchableTopicResponse topic : response.responses()) {

@@ -264,7 +264,7 @@ public final class Fetcher {
     long nowMs = Clock.SYSTEM.nowMs();
     if (error == ErrorCode.NONE) {
       FetchMessages.nodes(response).forEach(cluster::onNode);
-      handle(plan.onAnswer(ask, FetchMessages.answers(ask, response), nowMs));
+      handle(plan.onAnswer(ask, FetchMessages.answers(ask.wanted(), response), nowMs));
       tellEnds(ask);
     } else if (FetchSession.isLost(error)) {
       plan.onAnswer(ask, Map.of(), nowMs); // The next request begins a new session at once.

@@ -9,6 +9,7 @@
  *
  * <p>{@link io.gofka.client.fetch.Reader} reads ranges without a group: {@code RecordMixer} takes
  * from all partitions in turn, and {@code SubscriberQueue} hands the records to the subscriber's
- * context. {@link io.gofka.client.fetch.RawFetcher} gives batches as they are stored.
+ * context. {@link io.gofka.client.fetch.RawFetcher} gives batches as they are stored, and {@link
+ * io.gofka.client.fetch.SessionFetcher} whole answers for many partitions.
  */
 package io.gofka.client.fetch;

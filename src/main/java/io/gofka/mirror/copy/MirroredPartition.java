@@ -119,7 +119,7 @@ public final class MirroredPartition {
     }
   }
 
-  /** Nothing is fetched below {@code min.insync.replicas}, or from another cluster. */
+  /** Nothing is fetched below {@code min.insync.replicas}. */
   public void onPaused(boolean paused) {
     isPaused = paused;
     suspicion = paused ? null : suspicion;
@@ -195,7 +195,8 @@ public final class MirroredPartition {
   /** The source's metadata lacks the topic or this partition. */
   public void onTopicMissing(long nowMs) {
     if (takeSourceStep()) {
-      suspect(StopReason.DELETED, "The source has no partition " + index + " of it.", nowMs);
+      suspect(
+          StopReason.DELETED, "The source lacks the topic, or its partition " + index + ".", nowMs);
     }
   }
 
@@ -393,6 +394,18 @@ public final class MirroredPartition {
     decided = new Stop(reason, detail);
     problem = detail;
     isAnswering = false;
+  }
+
+  boolean awaits(CopyStep step) {
+    return step.equals(inFlight);
+  }
+
+  boolean isWriting() {
+    return inFlight instanceof Append || inFlight instanceof MoveStart;
+  }
+
+  int appendingBytes() {
+    return inFlight instanceof Append append ? append.records().readableBytes() : 0;
   }
 
   public CopyLag lag() {

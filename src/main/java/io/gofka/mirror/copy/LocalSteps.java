@@ -1,0 +1,180 @@
+package io.gofka.mirror.copy;
+
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
+import io.gofka.common.Principal;
+import io.gofka.log.message.AppendMirrored;
+import io.gofka.log.message.EndMirroring;
+import io.gofka.log.message.FindMirroredEnds;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.MoveMirroredStarts;
+import io.gofka.metadata.command.CommandRequest;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.mirror.copy.CopyStep.Append;
+import io.gofka.mirror.copy.CopyStep.MoveStart;
+import io.gofka.mirror.copy.CopyStep.Stop;
+import io.gofka.platform.bus.Address;
+import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
+import io.gofka.protocol.message.UpdateMirrorReply;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.slf4j.Logger;
+
+/** Carries out steps in this cluster, with one message for each shard and kind of step. */
+final class LocalSteps {
+  private static final Logger LOG = Loggers.of(LocalSteps.class);
+
+  /** For replicas and for the controller. A step that times out is repeated. */
+  private static final int TIMEOUT_MS = 10_000;
+
+  private final BrokerContext broker;
+  private final Runnable onAnswered;
+
+  LocalSteps(BrokerContext broker, Runnable onAnswered) {
+    this.broker = broker;
+    this.onAnswered = onAnswered;
+  }
+
+  void carryOut(List<PendingStep> steps, MirrorImage mirror) {
+    ask(
+        LogAddresses.LOG_FIND_MIRRORED_ENDS,
+        PendingStep.ofKind(CopyStep.FindEnd.class, steps),
+        pending -> new FindMirroredEnds.Query(pending.id(), pending.leaderEpoch()),
+        FindMirroredEnds::new,
+        LocalSteps::onEndFound);
+    ask(
+        LogAddresses.LOG_APPEND_MIRRORED,
+        PendingStep.ofKind(Append.class, steps),
+        LocalSteps::batches,
+        batches -> new AppendMirrored(batches, TIMEOUT_MS),
+        (pending, result) -> finish(pending, result.error()));
+    ask(
+        LogAddresses.LOG_MOVE_MIRRORED_STARTS,
+        PendingStep.ofKind(MoveStart.class, steps),
+        LocalSteps::start,
+        starts -> new MoveMirroredStarts(starts, TIMEOUT_MS),
+        (pending, moved) -> finish(pending, moved.error()));
+    ask(
+        LogAddresses.LOG_END_MIRRORING,
+        PendingStep.ofKind(CopyStep.End.class, steps),
+        pending -> new EndMirroring.Ending(pending.id(), pending.leaderEpoch()),
+        endings -> new EndMirroring(endings, TIMEOUT_MS),
+        LocalSteps::onEnded);
+    report(
+        steps.stream()
+            .filter(one -> one.step() instanceof Stop || one.step() instanceof CopyStep.ReportEnd)
+            .toList(),
+        mirror);
+  }
+
+  /** Each shard's answers are handed on as they come, so that a slow shard delays no other. */
+  private <I, Q, R> void ask(
+      Address<Q, List<R>> address,
+      List<PendingStep> steps,
+      Function<PendingStep, I> question,
+      Function<List<I>, Q> message,
+      BiConsumer<PendingStep, R> onAnswer) {
+    PendingStep.groups(steps, pending -> broker.shards().of(pending.id()))
+        .forEach(
+            (shard, some) ->
+                broker
+                    .bus()
+                    .request(address.at(shard), message.apply(some.stream().map(question).toList()))
+                    .onComplete(
+                        result -> {
+                          for (int i = 0; i < some.size(); i++) {
+                            if (result.succeeded()) {
+                              onAnswer.accept(some.get(i), result.result().get(i));
+                            } else {
+                              some.get(i).fail(result.cause());
+                            }
+                          }
+                          onAnswered.run();
+                        }));
+  }
+
+  private static AppendMirrored.Batches batches(PendingStep pending) {
+    Append append = (Append) pending.step();
+    return new AppendMirrored.Batches(
+        pending.id(), pending.leaderEpoch(), append.logEndOffset(), append.records());
+  }
+
+  private static MoveMirroredStarts.Start start(PendingStep pending) {
+    MoveStart move = (MoveStart) pending.step();
+    return new MoveMirroredStarts.Start(
+        pending.id(), pending.leaderEpoch(), move.logEndOffset(), move.logStartOffset());
+  }
+
+  private static void onEndFound(PendingStep pending, FindMirroredEnds.End end) {
+    if (end.error() == ErrorCode.NONE) {
+      pending.rules().onLocalLog(end.logStartOffset(), end.logEndOffset(), end.lastBatch());
+    } else {
+      finish(pending, end.error());
+    }
+  }
+
+  private static void onEnded(PendingStep pending, EndMirroring.Ended ended) {
+    for (EndMirroring.Aborted aborted : ended.aborted()) {
+      LOG.info(
+          "Aborted the open transaction of the source's producer {} in {}, from offset {}",
+          aborted.producerId(),
+          pending.atSource(),
+          aborted.firstOffset());
+    }
+    finish(pending, ended.error());
+  }
+
+  private static void finish(PendingStep pending, ErrorCode error) {
+    if (error == ErrorCode.NONE) {
+      pending.rules().onDone();
+    } else {
+      pending.fail("The log of " + pending.atSource() + " answers " + error + ".");
+    }
+  }
+
+  private void report(List<PendingStep> steps, MirrorImage mirror) {
+    if (steps.isEmpty()) {
+      return;
+    }
+    var command = new UpdateMirrorCommand().mirror(mirror.name()).mirrorVersion(mirror.version());
+    Map<UUID, MirroredEnd> ends = new LinkedHashMap<>();
+    for (PendingStep pending : steps) {
+      UUID topicId = pending.id().topicId();
+      int index = pending.id().partition();
+      if (pending.step() instanceof Stop stop) {
+        var one = new MirroredStop().topicId(topicId).reason(stop.reason().code());
+        one.detail(stop.detail()).partition(index).leaderEpoch(pending.leaderEpoch());
+        command.stops().add(one);
+      } else {
+        ends.computeIfAbsent(topicId, id -> new MirroredEnd().topicId(id))
+            .partitions()
+            .add(new MirroredPartitionEnd().partition(index).leaderEpoch(pending.leaderEpoch()));
+      }
+    }
+    command.ends().addAll(ends.values());
+    ForwardingVerticle.ask(
+            broker.bus(),
+            new CommandRequest<>(Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS, TIMEOUT_MS))
+        .onSuccess(reply -> steps.forEach(pending -> onReported(pending, reply)))
+        .onFailure(cause -> steps.forEach(pending -> pending.fail(cause)))
+        .onComplete(result -> onAnswered.run());
+  }
+
+  private static void onReported(PendingStep pending, UpdateMirrorReply reply) {
+    reply.refusals().stream()
+        .filter(refusal -> refusal.topicId().equals(pending.id().topicId()))
+        .filter(one -> one.partition() < 0 || one.partition() == pending.id().partition())
+        .findFirst()
+        .ifPresentOrElse(refusal -> pending.fail(refusal.errorMessage()), pending.rules()::onDone);
+  }
+}

@@ -12,6 +12,7 @@ import io.gofka.cli.config.ConfigsCommand;
 import io.gofka.cli.consume.ConsumeCommand;
 import io.gofka.cli.demo.DemoCommand;
 import io.gofka.cli.group.GroupsCommand;
+import io.gofka.cli.mirror.MirrorCommand;
 import io.gofka.cli.perf.PerfCommand;
 import io.gofka.cli.profile.ProfilesCommand;
 import io.gofka.cli.record.ProduceCommand;
@@ -41,6 +42,7 @@ enum CommandList {
   GROUPS(GroupsCommand.class, GroupsCommand.SUMMARY),
   TRANSACTIONS(TransactionsCommand.class, TransactionsCommand.SUMMARY),
   STREAMS(StreamsCommand.class, StreamsCommand.SUMMARY),
+  MIRROR(MirrorCommand.class, MirrorCommand.SUMMARY),
   CONFIGS(ConfigsCommand.class, ConfigsCommand.SUMMARY),
   USERS(UsersCommand.class, UsersCommand.SUMMARY),
   ACLS(AclsCommand.class, AclsCommand.SUMMARY),

@@ -24,7 +24,7 @@ import java.util.TreeMap;
 public final class CommandConfig {
   static final CommandConfig NONE = new CommandConfig("", Map.of());
 
-  private static final String PROTOCOL = "security.protocol";
+  static final String PROTOCOL = "security.protocol";
   private static final String MECHANISM = SaslProperties.MECHANISM;
   private static final String JAAS = SaslProperties.JAAS;
   private static final String BOOTSTRAP = "bootstrap.servers";
@@ -108,7 +108,7 @@ public final class CommandConfig {
     return accepted;
   }
 
-  private static boolean isAboutSecurity(String name) {
+  static boolean isAboutSecurity(String name) {
     return name.matches("(ssl|sasl|security)\\..+");
   }
 

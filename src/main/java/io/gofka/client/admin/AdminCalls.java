@@ -60,13 +60,16 @@ final class AdminCalls {
 
   /** The brokers that are running. */
   Future<List<MetadataResponseBroker>> brokers() {
-    return cluster
-        .ask(
-            new Call<>(
-                ApiKey.METADATA,
-                version -> new MetadataRequest().allowAutoTopicCreation(version < 4),
-                MetadataResponse.class))
-        .map(MetadataResponse::brokers);
+    return metadata().map(MetadataResponse::brokers);
+  }
+
+  /** Without topics. */
+  Future<MetadataResponse> metadata() {
+    return cluster.ask(
+        new Call<>(
+            ApiKey.METADATA,
+            version -> new MetadataRequest().allowAutoTopicCreation(version < 4),
+            MetadataResponse.class));
   }
 
   /**

@@ -26,6 +26,9 @@ import io.gofka.common.Clock;
 import io.gofka.common.Scram;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.GofkaField;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.DescribeMirrorsRequest;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -33,6 +36,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
@@ -73,6 +77,7 @@ public final class ClientAdmin implements Admin {
   private final UserAdmin users;
   private final AclAdmin acls;
   private final QuotaAdmin quotas;
+  private final MirrorAdmin mirrors;
 
   public ClientAdmin(Cluster cluster) {
     this.calls = new AdminCalls(cluster);
@@ -103,6 +108,7 @@ public final class ClientAdmin implements Admin {
     this.users = new UserAdmin(cluster);
     this.acls = new AclAdmin(cluster);
     this.quotas = new QuotaAdmin(cluster);
+    this.mirrors = new MirrorAdmin(cluster);
   }
 
   /** The administration of a client that {@link Gofka#connect} or its builder has made. */
@@ -343,6 +349,12 @@ public final class ClientAdmin implements Admin {
     return loop.untranslated(calls.cluster()::connect);
   }
 
+  /** Needs no permission. Empty if the broker has none. */
+  public Uni<String> clusterId() {
+    return loop.untranslated(
+        () -> calls.metadata().map(answer -> Objects.requireNonNullElse(answer.clusterId(), "")));
+  }
+
   /** The nodes with their roles and states. */
   public Uni<ClusterDescription> cluster() {
     return loop.untranslated(nodes::describe);
@@ -465,5 +477,21 @@ public final class ClientAdmin implements Admin {
 
   public Uni<Void> removeQuota(Map<String, Optional<String>> entity, List<String> limits) {
     return loop.untranslated(() -> quotas.remove(entity, limits));
+  }
+
+  // ---- Mirrors
+
+  public Uni<List<DescribedMirror>> mirrors() {
+    return loop.untranslated(() -> mirrors.describe(new DescribeMirrorsRequest()));
+  }
+
+  public Uni<DescribedMirror> mirror(String name) {
+    return loop.untranslated(
+        () -> mirrors.describe(new DescribeMirrorsRequest().name(name)).map(AdminCalls::single));
+  }
+
+  /** Creates, changes or removes a mirror. It tries only once. */
+  public Uni<Void> alterMirror(AlterMirrorRequest request) {
+    return loop.untranslated(() -> mirrors.alter(request));
   }
 }

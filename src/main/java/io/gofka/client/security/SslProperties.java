@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The properties {@code ssl.*} of Kafka's clients, and the options that take their place. */
@@ -73,9 +74,22 @@ public final class SslProperties {
   /** Reads the files. */
   public ClientTls checked() {
     ClientTls.Stores stores = stores();
+    var unused = orMistake(stores::load);
+    return stores;
+  }
+
+  /** The properties, with the stores' content as PEM. The key is not encrypted. Reads the files. */
+  public Map<String, String> withoutFiles() {
+    Map<String, String> own = new HashMap<>(values);
+    own.keySet().retainAll(names());
+    own.keySet().removeIf(name -> name.matches("ssl\\.(keystore|truststore|key)\\..+"));
+    own.putAll(orMistake(() -> stores().load().latest().asPemSettings()));
+    return own;
+  }
+
+  private static <T> T orMistake(Supplier<T> reading) {
     try {
-      stores.load();
-      return stores;
+      return reading.get();
     } catch (TlsException unusable) {
       throw new IllegalArgumentException("TLS can't be used: " + unusable.getMessage(), unusable);
     }

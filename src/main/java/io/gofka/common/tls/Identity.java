@@ -32,8 +32,12 @@ public record Identity(PrivateKey key, List<X509Certificate> chain) {
 
   /** The certificates in PEM. */
   public String chainPem() {
+    return pem(chain);
+  }
+
+  static String pem(List<X509Certificate> certificates) {
     StringBuilder text = new StringBuilder();
-    for (X509Certificate certificate : chain) {
+    for (X509Certificate certificate : certificates) {
       try {
         text.append(Pem.write("CERTIFICATE", certificate.getEncoded()));
       } catch (CertificateEncodingException impossible) {

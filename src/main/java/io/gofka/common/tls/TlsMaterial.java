@@ -202,6 +202,26 @@ public final class TlsMaterial {
     return context;
   }
 
+  /**
+   * The key and the trusted certificates as settings that name no file.
+   *
+   * @throws TlsException when there are several valid keys
+   */
+  public Map<String, String> asPemSettings() {
+    if (identities.size() > 1) {
+      throw new TlsException("the key store has several valid keys; give one with a single key");
+    }
+    Map<String, String> settings = new LinkedHashMap<>();
+    for (Identity identity : identities) {
+      settings.put(TlsSettings.KEY, identity.keyPem());
+      settings.put(TlsSettings.CHAIN, identity.chainPem());
+    }
+    if (!trusted.isEmpty()) {
+      settings.put(TlsSettings.TRUSTED, Identity.pem(trusted));
+    }
+    return settings;
+  }
+
   public List<String> protocols() {
     return protocols;
   }

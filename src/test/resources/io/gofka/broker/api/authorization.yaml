@@ -561,3 +561,8 @@ AlterMirror:
   request: {name: old, source: '127.0.0.1:1', sourceClusterId: other}
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+DescribeMirrors:
+  request: {}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}

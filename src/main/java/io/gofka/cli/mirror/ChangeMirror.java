@@ -1,0 +1,140 @@
+package io.gofka.cli.mirror;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.mirror.SourceOptions.Source;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.metadata.command.MirrorAction;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
+import io.vertx.core.json.JsonObject;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** The options and steps that {@code gofka mirror create} and {@code set} share. */
+abstract class ChangeMirror implements Callable<Integer> {
+  private static final int MIB = 1 << 20;
+
+  @Mixin ClientConnection connection;
+  @Mixin SourceOptions source;
+
+  @Parameters(paramLabel = "MIRROR", description = "Name of the mirror.")
+  String name;
+
+  @Option(
+      names = "--topics",
+      paramLabel = "REGEX",
+      description = "Topics to copy. Default: all whose names don't begin with __.")
+  private String topics;
+
+  @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")
+  private String exclude;
+
+  @Option(
+      names = "--groups",
+      paramLabel = "REGEX",
+      description = "Groups whose offsets are copied. Default: all.")
+  private String groups;
+
+  @Option(
+      names = "--acls",
+      negatable = true,
+      description =
+          "Keep the ACLs of topics, groups and transactional ids equal to the source's. Others"
+              + " are deleted.")
+  private Boolean acls;
+
+  @Option(
+      names = "--throttle",
+      paramLabel = "MIB",
+      description = "MiB per second and broker; 0 for no limit, which is the default.")
+  private Double throttle;
+
+  final AlterMirrorRequest request(MirrorAction action) {
+    var request = new AlterMirrorRequest().name(name).action(action.code());
+    if (acls != null) {
+      request.acls((byte) (acls ? 1 : 0));
+    }
+    if (throttle != null) {
+      if (!Double.isFinite(throttle) || throttle < 0) {
+        throw connection.mistake("--throttle takes MiB per second, or 0 for no limit");
+      }
+      request.throttleBytesPerSecond((long) Math.ceil(throttle * MIB));
+    }
+    return request.topics(topics).exclude(exclude).groups(groups);
+  }
+
+  static AlterMirrorRequest with(AlterMirrorRequest request, Source source) {
+    source
+        .config()
+        .ifPresent(
+            config ->
+                request.clientProperties(
+                    config.properties().entrySet().stream()
+                        .map(it -> new AlterMirrorConfig().key(it.getKey()).value(it.getValue()))
+                        .toList()));
+    return request.source(source.address()).sourceClusterId(source.clusterId());
+  }
+
+  final int send(ClientAdmin admin, AlterMirrorRequest request, String done) {
+    admin.connect().chain(() -> admin.alterMirror(request)).await().indefinitely();
+    connection.print(
+        "Mirror '%s' is %s.".formatted(name, done),
+        new JsonObject().put("mirror", name).put(done, true));
+    return 0;
+  }
+
+  /** {@code gofka mirror create}. */
+  @Command(
+      name = "create",
+      description = "Create a mirror of another cluster.",
+      abbreviateSynopsis = true,
+      optionListHeading = "%nOptions:%n")
+  static final class Create extends ChangeMirror {
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() {
+      if (spec.parent().subcommands().containsKey(name)) {
+        throw connection.mistake("'" + name + "' is a command: choose another name");
+      }
+      AlterMirrorRequest request = request(MirrorAction.CREATE);
+      return connection.administer(
+          admin ->
+              source.use(
+                  connection,
+                  Optional.empty(),
+                  found -> send(admin, with(request, found), "created")));
+    }
+  }
+
+  /** {@code gofka mirror set}. */
+  @Command(
+      name = "set",
+      description = "Change a mirror. What isn't given stays as it is.",
+      abbreviateSynopsis = true,
+      optionListHeading = "%nOptions:%n")
+  static final class Set extends ChangeMirror {
+    @Override
+    public Integer call() {
+      AlterMirrorRequest request = request(MirrorAction.SET);
+      if (source.isGiven()) {
+        return connection.administer(
+            admin ->
+                source.use(
+                    connection,
+                    Optional.of(MirrorCommand.find(admin, name)),
+                    found -> send(admin, with(request, found), "changed")));
+      }
+      if (request.equals(new AlterMirrorRequest().name(name).action(request.action()))) {
+        throw connection.mistake("Give an option to change, such as --topics");
+      }
+      return connection.administer(admin -> send(admin, request, "changed"));
+    }
+  }
+}

@@ -1,0 +1,63 @@
+package io.gofka.cli.mirror;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.HelpCommand;
+import io.gofka.cli.Listing;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code gofka mirror}: all mirrors, or the topics of the one that is named. */
+@Command(
+    name = "mirror",
+    description = MirrorCommand.SUMMARY,
+    abbreviateSynopsis = true,
+    optionListHeading = "%nOptions:%n",
+    commandListHeading = "%nCommands:%n",
+    subcommands = {
+      ChangeMirror.Create.class,
+      ChangeMirror.Set.class,
+      VerifyMirror.class,
+      RemoveMirror.class,
+      HelpCommand.class
+    },
+    footer = {
+      "",
+      "Examples:",
+      "  gofka mirror create old --source kafka-1:9092",
+      "  gofka mirror old",
+      "  gofka mirror verify old"
+    })
+public final class MirrorCommand implements Callable<Integer> {
+  public static final String SUMMARY = "Copy topics from another cluster, with the same offsets.";
+
+  @Mixin private ClientConnection connection;
+
+  @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Show the topics of this one.")
+  private String name;
+
+  @Override
+  public Integer call() {
+    return name == null
+        ? connection.ask(
+            ClientAdmin::mirrors,
+            all ->
+                listing(all)
+                    .printTable(connection, MirrorReport::printList, "There are no mirrors."))
+        : connection.ask(
+            admin -> admin.mirror(name),
+            one -> listing(List.of(one)).printEach(connection, MirrorReport::print));
+  }
+
+  private static Listing<DescribedMirror> listing(List<DescribedMirror> mirrors) {
+    return new Listing<>("mirrors", mirrors, MirrorReport::json);
+  }
+
+  static DescribedMirror find(ClientAdmin admin, String name) {
+    return admin.connect().chain(() -> admin.mirror(name)).await().indefinitely();
+  }
+}

@@ -1,0 +1,100 @@
+package io.gofka.cli.mirror;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
+import io.gofka.cli.login.SourceConfig;
+import io.gofka.client.Gofka;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.facade.ClientBuilder;
+import io.gofka.common.ApiException;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import picocli.CommandLine.Option;
+
+/** The options that say how to reach the source cluster. */
+final class SourceOptions {
+  /**
+   * A source that has answered.
+   *
+   * @param config empty without {@code --source-config}
+   */
+  record Source(String address, Optional<SourceConfig> config, String clusterId, Gofka client) {}
+
+  @Option(
+      names = "--source",
+      paramLabel = "HOST:PORT",
+      description = "Brokers of the source cluster, separated by commas.")
+  private String address;
+
+  @Option(
+      names = "--source-config",
+      paramLabel = "FILE",
+      description =
+          "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, or a"
+              + " client certificate.")
+  private Path file;
+
+  boolean isGiven() {
+    return address != null || file != null;
+  }
+
+  /**
+   * Connects with the properties that the brokers get, and runs a task.
+   *
+   * @param mirror whose source it must be; empty for a new mirror
+   * @return the exit code
+   */
+  int use(
+      ClientConnection connection, Optional<DescribedMirror> mirror, ToIntFunction<Source> task) {
+    String at =
+        Optional.ofNullable(address)
+            .or(() -> mirror.map(it -> it.source()))
+            .orElseThrow(() -> connection.mistake("Give the source's address with --source"));
+    if (file == null && mirror.filter(it -> it.hasClientProperties()).isPresent()) {
+      throw connection.mistake(
+          "The source needs TLS or a login, which brokers never give out: add --source-config");
+    }
+    Optional<SourceConfig> config = Optional.ofNullable(file).map(it -> read(connection, it));
+    try (Gofka client =
+        new ClientBuilder(at)
+            .properties(config.map(SourceConfig::properties).orElse(Map.of()))
+            .properties(Map.of("request.timeout.ms", connection.timeout().toMillis()))
+            .connect()) {
+      ClientAdmin admin = ClientAdmin.of(client);
+      String id;
+      try {
+        id = admin.connect().chain(admin::clusterId).await().indefinitely();
+      } catch (ClientException | ApiException failure) {
+        return connection.fail(
+            new CommandError(
+                CommandError.of(failure).code(),
+                "The source can't be used: %s. Check --source and --source-config."
+                    .formatted(failure.getMessage().replaceFirst("\\.$", ""))));
+      }
+      String wanted = mirror.map(it -> it.sourceClusterId()).orElse(id);
+      return wanted.equals(id)
+          ? task.applyAsInt(new Source(at, config, id, client))
+          : connection.fail(
+              new CommandError(
+                  "INCONSISTENT_CLUSTER_ID",
+                  "%s belongs to cluster %s, but the mirror copies from cluster %s. Check --source."
+                      .formatted(at, id, wanted)));
+    }
+  }
+
+  private static SourceConfig read(ClientConnection connection, Path file) {
+    SourceConfig config = connection.checked(() -> SourceConfig.read(file));
+    if (!config.unused().isEmpty()) {
+      connection
+          .err()
+          .printf(
+              "Only TLS and login are taken from %s, not %s.%n",
+              file, String.join(", ", config.unused()));
+    }
+    return config;
+  }
+}

@@ -1,0 +1,265 @@
+package io.gofka.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.client.Gofka;
+import io.gofka.client.NewTopic;
+import io.gofka.client.Topic;
+import io.gofka.client.facade.ClientBuilder;
+import io.gofka.common.Principal;
+import io.gofka.common.tls.CertificateAuthority;
+import io.gofka.common.tls.Identity;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.node.config.NodeConfigReader;
+import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code gofka mirror}, with a source that asks for a certificate and a password. */
+@Timeout(60)
+class MirrorCommandTest {
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final String PASSWORD = "hush-hush";
+
+  @TempDir static Path folder;
+
+  private static GofkaNode source;
+  private static GofkaNode node;
+
+  @BeforeAll
+  static void start() throws Exception {
+    Instant from = Instant.parse("2020-01-01T00:00:00Z");
+    Instant until = Instant.parse("2049-01-01T00:00:00Z");
+    var authority = new CertificateAuthority("CN=ca", from, until);
+    Identity own = authority.issue("CN=node", List.of("127.0.0.1"), from, until);
+    Files.writeString(folder.resolve("ca.pem"), authority.identity().chainPem());
+    Files.writeString(folder.resolve("node.pem"), own.keyPem() + own.chainPem());
+    Identity user = authority.issue("CN=ann", List.of(), from, until);
+    KeyStore store = KeyStore.getInstance("JKS");
+    store.load(null, null);
+    char[] password = PASSWORD.toCharArray();
+    store.setKeyEntry("ann", user.key(), password, user.chain().toArray(Certificate[]::new));
+    try (OutputStream out = Files.newOutputStream(folder.resolve("ann.jks"))) {
+      store.store(out, password);
+    }
+    source =
+        start(
+            "source",
+            """
+            login.users.ann: %s
+            kafka:
+              listeners: SASL_SSL://127.0.0.1:0
+              ssl.keystore.location: %s
+              ssl.truststore.location: %s
+              listener.name.sasl_ssl.ssl.client.auth: required
+            """
+                .formatted(PASSWORD, folder.resolve("node.pem"), folder.resolve("ca.pem")));
+    node = start("node", "kafka.listeners: PLAINTEXT://127.0.0.1:0");
+  }
+
+  private static GofkaNode start(String name, String settings) throws Exception {
+    Path file = folder.resolve(name + ".yaml");
+    Files.writeString(
+        file, "server.data_dir: " + folder.resolve(name) + "\nhttp.port: 0\n" + settings);
+    return await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
+  }
+
+  @AfterAll
+  static void stop() throws Exception {
+    await(Future.all(node.stop(), source.stop()));
+  }
+
+  private static <T> T await(Future<T> future) throws Exception {
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  private static String address(GofkaNode of) {
+    return of.bootstrapAddresses().get(0);
+  }
+
+  /** What it prints, also to the standard error. */
+  private static String mirror(int exitCode, String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    int code = calls.run(List.of(("mirror -b " + address(node) + " " + line).split(" +")));
+    String printed = calls.out.toString() + calls.err;
+    assertEquals(exitCode, code, printed);
+    assertFalse(printed.contains(PASSWORD) || printed.contains("PRIVATE KEY"), printed);
+    return printed;
+  }
+
+  private static void assertPrints(int exitCode, String line, String part) {
+    String printed = mirror(exitCode, line);
+    assertTrue(printed.contains(part), printed);
+  }
+
+  /** The option with a file. */
+  private static String config(String password, String more) throws Exception {
+    String text =
+        """
+        security.protocol=SASL_SSL
+        sasl.mechanism=SCRAM-SHA-256
+        sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="ann" password="%s";
+        ssl.truststore.location=%s
+        ssl.keystore.location=%s
+        ssl.keystore.password=%s
+        """
+            .formatted(password, folder.resolve("ca.pem"), folder.resolve("ann.jks"), PASSWORD);
+    return " --source-config "
+        + Files.writeString(folder.resolve("source.properties"), text + more);
+  }
+
+  private static String create(String name) throws Exception {
+    return "create " + name + " --source " + address(source) + config(PASSWORD, "");
+  }
+
+  @Test
+  void mirrorIsCreatedChangedAndRemoved() throws Exception {
+    assertEquals("Mirror 'a' is created.\n", mirror(0, create("a") + " --topics x.* --acls"));
+    assertPrints(1, create("a"), "already exists");
+    assertEquals(
+        Set.of(
+            "security.protocol",
+            "sasl.mechanism",
+            "sasl.jaas.config",
+            "ssl.keystore.key",
+            "ssl.keystore.certificate.chain",
+            "ssl.truststore.certificates"),
+        stored("a").keySet());
+    assertEquals(
+        "a: no topics from %s\nTopics: x.*\nACLs: as at the source\n".formatted(address(source)),
+        mirror(0, "a"));
+
+    assertEquals("Mirror 'a' is changed.\n", mirror(0, "set a --no-acls --throttle 1.5"));
+    assertPrints(0, "set a" + config(PASSWORD, "acks=1"), "source.properties, not acks.");
+    JsonObject shown =
+        new JsonObject(mirror(0, "a --json")).getJsonArray("mirrors").getJsonObject(0);
+    assertEquals("x.*", shown.getString("topicPattern"));
+    assertFalse(shown.getBoolean("acls"));
+    assertEquals(3L << 19, shown.getLong("throttleBytesPerSecond"));
+    assertEquals(await(imageOf(source)).clusterId(), shown.getString("sourceClusterId"));
+
+    assertPrints(2, "set a", "Give an option to change");
+    assertPrints(2, "set a --source " + address(node), "add --source-config");
+    Path empty = Files.writeString(folder.resolve("empty.properties"), "");
+    assertPrints(
+        1, "set a --source " + address(node) + " --source-config " + empty, "belongs to cluster");
+    assertPrints(1, "verify a", "no topics to compare");
+    assertPrints(0, "remove a --dry-run", "Nothing has been changed.");
+    assertEquals("Mirror 'a' is removed.\n", mirror(0, "remove a"));
+    assertPrints(1, "a", "there is no mirror 'a'");
+  }
+
+  @Test
+  void noMirrorIsCreatedForASourceThatCannotBeUsed() throws Exception {
+    String create = "create b --source " + address(source);
+    assertPrints(1, create + config("wrong", "") + " --json", "SASL_AUTHENTICATION_FAILED");
+    assertPrints(2, create + config(PASSWORD, "sasl.mechanism=OAUTHBEARER"), "OAUTHBEARER");
+    assertPrints(2, create + config(PASSWORD, "ssl.keystore.location=gone"), "doesn't exist");
+    assertPrints(1, "create b --source " + address(node), "the source is this cluster");
+    assertPrints(2, "create b", "--source");
+    assertPrints(2, create + " --throttle -1", "--throttle takes");
+    assertPrints(2, create("verify"), "choose another name");
+    assertEquals(Optional.empty(), await(imageOf(node)).mirrors().mirror("b"));
+  }
+
+  @Test
+  void topicsAreShownComparedAndDeletedOnlyOnRequest() throws Exception {
+    mirror(0, create("old"));
+    UUID orders = createTopic("orders");
+    var stop = new MirroredStop().topicId(orders).reason(StopReason.DELETED.code()).detail("gone");
+    update(new UpdateMirrorCommand().stops(List.of(stop)));
+    UUID customers = createTopic("customers");
+    update(new UpdateMirrorCommand().endings(List.of(customers)).force(true));
+    var end = new MirroredEnd().topicId(customers).partitions(List.of(new MirroredPartitionEnd()));
+    update(new UpdateMirrorCommand().ends(List.of(end)));
+    assertEquals(
+        """
+        old: 2 topics (1 promoted, 1 stopped) from %s
+
+        TOPIC      PARTITIONS  STATE
+        customers           1  promoted
+        orders              1  stopped: deleted
+        orders: gone
+        """
+            .formatted(address(source)),
+        mirror(0, "old"));
+    assertPrints(0, "", "2 topics (1 promoted, 1 stopped)");
+
+    String verify = "verify old" + config(PASSWORD, "");
+    assertPrints(1, verify, "orders: can't be read at the source");
+    Topic<String, String> topic = Topic.ofStrings("customers");
+    try (Gofka there = new ClientBuilder(address(source)).properties(stored("old")).connect();
+        Gofka here = Gofka.connect(address(node))) {
+      there.admin().ensureTopic("orders", 1).await().atMost(LIMIT);
+      var compacted = NewTopic.of("customers", 1).compacted();
+      there.admin().ensureTopic(compacted).await().atMost(LIMIT);
+      there.send(topic.record("ann", "1")).await().atMost(LIMIT);
+      here.send(topic.record("ann", "1")).await().atMost(LIMIT);
+      assertEquals(
+          "customers: 1 key has the same value.\norders: 0 records are equal.\n",
+          mirror(0, verify));
+      there.send(topic.record("bob", "1")).await().atMost(LIMIT);
+      here.send(topic.record("bob", "2")).await().atMost(LIMIT);
+    }
+    JsonObject found = new JsonObject(mirror(1, verify + " --json"));
+    assertEquals("different", found.getJsonArray("topics").getJsonObject(0).getString("result"));
+
+    assertPrints(1, "remove old", "--delete-topics");
+    assertPrints(0, "remove old --delete-topics --dry-run", "with all records: orders.");
+    assertPrints(0, "remove old --delete-topics --yes", "Its 1 promoted topic stays.");
+    assertEquals(Optional.empty(), await(imageOf(node)).topic("orders"));
+    assertTrue(await(imageOf(node)).topic("customers").isPresent());
+  }
+
+  private static Map<String, String> stored(String mirror) throws Exception {
+    return await(imageOf(node)).mirrors().mirror(mirror).orElseThrow().clientProperties();
+  }
+
+  private static UUID createTopic(String name) throws Exception {
+    var creation = new MirroredCreation().name(name).partitions(1).replicationFactor((short) 1);
+    update(new UpdateMirrorCommand().creations(List.of(creation)));
+    return await(imageOf(node)).topic(name).orElseThrow().id();
+  }
+
+  private static void update(UpdateMirrorCommand command) throws Exception {
+    long version = await(imageOf(node)).mirrors().mirror("old").orElseThrow().version();
+    command.mirror("old").mirrorVersion(version);
+    await(ForwardingVerticle.ask(node.bus(), Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS));
+  }
+
+  private static Future<ClusterImage> imageOf(GofkaNode of) {
+    return of.bus().request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage());
+  }
+}

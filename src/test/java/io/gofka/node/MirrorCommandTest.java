@@ -61,7 +61,8 @@ class MirrorCommandTest {
     Instant until = Instant.parse("2049-01-01T00:00:00Z");
     var authority = new CertificateAuthority("CN=ca", from, until);
     Identity own = authority.issue("CN=node", List.of("127.0.0.1"), from, until);
-    Files.writeString(folder.resolve("ca.pem"), authority.identity().chainPem());
+    // Like a store with all public CAs, it is longer than a string of the protocol can be.
+    Files.writeString(folder.resolve("ca.pem"), authority.identity().chainPem().repeat(70));
     Files.writeString(folder.resolve("node.pem"), own.keyPem() + own.chainPem());
     Identity user = authority.issue("CN=ann", List.of(), from, until);
     KeyStore store = KeyStore.getInstance("JKS");
@@ -157,6 +158,7 @@ class MirrorCommandTest {
             "ssl.keystore.certificate.chain",
             "ssl.truststore.certificates"),
         stored("a").keySet());
+    assertTrue(stored("a").get("ssl.truststore.certificates").length() > Short.MAX_VALUE);
     assertEquals(
         "a: no topics from %s\nTopics: x.*\nACLs: as at the source\n".formatted(address(source)),
         mirror(0, "a"));

@@ -1,11 +1,14 @@
 package io.gofka.cli.mirror;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.mirror.SourceOptions.Source;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -76,9 +79,13 @@ abstract class ChangeMirror implements Callable<Integer> {
             config ->
                 request.clientProperties(
                     config.properties().entrySet().stream()
-                        .map(it -> new AlterMirrorConfig().key(it.getKey()).value(it.getValue()))
+                        .map(it -> property(it.getKey(), it.getValue()))
                         .toList()));
     return request.source(source.address()).sourceClusterId(source.clusterId());
+  }
+
+  private static AlterMirrorConfig property(String key, String value) {
+    return new AlterMirrorConfig().key(key).value(Unpooled.wrappedBuffer(value.getBytes(UTF_8)));
   }
 
   final int send(ClientAdmin admin, AlterMirrorRequest request, String done) {

@@ -1,5 +1,7 @@
 package io.gofka.metadata.decision;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
@@ -185,10 +187,11 @@ final class MirrorDecisions {
         throw invalid(
             "brokers open no files for a request: send the content in place of " + property.key());
       }
-      if (properties.put(property.key(), property.value()) != null) {
+      String value = property.value().toString(UTF_8);
+      if (properties.put(property.key(), value) != null) {
         throw invalid(property.key() + " occurs twice in the request");
       }
-      length += property.key().length() + property.value().length();
+      length += property.key().length() + value.length();
     }
     if (length > MAX_PROPERTIES_LENGTH) {
       throw invalid(

@@ -1,5 +1,7 @@
 package io.gofka.metadata.record;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.common.HostPort;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
@@ -144,7 +146,9 @@ public final class ToImage {
 
   static MirrorImage mirror(MirrorRecord record) {
     SortedMap<String, String> properties = new TreeMap<>();
-    record.clientProperties().forEach(one -> properties.put(one.key(), one.value()));
+    record
+        .clientProperties()
+        .forEach(one -> properties.put(one.key(), one.value().toString(UTF_8)));
     return new MirrorImage(
         record.name(),
         record.source(),

@@ -1,5 +1,7 @@
 package io.gofka.metadata.record;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.gofka.common.HostPort;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
@@ -30,6 +32,7 @@ import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -201,7 +204,12 @@ public final class ToRecord {
     List<MirrorRecordConfig> properties = new ArrayList<>();
     mirror
         .clientProperties()
-        .forEach((key, value) -> properties.add(new MirrorRecordConfig().key(key).value(value)));
+        .forEach(
+            (key, value) ->
+                properties.add(
+                    new MirrorRecordConfig()
+                        .key(key)
+                        .value(Unpooled.wrappedBuffer(value.getBytes(UTF_8)))));
     return new MirrorRecord()
         .name(mirror.name())
         .source(mirror.source())

@@ -4,6 +4,7 @@ import static io.gofka.common.ErrorCode.INVALID_REQUEST;
 import static io.gofka.common.ErrorCode.POLICY_VIOLATION;
 import static io.gofka.metadata.decision.MirrorController.newMirror;
 import static io.gofka.metadata.decision.MirrorController.request;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,6 +23,7 @@ import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest.FeatureUpdateKey;
 import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +34,10 @@ import org.junit.jupiter.api.Test;
 
 class MirrorDecisionsTest {
   private static final List<AlterMirrorConfig> LOGIN =
-      List.of(new AlterMirrorConfig().key("sasl.jaas.config").value("hush"));
+      List.of(
+          new AlterMirrorConfig()
+              .key("sasl.jaas.config")
+              .value(Unpooled.wrappedBuffer("hush".getBytes(UTF_8))));
 
   private final MirrorController controller = new MirrorController(1);
 
@@ -102,7 +107,10 @@ class MirrorDecisionsTest {
 
   @Test
   void mistakesAreRefusedWithoutRepeatingSecrets() {
-    var path = new AlterMirrorConfig().key("ssl.keystore.location").value("hush");
+    var path =
+        new AlterMirrorConfig()
+            .key("ssl.keystore.location")
+            .value(Unpooled.wrappedBuffer("hush".getBytes(UTF_8)));
     for (AlterMirrorRequest mistake :
         List.of(
             newMirror(""),

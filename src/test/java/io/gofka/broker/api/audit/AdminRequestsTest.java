@@ -1,13 +1,17 @@
 package io.gofka.broker.api.audit;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.broker.api.MessageText;
 import io.gofka.common.Scram;
 import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialDeletion;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -31,14 +35,12 @@ class AdminRequestsTest {
   }
 
   @Test
-  void changesOfMirrorsShowNoSecret() throws Exception {
-    var request =
-        MessageText.tree(
-            "{name: old, source: 'a:1,me:hush@b:2', acls: 1, clientProperties: [{key: k, value: hush}]}");
-    ApiKey alter = ApiKey.ALTER_MIRROR;
+  void changesOfMirrorsShowNoSecret() {
+    var secret = new AlterMirrorConfig().key("k").value(Unpooled.copiedBuffer("hush", UTF_8));
+    var request = new AlterMirrorRequest().name("old").source("a:1,me:hush@b:2").acls((byte) 1);
     assertEquals(
         Optional.of("old (CREATE, source a:1, invalid, login, with ACLs)"),
-        AdminRequests.target(alter, MessageText.request(alter, request)));
+        AdminRequests.target(ApiKey.ALTER_MIRROR, request.clientProperties(List.of(secret))));
   }
 
   @Test

@@ -5,5 +5,9 @@
  * <p>In {@code copy}, each partition's leader fetches the source's batches and appends them. {@code
  * plan} compares the topics, settings and group offsets of both clusters. {@code verify} compares
  * their records.
+ *
+ * <p>Every broker has a {@link io.gofka.mirror.MirrorsVerticle}. With the first mirror it starts
+ * {@code RunningMirrors}, which keeps a client, a fetcher and a {@code MirrorManager} for each. The
+ * manager works only on the active broker with the lowest id, and applies the plan for topics.
  */
 package io.gofka.mirror;

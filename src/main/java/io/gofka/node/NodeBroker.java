@@ -37,6 +37,7 @@ import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.InternalTopicGrowthVerticle;
 import io.gofka.metadata.node.InternalTopicShell;
 import io.gofka.metadata.node.ProducerIdVerticle;
+import io.gofka.mirror.MirrorsVerticle;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.metrics.InitialSync;
@@ -221,6 +222,7 @@ final class NodeBroker {
             next ->
                 stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))))
         .compose(next -> stages.data(1, only -> new ShareSessionVerticle(bus, shards, kafka)))
+        .compose(next -> stages.data(1, only -> new MirrorsVerticle(bus, brokerId, shards, kafka)))
         .compose(next -> startRegistry(brokerId))
         .compose(next -> clients.listenForTools(brokerId))
         .compose(

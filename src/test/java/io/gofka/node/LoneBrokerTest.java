@@ -31,6 +31,8 @@ import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,14 +89,17 @@ class LoneBrokerTest {
 
   @Test
   void mirrorOutlastsARestart() throws Exception {
-    var create = new AlterMirrorRequest().name("old").source("127.0.0.1:1").sourceClusterId("c");
-    assertEquals(ErrorCode.NONE, ask(create));
-    stop();
-    start();
-    assertEquals(ErrorCode.DUPLICATE_RESOURCE, ask(create));
-    var remove = new AlterMirrorRequest().name("old").action(MirrorAction.REMOVE.code());
-    assertEquals(ErrorCode.NONE, ask(remove));
-    assertEquals(ErrorCode.RESOURCE_NOT_FOUND, ask(remove));
+    try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      var create = new AlterMirrorRequest().name("old").sourceClusterId("c");
+      create.source("127.0.0.1:" + silent.getLocalPort());
+      assertEquals(ErrorCode.NONE, ask(create));
+      stop();
+      start();
+      assertEquals(ErrorCode.DUPLICATE_RESOURCE, ask(create));
+      var remove = new AlterMirrorRequest().name("old").action(MirrorAction.REMOVE.code());
+      assertEquals(ErrorCode.NONE, ask(remove));
+      assertEquals(ErrorCode.RESOURCE_NOT_FOUND, ask(remove));
+    }
   }
 
   @Test

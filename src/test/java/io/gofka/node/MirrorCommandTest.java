@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.Gofka;
 import io.gofka.client.NewTopic;
+import io.gofka.client.Plan;
 import io.gofka.client.Topic;
 import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.Principal;
@@ -15,14 +16,13 @@ import io.gofka.common.tls.Identity;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.message.UpdateMirrorCommand;
-import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
-import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
-import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.OutputStream;
@@ -198,14 +198,19 @@ class MirrorCommandTest {
 
   @Test
   void topicsAreShownComparedAndDeletedOnlyOnRequest() throws Exception {
-    mirror(0, create("old"));
-    UUID orders = createTopic("orders");
+    mirror(0, create("old") + " --topics none");
+    try (Gofka there = connectToSource()) {
+      there.admin().ensureTopic("orders", 1).await().atMost(LIMIT);
+      there.admin().ensureTopic(NewTopic.of("customers", 1).compacted()).await().atMost(LIMIT);
+    }
+    mirror(0, "set old --topics " + MirrorImage.DEFAULT_TOPICS);
+    UUID orders = copied("orders");
     var stop = new MirroredStop().topicId(orders).reason(StopReason.DELETED.code()).detail("gone");
     update(new UpdateMirrorCommand().stops(List.of(stop)));
-    UUID customers = createTopic("customers");
+    UUID customers = copied("customers");
     update(new UpdateMirrorCommand().endings(List.of(customers)).force(true));
-    var end = new MirroredEnd().topicId(customers).partitions(List.of(new MirroredPartitionEnd()));
-    update(new UpdateMirrorCommand().ends(List.of(end)));
+    Await.until(
+        () -> "the promotion", LIMIT, () -> !await(imageOf(node)).mirrors().isReadOnly(customers));
     assertEquals(
         """
         old: 2 topics (1 promoted, 1 stopped) from %s
@@ -220,13 +225,12 @@ class MirrorCommandTest {
     assertPrints(0, "", "2 topics (1 promoted, 1 stopped)");
 
     String verify = "verify old" + config(PASSWORD, "");
-    assertPrints(1, verify, "orders: can't be read at the source");
     Topic<String, String> topic = Topic.ofStrings("customers");
-    try (Gofka there = new ClientBuilder(address(source)).properties(stored("old")).connect();
+    try (Gofka there = connectToSource();
         Gofka here = Gofka.connect(address(node))) {
+      there.admin().planDeleteTopic("orders").chain(Plan::apply).await().atMost(LIMIT);
+      assertPrints(1, verify, "orders: can't be read at the source");
       there.admin().ensureTopic("orders", 1).await().atMost(LIMIT);
-      var compacted = NewTopic.of("customers", 1).compacted();
-      there.admin().ensureTopic(compacted).await().atMost(LIMIT);
       there.send(topic.record("ann", "1")).await().atMost(LIMIT);
       here.send(topic.record("ann", "1")).await().atMost(LIMIT);
       assertEquals(
@@ -249,9 +253,13 @@ class MirrorCommandTest {
     return await(imageOf(node)).mirrors().mirror(mirror).orElseThrow().clientProperties();
   }
 
-  private static UUID createTopic(String name) throws Exception {
-    var creation = new MirroredCreation().name(name).partitions(1).replicationFactor((short) 1);
-    update(new UpdateMirrorCommand().creations(List.of(creation)));
+  private static Gofka connectToSource() throws Exception {
+    return new ClientBuilder(address(source)).properties(stored("old")).connect();
+  }
+
+  /** Waits until the manager has created it. */
+  private static UUID copied(String name) throws Exception {
+    Await.until(() -> "topic " + name, LIMIT, () -> await(imageOf(node)).topic(name).isPresent());
     return await(imageOf(node)).topic(name).orElseThrow().id();
   }
 

@@ -1,7 +1,11 @@
 package io.gofka.node;
 
 import static io.gofka.support.TestLoop.await;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.client.connection.ClientLoop;
@@ -20,11 +24,13 @@ import io.gofka.mirror.copy.MirrorFetcher;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +44,10 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -45,6 +55,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
@@ -54,7 +65,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node in this process copies from a broker in another, through a fetcher that the test owns. */
+/** A node in this process copies from a broker in another. */
 @Timeout(120)
 class MirrorFetcherIT {
   private static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
@@ -95,7 +106,62 @@ class MirrorFetcherIT {
 
   @AfterEach
   void closeFetcher() throws Exception {
-    await(loop.call(() -> fetcher.close().eventually(cluster::close)));
+    if (fetcher != null) {
+      await(loop.call(() -> fetcher.close().eventually(cluster::close)));
+    }
+  }
+
+  @Test
+  void aCreatedMirrorCopiesATopicAndFollowsItsPartitionsSettingsAndDeletions() throws Exception {
+    Map<String, String> settings = Map.of("retention.ms", "-1", "segment.ms", "7200000");
+    admin.createTopics(List.of(new NewTopic("events", 2, (short) 1).configs(settings))).all().get();
+    create("events-old", 1);
+    create("other", 1);
+    try (var producer = producer("acks", "all")) {
+      send(producer, "events", 3);
+    }
+    var create = new AlterMirrorRequest().name("all").topics("events.*");
+    alter(create.source(source.bootstrap()).sourceClusterId(clusterId()));
+
+    until(() -> image().topic("events").isPresent() && image().topic("events-old").isPresent());
+    List<String> first = read(source.bootstrap(), "events", "read_uncommitted");
+    assertEquals(6, first.size());
+    until(() -> first.equals(read(here(), "events", "read_uncommitted")));
+    assertTrue(overrides("events").entrySet().containsAll(settings.entrySet()));
+    assertEquals(Optional.empty(), image().topic("other"));
+
+    admin.createPartitions(Map.of("events", NewPartitions.increaseTo(3))).all().get();
+    var changes =
+        List.of(
+            new AlterConfigOp(new ConfigEntry("retention.ms", "86400000"), OpType.SET),
+            new AlterConfigOp(new ConfigEntry("segment.ms", ""), OpType.DELETE));
+    var events = new ConfigResource(ConfigResource.Type.TOPIC, "events");
+    admin.incrementalAlterConfigs(Map.of(events, changes)).all().get();
+    admin.deleteTopics(List.of("events-old")).all().get();
+    try (var producer = producer("acks", "all")) {
+      var unused = producer.send(new ProducerRecord<>("events", 2, "k", "v"));
+    }
+
+    UUID deleted = image().topic("events-old").orElseThrow().id();
+    until(() -> state(deleted).reason() == StopReason.DELETED);
+    until(() -> "86400000".equals(overrides("events").get("retention.ms")));
+    assertNull(overrides("events").get("segment.ms"));
+    List<String> all = read(source.bootstrap(), "events", "read_uncommitted");
+    assertEquals(7, all.size());
+    until(() -> all.equals(read(here(), "events", "read_uncommitted")));
+  }
+
+  @Test
+  void aLoginThatCouldNameAFileOfTheBrokerIsRefused() throws Exception {
+    var login =
+        new AlterMirrorConfig()
+            .key("sasl.mechanism")
+            .value(Unpooled.copiedBuffer("OAUTHBEARER", UTF_8));
+    var create = new AlterMirrorRequest().name("token").clientProperties(List.of(login));
+    create.source(source.bootstrap()).sourceClusterId(clusterId());
+
+    Exception refused = assertThrows(Exception.class, () -> alter(create));
+    assertTrue(refused.getMessage().contains("can't log in with OAUTHBEARER"), refused::toString);
   }
 
   @Test
@@ -186,12 +252,13 @@ class MirrorFetcherIT {
     return mirror(topic, partitions, clusterId, sourceIds.get(topic));
   }
 
-  /** The mirror has the name of its only topic. */
+  /**
+   * A mirror with the name of its only topic, and a fetcher that the test owns. The node's fetcher
+   * and manager are paused, because the stored address leads to another cluster than the source.
+   */
   private UUID mirror(String topic, int partitions, String clusterId, UUID sourceTopicId)
       throws Exception {
-    var create =
-        new AlterMirrorRequest().name(topic).source(source.bootstrap()).sourceClusterId(clusterId);
-    await(ForwardingVerticle.ask(node.bus(), Commands.ALTER_MIRROR, create, Principal.ANONYMOUS));
+    alter(new AlterMirrorRequest().name(topic).source(here()).sourceClusterId(clusterId));
     var creation = new MirroredCreation().name(topic).sourceTopicId(sourceTopicId);
     creation.partitions(partitions).replicationFactor((short) 1);
     update(topic, new UpdateMirrorCommand().creations(List.of(creation)));
@@ -229,6 +296,14 @@ class MirrorFetcherIT {
     }
   }
 
+  private static void alter(AlterMirrorRequest request) throws Exception {
+    await(ForwardingVerticle.ask(node.bus(), Commands.ALTER_MIRROR, request, Principal.ANONYMOUS));
+  }
+
+  private static Map<String, String> overrides(String topic) {
+    return image().overrides(io.gofka.platform.config.ConfigResource.topic(topic));
+  }
+
   private void tellImage() {
     ClusterImage image = image();
     loop.run(() -> fetcher.onImage(image));
@@ -252,7 +327,10 @@ class MirrorFetcherIT {
   }
 
   private void until(Callable<Boolean> condition) {
-    Await.until(() -> "the copy, at " + on(fetcher::lags), Duration.ofSeconds(40), condition);
+    Await.until(
+        () -> "the copy, at " + (fetcher == null ? image().mirrors() : on(fetcher::lags)),
+        Duration.ofSeconds(40),
+        condition);
   }
 
   private static Map<String, Object> bootstrap(String address) {

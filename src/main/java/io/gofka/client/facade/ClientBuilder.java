@@ -2,9 +2,11 @@ package io.gofka.client.facade;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.Instrumentation;
+import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.ClientThreads;
 import io.gofka.client.connection.ClientTls;
+import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.Login;
 import io.gofka.client.observe.Meters;
 import io.gofka.client.observe.Observer;
@@ -177,10 +179,24 @@ public final class ClientBuilder implements Gofka.Builder {
     return this;
   }
 
-  @Override
-  public Gofka connect() {
+  /** Only the connections of a client, on a loop of the caller, who closes them. */
+  public Cluster cluster(ClientLoop loop) {
+    GivenProperties given = withoutBootstrap();
+    List<HostPort> addresses = addresses(given);
+    ClientConfig config = ClientProperties.read(given);
+    given.refuseMistakes();
+    return new Cluster(loop, addresses, config.connections());
+  }
+
+  private GivenProperties withoutBootstrap() {
     GivenProperties given = new GivenProperties(properties, security);
     given.values().computeIfPresent("bootstrap.servers", (name, v) -> isBootstrap(v) ? null : v);
+    return given;
+  }
+
+  @Override
+  public Gofka connect() {
+    GivenProperties given = withoutBootstrap();
     List<HostPort> addresses = addresses(given);
     ClientConfig all = ClientProperties.read(given);
     ClientConfig config = leaderOnly ? all.withLeaderOnly() : all;

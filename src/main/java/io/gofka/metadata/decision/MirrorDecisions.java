@@ -188,6 +188,11 @@ final class MirrorDecisions {
             "brokers open no files for a request: send the content in place of " + property.key());
       }
       String value = property.value().toString(UTF_8);
+      // Its properties can name a file with a token, which the broker would send to the source.
+      if (property.key().equals("sasl.mechanism")
+          && value.strip().equalsIgnoreCase("OAUTHBEARER")) {
+        throw invalid("a mirror can't log in with OAUTHBEARER: use SCRAM, PLAIN or a certificate");
+      }
       if (properties.put(property.key(), value) != null) {
         throw invalid(property.key() + " occurs twice in the request");
       }

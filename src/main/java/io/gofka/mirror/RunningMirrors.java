@@ -1,0 +1,108 @@
+package io.gofka.mirror;
+
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.Cluster;
+import io.gofka.client.facade.ClientBuilder;
+import io.gofka.common.Loggers;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.mirror.copy.MirrorFetcher;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.slf4j.Logger;
+
+/**
+ * Keeps a client of the source, a fetcher and a manager for each mirror in the image. Confined to
+ * one event loop.
+ */
+final class RunningMirrors {
+  private static final Logger LOG = Loggers.of(RunningMirrors.class);
+
+  private record Parts(
+      Cluster source, ClientAdmin admin, MirrorFetcher fetcher, MirrorManager manager) {
+    Future<Void> close() {
+      manager.close();
+      return fetcher.close().eventually(admin::close).eventually(source::close);
+    }
+  }
+
+  /**
+   * @param parts empty if the client refuses the mirror's properties
+   */
+  private record Running(MirrorImage startedWith, Optional<Parts> parts) {
+    boolean fits(MirrorImage mirror) {
+      return mirror.source().equals(startedWith.source())
+          && mirror.sourceClusterId().equals(startedWith.sourceClusterId())
+          && mirror.clientProperties().equals(startedWith.clientProperties());
+    }
+
+    Future<Void> close() {
+      return parts
+          .map(Parts::close)
+          .orElse(Future.succeededFuture())
+          .onFailure(
+              cause -> LOG.warn("Mirror {} did not stop cleanly", startedWith.name(), cause));
+    }
+  }
+
+  private final BrokerContext broker;
+  private final ClientLoop loop;
+  private final Map<String, Running> byName = new HashMap<>();
+
+  RunningMirrors(Context context, BrokerContext broker) {
+    this.broker = broker;
+    this.loop = new ClientLoop(broker.vertx(), context);
+  }
+
+  void onImage(ClusterImage image) {
+    for (var all = byName.entrySet().iterator(); all.hasNext(); ) {
+      var one = all.next();
+      if (image.mirrors().mirror(one.getKey()).filter(one.getValue()::fits).isEmpty()) {
+        var unused = one.getValue().close();
+        all.remove();
+      }
+    }
+    for (MirrorImage mirror : image.mirrors().byName().values()) {
+      byName
+          .computeIfAbsent(mirror.name(), name -> new Running(mirror, start(mirror)))
+          .parts()
+          .ifPresent(
+              parts -> {
+                parts.fetcher.onImage(image);
+                parts.manager.onImage(image);
+              });
+    }
+  }
+
+  private Optional<Parts> start(MirrorImage mirror) {
+    ClientBuilder client = new ClientBuilder(mirror.source());
+    client.properties(Map.of("client.id", "gofka-mirror-" + mirror.name()));
+    client.properties(mirror.clientProperties());
+    Cluster source;
+    try {
+      source = client.cluster(loop);
+    } catch (RuntimeException refused) {
+      LOG.error(
+          "Mirror {} copies nothing until its client properties are corrected: {}",
+          mirror.name(),
+          refused.getMessage());
+      return Optional.empty();
+    }
+    ClientAdmin admin = new ClientAdmin(source);
+    return Optional.of(
+        new Parts(
+            source,
+            admin,
+            new MirrorFetcher(mirror.name(), broker, source),
+            new MirrorManager(mirror.name(), broker, admin, loop)));
+  }
+
+  Future<?> close() {
+    return Future.join(byName.values().stream().map(Running::close).toList());
+  }
+}

@@ -30,9 +30,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /** Clients of this Kafka line, as the tests want them: short timeouts, plain types. */
-final class KafkaClients {
-  static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
-  static final Duration LIMIT = Patience.of(Duration.ofSeconds(60));
+public final class KafkaClients {
+  public static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
+  public static final Duration LIMIT = Patience.of(Duration.ofSeconds(60));
 
   /** A client turns to another broker then. It may ask one that is paused, on any machine. */
   private static final Duration REQUEST_LIMIT = Duration.ofSeconds(20);
@@ -55,7 +55,7 @@ final class KafkaClients {
             "default.api.timeout.ms", "" + LIMIT.toMillis() / 2));
   }
 
-  static Producer<String, String> producer(String bootstrap, Map<String, String> settings) {
+  public static Producer<String, String> producer(String bootstrap, Map<String, String> settings) {
     return new KafkaProducer<>(
         common(bootstrap, settings), new StringSerializer(), new StringSerializer());
   }
@@ -66,7 +66,7 @@ final class KafkaClients {
   }
 
   /** A consumer that starts at the earliest record and commits only when told to. */
-  static Consumer<String, String> consumer(String bootstrap, Map<String, String> settings) {
+  public static Consumer<String, String> consumer(String bootstrap, Map<String, String> settings) {
     return new KafkaConsumer<>(
         consumerSettings(bootstrap, settings), new StringDeserializer(), new StringDeserializer());
   }
@@ -119,7 +119,7 @@ final class KafkaClients {
     return createTopic(admin, topic, 1, Map.of());
   }
 
-  static <T> T get(KafkaFuture<T> future) throws Exception {
+  public static <T> T get(KafkaFuture<T> future) throws Exception {
     return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 

@@ -1,0 +1,108 @@
+package io.gofka.system.mirror;
+
+import static io.gofka.system.KafkaClients.LIMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.gofka.system.process.ApacheKafkaProcess;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.ClassArchive;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.GofkaProcess;
+import io.gofka.system.process.Java;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A source and a target that run, and {@code gofka mirror} at the target. */
+final class MirrorFixture implements AutoCloseable {
+  static final BrokerSettings SOURCE = BrokerSettings.named("mirror-source");
+  static final BrokerSettings TARGET = BrokerSettings.named("mirror-target");
+
+  final Side source;
+  final Side target;
+
+  /** One broker of Apache Kafka and one of Gofka. */
+  MirrorFixture() {
+    this(new Side(new ApacheKafkaProcess(SOURCE)), new Side(new GofkaProcess(TARGET)));
+  }
+
+  /** Starts the brokers of both sides. */
+  MirrorFixture(Side source, Side target) {
+    this.source = source;
+    this.target = target;
+    List<Broker> all = Stream.concat(target.nodes().stream(), source.nodes().stream()).toList();
+    try {
+      all.forEach(Broker::launch);
+      all.forEach(Broker::awaitReady);
+    } catch (RuntimeException | AssertionError notStarted) {
+      all.stream().filter(Broker::isRunning).forEach(Broker::kill);
+      throw notStarted;
+    }
+  }
+
+  /** Runs {@code gofka mirror WORDS} to its end, whatever that is. */
+  ForkedProcess.Result run(String... words) {
+    var command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    command.addAll(ClassArchive.options());
+    command.addAll(List.of("-jar", GofkaProcess.jar().toString(), "mirror"));
+    command.addAll(List.of(words));
+    command.addAll(List.of("--bootstrap", target.bootstrap()));
+    return ForkedProcess.run(Java.command("200m", command), LIMIT.multipliedBy(2));
+  }
+
+  /** Runs a command that has to succeed, and returns what it has printed. */
+  String mirror(String... words) {
+    ForkedProcess.Result result = run(words);
+    assertEquals(0, result.exitCode(), result::all);
+    return result.out();
+  }
+
+  /** Creates a mirror of the source. */
+  String create(String name, String... options) {
+    Stream<String> start = Stream.of("create", name, "--source", source.bootstrap());
+    return mirror(Stream.concat(start, Stream.of(options)).toArray(String[]::new));
+  }
+
+  /** Waits until one status of a mirror has all these patterns. */
+  String awaitStatus(String name, String... patterns) {
+    var last = new AtomicReference<String>();
+    Await.until(
+        () -> "the status has " + List.of(patterns) + ":\n" + last.get(),
+        LIMIT,
+        () -> {
+          last.set(run(name).all());
+          return Stream.of(patterns).allMatch(p -> Pattern.compile(p).matcher(last.get()).find());
+        });
+    return last.get();
+  }
+
+  /**
+   * Waits until Kafka's consumer reads the same from both sides, at both isolation levels.
+   *
+   * @return the committed records
+   */
+  List<Side.Seen> awaitSame(String topic) {
+    var here = new AtomicReference<List<Side.Seen>>(List.of());
+    for (String isolation : List.of("read_uncommitted", "read_committed")) {
+      Await.until(
+          () -> "%s is as at the source, with %s:%n%s".formatted(topic, isolation, run().all()),
+          LIMIT,
+          () -> {
+            here.set(target.read(topic, isolation));
+            return here.get().equals(source.read(topic, isolation));
+          });
+    }
+    return here.get();
+  }
+
+  @Override
+  public void close() {
+    try (source) {
+      target.close();
+    }
+  }
+}

@@ -21,6 +21,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.slf4j.Logger;
 
@@ -54,6 +56,8 @@ final class MirrorManager {
   /** A problem is logged when it begins. */
   private Set<String> lastProblems = Set.of();
 
+  private Optional<LastRound> lastRound = Optional.empty();
+
   MirrorManager(String name, BrokerContext broker, ClientAdmin source, ClientLoop loop) {
     this.name = name;
     this.broker = broker;
@@ -68,6 +72,11 @@ final class MirrorManager {
         image.isActive(self)
             && image.brokers().keySet().stream().noneMatch(id -> id < self && image.isActive(id));
     manage(manages ? image.mirrors().mirror(name).orElseThrow().version() : NOT_MANAGING);
+  }
+
+  /** Empty unless this broker is the manager and has finished a round. */
+  Optional<LastRound> lastRound() {
+    return lastRound.filter(round -> round.version() == version);
   }
 
   /** A command that is in flight may still be applied. */
@@ -124,7 +133,16 @@ final class MirrorManager {
               for (UpdateMirrorCommand command : TopicUpdates.of(name, plan, timestampMs)) {
                 sent = sent.compose(before -> send(command, problems));
               }
-              return sent;
+              return sent.onSuccess(
+                  all ->
+                      lastRound =
+                          Optional.of(
+                              new LastRound(
+                                  plan.version(),
+                                  Clock.SYSTEM.nowMs(),
+                                  plan.problems(),
+                                  OptionalLong.empty(),
+                                  0)));
             });
   }
 

@@ -1,12 +1,15 @@
 package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.DescribeMirrorsRequest;
+import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 
@@ -38,7 +41,15 @@ public final class MirrorsVerticle extends VerticleBase {
         .compose(
             listening ->
                 bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
-        .onSuccess(this::onImage);
+        .onSuccess(this::onImage)
+        .compose(current -> bus.serve(MirrorAddresses.MIRROR_PROGRESS, this::progress));
+  }
+
+  private Future<DescribeMirrorsResponse> progress(DescribeMirrorsRequest request) {
+    return running == null
+        ? Future.succeededFuture(
+            new DescribeMirrorsResponse().metadataOffset(image.metadataOffset()))
+        : running.progress(request);
   }
 
   private void onImage(ClusterImage next) {

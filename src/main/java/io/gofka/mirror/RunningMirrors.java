@@ -9,6 +9,8 @@ import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.mirror.copy.MirrorFetcher;
+import io.gofka.protocol.message.DescribeMirrorsRequest;
+import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.HashMap;
@@ -77,6 +79,20 @@ final class RunningMirrors {
                 parts.manager.onImage(image);
               });
     }
+  }
+
+  Future<DescribeMirrorsResponse> progress(DescribeMirrorsRequest request) {
+    LocalProgress progress = new LocalProgress(broker);
+    for (MirrorImage mirror : broker.image().get().mirrors().byName().values()) {
+      if (request.name() == null || request.name().equals(mirror.name())) {
+        Optional<Parts> parts = byName.get(mirror.name()).parts();
+        progress.add(
+            mirror,
+            parts.map(it -> it.fetcher.lags()).orElse(Map.of()),
+            parts.flatMap(it -> it.manager.lastRound()));
+      }
+    }
+    return progress.answer();
   }
 
   private Optional<Parts> start(MirrorImage mirror) {

@@ -49,7 +49,7 @@ public final class MirrorCommand implements Callable<Integer> {
                 listing(all)
                     .printTable(connection, MirrorReport::printList, "There are no mirrors."))
         : connection.ask(
-            admin -> admin.mirror(name),
+            admin -> admin.mirrorProgress(name),
             one -> listing(List.of(one)).printEach(connection, MirrorReport::print));
   }
 

@@ -108,7 +108,7 @@ public final class ClientAdmin implements Admin {
     this.users = new UserAdmin(cluster);
     this.acls = new AclAdmin(cluster);
     this.quotas = new QuotaAdmin(cluster);
-    this.mirrors = new MirrorAdmin(cluster);
+    this.mirrors = new MirrorAdmin(calls);
   }
 
   /** The administration of a client that {@link Gofka#connect} or its builder has made. */
@@ -481,10 +481,21 @@ public final class ClientAdmin implements Admin {
 
   // ---- Mirrors
 
+  /** All mirrors, each as {@link #mirrorProgress} gives it. */
   public Uni<List<DescribedMirror>> mirrors() {
-    return loop.untranslated(() -> mirrors.describe(new DescribeMirrorsRequest()));
+    return loop.untranslated(() -> mirrors.progress(new DescribeMirrorsRequest()));
   }
 
+  /**
+   * A mirror with the progress that all brokers report. The part of a broker that doesn't answer
+   * within a few seconds is missing.
+   */
+  public Uni<DescribedMirror> mirrorProgress(String name) {
+    return loop.untranslated(
+        () -> mirrors.progress(new DescribeMirrorsRequest().name(name)).map(AdminCalls::single));
+  }
+
+  /** As one broker knows it: for its options and the states of its topics. */
   public Uni<DescribedMirror> mirror(String name) {
     return loop.untranslated(
         () -> mirrors.describe(new DescribeMirrorsRequest().name(name)).map(AdminCalls::single));

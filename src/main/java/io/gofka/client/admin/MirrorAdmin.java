@@ -1,7 +1,11 @@
 package io.gofka.client.admin;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.Cluster;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorResponse;
@@ -13,20 +17,59 @@ import java.util.List;
 
 /** Gofka's own requests about mirrors. */
 final class MirrorAdmin {
-  private final Cluster cluster;
+  /** How long the other brokers may take once one has answered. */
+  private static final long MAX_STRAGGLE_MS = 3_000;
 
-  MirrorAdmin(Cluster cluster) {
-    this.cluster = cluster;
+  private final Cluster cluster;
+  private final AdminCalls calls;
+
+  MirrorAdmin(AdminCalls calls) {
+    this.cluster = calls.cluster();
+    this.calls = calls;
+  }
+
+  /** Fails only if no broker answers. */
+  Future<List<DescribedMirror>> progress(DescribeMirrorsRequest request) {
+    return calls.repeat(
+        ApiKey.DESCRIBE_MIRRORS,
+        () ->
+            calls
+                .brokers()
+                .compose(
+                    brokers ->
+                        gather(
+                            brokers.stream()
+                                .map(it -> checked(calls.send(it.nodeId(), call(request))))
+                                .toList())));
+  }
+
+  private static Future<List<DescribedMirror>> gather(List<Future<DescribeMirrorsResponse>> asked) {
+    if (asked.isEmpty()) {
+      throw new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no broker is running");
+    }
+    return Future.any(asked)
+        .compose(
+            first -> Future.join(asked).timeout(MAX_STRAGGLE_MS, MILLISECONDS).otherwiseEmpty())
+        .map(
+            all ->
+                MirrorParts.merge(
+                    asked.stream().filter(Future::succeeded).map(Future::result).toList()));
+  }
+
+  private static Call<DescribeMirrorsResponse> call(DescribeMirrorsRequest request) {
+    return new Call<>(ApiKey.DESCRIBE_MIRRORS, version -> request, DescribeMirrorsResponse.class);
+  }
+
+  private static Future<DescribeMirrorsResponse> checked(Future<DescribeMirrorsResponse> asked) {
+    return asked.map(
+        answer -> {
+          AdminCalls.check(answer.errorCode(), answer.errorMessage());
+          return answer;
+        });
   }
 
   Future<List<DescribedMirror>> describe(DescribeMirrorsRequest request) {
-    return cluster
-        .ask(new Call<>(ApiKey.DESCRIBE_MIRRORS, version -> request, DescribeMirrorsResponse.class))
-        .map(
-            answer -> {
-              AdminCalls.check(answer.errorCode(), answer.errorMessage());
-              return answer.mirrors();
-            });
+    return checked(cluster.ask(call(request))).map(answer -> answer.mirrors());
   }
 
   /** Sent once: a second attempt would report a mirror that the first has created as a mistake. */

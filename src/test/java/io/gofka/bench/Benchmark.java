@@ -30,6 +30,8 @@ public final class Benchmark {
     all.put("groups", inTurn(GroupsRound::run));
     all.put("queue", inTurn(QueueRound::run));
     all.put("tls", inTurn(TlsRound::run));
+    all.put("mirror", inTurn(MirrorRound::run));
+    all.put("jars", ClientsRound::runTwoJars);
     all.put("library", LibraryRound::runAll);
     all.put("streams", StreamsRound::runAll);
     return all;

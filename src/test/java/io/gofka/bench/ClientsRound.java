@@ -4,7 +4,9 @@ import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.ProcessStats;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
@@ -60,6 +62,31 @@ final class ClientsRound {
       }
     }
     Comparison.print(ours, kafkas);
+  }
+
+  /** The produce path of this build against that of the jar in {@code GOFKA_BENCH_JAR}. */
+  static void runTwoJars(int rounds) throws Exception {
+    String jar = Objects.requireNonNull(System.getenv("GOFKA_BENCH_JAR"), "set GOFKA_BENCH_JAR");
+    var ours = new Contender();
+    var others = new Contender();
+    for (int i = 1; i <= rounds; i++) {
+      var node = new GofkaProcess(Comparison.GOFKA);
+      node.replaceJar(Path.of(jar).toAbsolutePath());
+      try (var gofka = new Side("Gofka", new GofkaProcess(Comparison.GOFKA), ours);
+          var other = new Side("Other", node, others)) {
+        new ClientsRound(List.of(gofka, other)).produceOnly();
+      }
+    }
+    Comparison.print(ours, others, jar);
+    System.out.println("\nThe goals are those against Apache Kafka.");
+  }
+
+  private void produceOnly() throws Exception {
+    for (Side side : sides) {
+      side.start();
+    }
+    requests();
+    produce("none", SMALL_BATCH, "16 KB", 0.4);
   }
 
   private void run() throws Exception {

@@ -42,8 +42,12 @@ final class Comparison {
   }
 
   static void print(Contender ours, Contender kafkas) {
+    print(ours, kafkas, "Apache Kafka 4.3.1");
+  }
+
+  static void print(Contender ours, Contender kafkas, String other) {
     System.out.println(Machine.describe() + "\n");
-    System.out.println("| | Gofka | Apache Kafka 4.3.1 | ratio | goal |");
+    System.out.println("| | Gofka | " + other + " | ratio | goal |");
     System.out.println("|---|---|---|---|---|");
     for (Measure measure : ours.measures()) {
       double our = ours.median(measure);

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -80,10 +81,8 @@ final class Load {
   void createTopic(String topic) throws Exception {
     try (Admin admin = Admin.create(with(Map.of()))) {
       admin.createTopics(List.of(new NewTopic(topic, PARTITIONS, (short) 1))).all().get();
-      var latest = new HashMap<TopicPartition, OffsetSpec>();
-      partitions(topic).forEach(partition -> latest.put(partition, OffsetSpec.latest()));
       long start = System.nanoTime();
-      while (!isServed(admin, latest)) {
+      while (!isServed(admin, topic)) {
         if (System.nanoTime() - start > LIMIT_NANOS) {
           throw new IllegalStateException("topic " + topic + " was created and is not there");
         }
@@ -92,14 +91,25 @@ final class Load {
   }
 
   /** Apache Kafka's broker hears of a topic after its controller has answered. */
-  private static boolean isServed(Admin admin, Map<TopicPartition, OffsetSpec> partitions)
-      throws Exception {
+  private static boolean isServed(Admin admin, String topic) throws Exception {
+    return sumOfEnds(admin, topic).isPresent();
+  }
+
+  /** None if the topic is not there yet. */
+  static long recordsIn(Admin admin, String topic) throws Exception {
+    boolean listed = admin.listTopics().names().get().contains(topic); // Spares errors in the log.
+    return listed ? sumOfEnds(admin, topic).orElse(0) : 0;
+  }
+
+  private static OptionalLong sumOfEnds(Admin admin, String topic) throws Exception {
+    var latest = new HashMap<TopicPartition, OffsetSpec>();
+    partitions(topic).forEach(partition -> latest.put(partition, OffsetSpec.latest()));
     try {
-      admin.listOffsets(partitions).all().get();
-      return true;
+      var ends = admin.listOffsets(latest).all().get().values();
+      return OptionalLong.of(ends.stream().mapToLong(end -> end.offset()).sum());
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof UnknownTopicOrPartitionException) {
-        return false;
+        return OptionalLong.empty();
       }
       throw failure;
     }
@@ -178,6 +188,12 @@ final class Load {
    *     {@code warmUpSeconds}
    */
   long[] latencies(String topic, String acks, int warmUpSeconds, int seconds) throws Exception {
+    return latencies(this, topic, acks, warmUpSeconds, seconds);
+  }
+
+  /** The same with a consumer at the broker of another load. */
+  long[] latencies(Load reading, String topic, String acks, int warmUpSeconds, int seconds)
+      throws Exception {
     int count = (warmUpSeconds + seconds) * RATE_PER_SECOND;
     var ready = new CountDownLatch(1);
     var failure = new AtomicReference<Exception>();
@@ -186,7 +202,7 @@ final class Load {
         new Thread(
             () -> {
               try {
-                readLatencies(topic, taken, ready);
+                reading.readLatencies(topic, taken, ready);
               } catch (RuntimeException e) {
                 failure.set(e);
                 ready.countDown();

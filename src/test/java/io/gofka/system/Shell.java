@@ -63,7 +63,7 @@ public final class Shell {
             Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"));
   }
 
-  Path folder() {
+  public Path folder() {
     return folder;
   }
 
@@ -76,13 +76,13 @@ public final class Shell {
   }
 
   /** Starts a script, whose standard input is empty. */
-  ForkedProcess start(String script) {
+  public ForkedProcess start(String script) {
     String start = "source '" + folder.resolve("start.bash") + "'\n";
     return ForkedProcess.start(List.of("bash", "-c", start + script), environment, null);
   }
 
   /** Runs a script to its end, whatever that is. */
-  ForkedProcess.Result run(String script) {
+  public ForkedProcess.Result run(String script) {
     try (var bash = start(script)) {
       return bash.await(LIMIT);
     }

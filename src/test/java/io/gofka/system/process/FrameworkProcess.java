@@ -47,6 +47,12 @@ public final class FrameworkProcess implements AutoCloseable {
 
   /** Starts the process and does not wait. */
   public void launch(Map<String, String> settings) throws IOException {
+    launch(settings, "384m", List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+  }
+
+  /** The same with another heap and other options of the JVM. */
+  public void launch(Map<String, String> settings, String heap, List<String> jvmOptions)
+      throws IOException {
     var properties = new Properties();
     properties.putAll(settings);
     Path file = folder.resolve("settings.properties");
@@ -54,10 +60,10 @@ public final class FrameworkProcess implements AutoCloseable {
       properties.store(out, null);
     }
     Path logging = Files.writeString(folder.resolve("logback.xml"), LOGGING);
-    var options = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
+    var options = new ArrayList<>(jvmOptions);
     options.add("-Dlogback.configurationFile=" + logging);
     options.addAll(List.of("-cp", Java.testClassPath(), mainClass, file.toString()));
-    process = ForkedProcess.logging(Java.command("384m", options), Map.of(), logFile);
+    process = ForkedProcess.logging(Java.command(heap, options), Map.of(), logFile);
   }
 
   /** Waits for something that the process does. Fails at once if the process ends. */
@@ -71,6 +77,10 @@ public final class FrameworkProcess implements AutoCloseable {
           }
           return condition.call();
         });
+  }
+
+  public long pid() {
+    return process.pid();
   }
 
   /** {@code kill -9}. */

@@ -85,9 +85,9 @@ public record BrokerContext(
   }
 
   /**
-   * An event loop reads its sockets before it takes in a new image that arrives at the same time.
+   * Completes when every event loop has the image that this one has. A loop reads its sockets before it takes in a new image that arrives at the same time.
    */
-  private Future<Void> imageDelivered() {
+  public Future<Void> imageDelivered() {
     return bus.delivered(ImageAddresses.METADATA_CHANGED)
         .timeout(MAX_DELIVERY_MS, TimeUnit.MILLISECONDS)
         .otherwiseEmpty();

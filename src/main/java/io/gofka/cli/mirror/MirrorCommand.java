@@ -22,6 +22,7 @@ import picocli.CommandLine.Parameters;
       ChangeMirror.Create.class,
       ChangeMirror.Set.class,
       VerifyMirror.class,
+      PromoteMirror.class,
       RemoveMirror.class,
       HelpCommand.class
     },
@@ -30,7 +31,8 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  gofka mirror create old --source kafka-1:9092",
       "  gofka mirror old",
-      "  gofka mirror verify old"
+      "  gofka mirror verify old",
+      "  gofka mirror promote old"
     })
 public final class MirrorCommand implements Callable<Integer> {
   public static final String SUMMARY = "Copy topics from another cluster, with the same offsets.";

@@ -1,5 +1,8 @@
 package io.gofka.client.admin;
 
+import io.gofka.metadata.command.PromotionStep;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.client.Admin;
 import io.gofka.client.BrokerDescription;
 import io.gofka.client.ConfigResource;
@@ -504,5 +507,10 @@ public final class ClientAdmin implements Admin {
   /** Creates, changes or removes a mirror. It tries only once. */
   public Uni<Void> alterMirror(AlterMirrorRequest request) {
     return loop.untranslated(() -> mirrors.alter(request));
+  }
+
+  /** The step has to be repeated while the answer has reasons to wait. */
+  public Uni<PromoteMirrorResponse> promoteMirror(PromotionStep step, PromoteMirrorRequest request) {
+    return loop.untranslated(() -> new MirrorPromotions(calls).take(step, request));
   }
 }

@@ -566,3 +566,8 @@ DescribeMirrors:
   request: {}
   asks: [DESCRIBE CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+PromoteMirror:
+  request: {name: old, step: 2}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}

@@ -2,6 +2,9 @@ package io.gofka.broker.api.audit;
 
 import static io.gofka.platform.security.audit.AuditEntry.list;
 
+import io.gofka.metadata.command.PromotionStep;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.common.Uuids;
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
 import io.gofka.common.Scram;
@@ -97,6 +100,7 @@ final class AdminRequests {
           case RENEW_DELEGATION_TOKEN, EXPIRE_DELEGATION_TOKEN -> ""; // They only have its secret.
           case ALTER_CLIENT_QUOTAS -> quotas((AlterClientQuotasRequest) request);
           case ALTER_MIRROR -> mirror((AlterMirrorRequest) request);
+          case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
           default -> null;
         });
   }
@@ -212,6 +216,14 @@ final class AdminRequests {
       details.add(request.acls() == 0 ? "without ACLs" : "with ACLs");
     }
     return with(request.name(), list(details, detail -> detail));
+  }
+
+  /** Null for the steps that clients repeat while they wait. */
+  private static String promotion(PromoteMirrorRequest request) {
+    return PromotionStep.of(request.step())
+        .filter(step -> step != PromotionStep.CHECK && step != PromotionStep.CONFIRM)
+        .map(step -> with(request.name(), step + " " + list(request.topicIds(), Uuids::toBase64)))
+        .orElse(null);
   }
 
   /** What isn't an address may be a URL with a password. */

@@ -1,0 +1,64 @@
+package io.gofka.client.admin;
+
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientException;
+import io.gofka.metadata.command.PromotionStep;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.PromoteMirrorResponse;
+import io.vertx.core.Future;
+import java.util.List;
+
+/** Sends each {@link PromotionStep} to the brokers that it needs. */
+final class MirrorPromotions {
+  private final AdminCalls calls;
+
+  MirrorPromotions(AdminCalls calls) {
+    this.calls = calls;
+  }
+
+  Future<PromoteMirrorResponse> take(PromotionStep step, PromoteMirrorRequest request) {
+    request.step(step.code());
+    var call = new Call<>(ApiKey.PROMOTE_MIRROR, version -> request, PromoteMirrorResponse.class);
+    Future<PromoteMirrorResponse> asked =
+        switch (step) {
+          case CHECK -> askBrokers(1, call); // The manager has the lowest id.
+          case CONFIRM -> askBrokers(Integer.MAX_VALUE, call);
+          case END, END_BY_FORCE, VERIFIED -> calls.cluster().ask(call);
+        };
+    return asked.map(
+        answer -> {
+          AdminCalls.check(answer.errorCode(), answer.errorMessage());
+          return answer;
+        });
+  }
+
+  /** The first answer that refuses or waits, or else the last. */
+  private Future<PromoteMirrorResponse> askBrokers(int count, Call<PromoteMirrorResponse> call) {
+    return calls
+        .brokers()
+        .compose(
+            brokers -> {
+              List<Integer> ids = brokers.stream().map(it -> it.nodeId()).sorted().limit(count).toList();
+              var last = Future.succeededFuture(ids.isEmpty() ? waiting("No broker is running.") : new PromoteMirrorResponse());
+              for (int id : ids) {
+                last = last.compose(it -> it.errorCode() == 0 && it.waiting().isEmpty() ? ask(id, call) : Future.succeededFuture(it));
+              }
+              return last;
+            });
+  }
+
+  private Future<PromoteMirrorResponse> ask(int broker, Call<PromoteMirrorResponse> call) {
+    return calls
+        .send(broker, call)
+        .recover(
+            cause ->
+                cause instanceof ClientException failure && failure.kind().isTemporary()
+                    ? Future.succeededFuture(waiting("Broker " + broker + " doesn't answer: " + cause.getMessage()))
+                    : Future.failedFuture(cause));
+  }
+
+  private static PromoteMirrorResponse waiting(String reason) {
+    return new PromoteMirrorResponse().waiting(List.of(reason));
+  }
+}

@@ -13,6 +13,7 @@ import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.mirror.copy.CopyLag;
+import io.gofka.mirror.copy.MirrorFetcher;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorPartition;
@@ -48,7 +49,8 @@ final class LocalProgress {
     this.image = broker.image().get();
   }
 
-  void add(MirrorImage mirror, Map<TopicIdPartition, CopyLag> lags, Optional<LastRound> round) {
+  void add(MirrorImage mirror, Optional<MirrorFetcher> fetcher, Optional<LastRound> round) {
+    Map<TopicIdPartition, CopyLag> lags = fetcher.map(MirrorFetcher::lags).orElse(Map.of());
     mirrors.add(
         new DescribedMirror()
             .name(mirror.name())
@@ -68,6 +70,11 @@ final class LocalProgress {
             .topics(
                 image.mirrors().topicsOf(mirror.name()).stream()
                     .map(topic -> describe(topic, lags))
+                    .map(
+                        topic ->
+                            fetcher
+                                .map(it -> topic.aborted(it.aborted(topic.topicId())))
+                                .orElse(topic))
                     .sorted(Comparator.comparing(topic -> topic.name()))
                     .toList()));
   }

@@ -87,9 +87,7 @@ final class RunningMirrors {
       if (request.name() == null || request.name().equals(mirror.name())) {
         Optional<Parts> parts = byName.get(mirror.name()).parts();
         progress.add(
-            mirror,
-            parts.map(it -> it.fetcher.lags()).orElse(Map.of()),
-            parts.flatMap(it -> it.manager.lastRound()));
+            mirror, parts.map(Parts::fetcher), parts.flatMap(it -> it.manager.lastRound()));
       }
     }
     return progress.answer();

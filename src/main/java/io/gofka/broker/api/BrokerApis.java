@@ -3,9 +3,9 @@ package io.gofka.broker.api;
 import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS;
 
-import io.gofka.broker.api.cluster.PromoteMirrorHandler;
 import io.gofka.broker.api.cluster.DescribeMirrorsHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
+import io.gofka.broker.api.cluster.PromoteMirrorHandler;
 import io.gofka.broker.api.data.DeleteRecordsHandler;
 import io.gofka.broker.api.data.DescribeProducersHandler;
 import io.gofka.broker.api.data.FetchHandler;

@@ -85,7 +85,8 @@ public record BrokerContext(
   }
 
   /**
-   * Completes when every event loop has the image that this one has. A loop reads its sockets before it takes in a new image that arrives at the same time.
+   * Completes when every event loop has the image that this one has. A loop reads its sockets
+   * before it takes in a new image that arrives at the same time.
    */
   public Future<Void> imageDelivered() {
     return bus.delivered(ImageAddresses.METADATA_CHANGED)

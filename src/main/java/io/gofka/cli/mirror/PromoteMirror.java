@@ -7,7 +7,6 @@ import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.client.admin.ClientAdmin;
-import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.metadata.command.PromotionStep;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -47,14 +46,17 @@ final class PromoteMirror implements Callable<Integer> {
   @Parameters(paramLabel = "MIRROR", description = "Name of the mirror.")
   private String name;
 
-  @Option(names = "--topics", paramLabel = "REGEX", description = "Topics to promote. Default: all.")
+  @Option(
+      names = "--topics",
+      paramLabel = "REGEX",
+      description = "Topics to promote. Default: all.")
   private String pattern = ".*";
 
   @Option(
       names = "--force",
       required = true,
       description = "Don't ask the source. What isn't copied yet is lost, so this asks you.")
-  private boolean force;
+  boolean force;
 
   private ClientAdmin admin;
   private final JsonObject json = new JsonObject();
@@ -68,7 +70,8 @@ final class PromoteMirror implements Callable<Integer> {
   private int promote(ClientAdmin client) throws InterruptedException {
     admin = client;
     NamePattern asked = new NamePattern(pattern, "topics");
-    List<DescribedMirrorTopic> topics = topics().stream().filter(it -> asked.matches(it.name())).toList();
+    List<DescribedMirrorTopic> topics =
+        topics().stream().filter(it -> asked.matches(it.name())).toList();
     if (topics.isEmpty()) {
       String which = connection.option("--topics").isEmpty() ? "" : " that match '" + pattern + "'";
       return connection.fail(
@@ -95,19 +98,28 @@ final class PromoteMirror implements Callable<Integer> {
   }
 
   private static void printLoss(List<DescribedMirrorTopic> topics, PrintWriter out) {
-    var known = topics.stream().flatMap(it -> it.partitions().stream()).filter(it -> it.offsetsBehind() >= 0).toList();
+    var known =
+        topics.stream()
+            .flatMap(it -> it.partitions().stream())
+            .filter(it -> it.offsetsBehind() >= 0)
+            .toList();
     if (!known.isEmpty()) {
       long ageMs = known.stream().mapToLong(it -> it.answerAgeMs()).max().orElseThrow();
       long missing = known.stream().mapToLong(it -> it.offsetsBehind()).sum();
       out.printf(
           "The source last answered %s ago; %s %s missing then. Later ones are lost as well.%n",
-          Ages.text(Duration.ofMillis(ageMs)), Counts.of(missing, "record"), missing == 1 ? "was" : "were");
+          Ages.text(Duration.ofMillis(ageMs)),
+          Counts.of(missing, "record"),
+          missing == 1 ? "was" : "were");
     }
     long unknown = topics.stream().mapToLong(it -> it.partitionCount()).sum() - known.size();
     if (unknown > 0) {
       out.printf("It isn't known what is missing in %s.%n", Counts.of(unknown, "partition"));
     }
-    List<String> names = topics.stream().map(it -> it.name() + (it.unsure() ? " (may have missed deletions)" : "")).toList();
+    List<String> names =
+        topics.stream()
+            .map(it -> it.name() + (it.unsure() ? " (may have missed deletions)" : ""))
+            .toList();
     out.printf("Promote %s: %s.%n", Counts.of(names.size(), "topic"), String.join(", ", names));
   }
 
@@ -127,21 +139,41 @@ final class PromoteMirror implements Callable<Integer> {
   private void printAborted(Set<UUID> ids) {
     JsonArray aborted = new JsonArray();
     List<String> places = new ArrayList<>();
-    for (DescribedMirrorTopic topic : topics().stream().filter(it -> ids.contains(it.topicId())).toList()) {
+    for (DescribedMirrorTopic topic :
+        topics().stream().filter(it -> ids.contains(it.topicId())).toList()) {
       for (var one : topic.aborted()) {
-        aborted.add(JsonObject.of("topic", topic.name(), "partition", one.partition(), "producerId", one.producerId(), "firstOffset", one.firstOffset()));
-        places.add("producer %s, in %s-%s from offset %s".formatted(one.producerId(), topic.name(), one.partition(), Counts.text(one.firstOffset())));
+        aborted.add(
+            JsonObject.of(
+                "topic",
+                topic.name(),
+                "partition",
+                one.partition(),
+                "producerId",
+                one.producerId(),
+                "firstOffset",
+                one.firstOffset()));
+        places.add(
+            "producer %s, in %s-%s from offset %s"
+                .formatted(
+                    one.producerId(),
+                    topic.name(),
+                    one.partition(),
+                    Counts.text(one.firstOffset())));
       }
     }
     json.put("aborted", aborted);
     if (!places.isEmpty() && !connection.json()) {
-      connection.out().printf("Aborted %s: %s.%n", Counts.of(places.size(), "open transaction"), String.join("; ", places));
+      connection
+          .out()
+          .printf(
+              "Aborted %s: %s.%n",
+              Counts.of(places.size(), "open transaction"), String.join("; ", places));
     }
   }
 
   /** Until the step is done, or {@code --timeout} has passed. */
-  private PromoteMirrorResponse repeat(PromotionStep step, PromoteMirrorRequest request, long pauseMs)
-      throws InterruptedException {
+  private PromoteMirrorResponse repeat(
+      PromotionStep step, PromoteMirrorRequest request, long pauseMs) throws InterruptedException {
     long startMs = Clock.SYSTEM.nowMs();
     long showAtMs = startMs + SHOW_AFTER_MS;
     List<String> shown = List.of();
@@ -166,12 +198,16 @@ final class PromoteMirror implements Callable<Integer> {
   }
 
   private int timedOut(String outcome, List<String> waiting) {
-    String message = "Still waiting after %s s: %s %s".formatted(connection.timeout().toSeconds(), String.join(" ", waiting), outcome);
+    String message =
+        "Still waiting after %s s: %s %s"
+            .formatted(connection.timeout().toSeconds(), String.join(" ", waiting), outcome);
     return connection.fail(new CommandError("TIMED_OUT", Printable.of(message)));
   }
 
   private PromoteMirrorRequest about(List<DescribedMirrorTopic> topics) {
-    return new PromoteMirrorRequest().name(name).topicIds(topics.stream().map(it -> it.topicId()).toList());
+    return new PromoteMirrorRequest()
+        .name(name)
+        .topicIds(topics.stream().map(it -> it.topicId()).toList());
   }
 
   private PromoteMirrorResponse take(PromotionStep step, PromoteMirrorRequest request) {

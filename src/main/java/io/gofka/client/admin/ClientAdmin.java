@@ -1,8 +1,5 @@
 package io.gofka.client.admin;
 
-import io.gofka.metadata.command.PromotionStep;
-import io.gofka.protocol.message.PromoteMirrorRequest;
-import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.client.Admin;
 import io.gofka.client.BrokerDescription;
 import io.gofka.client.ConfigResource;
@@ -28,10 +25,13 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.Scram;
 import io.gofka.common.TopicPartition;
+import io.gofka.metadata.command.PromotionStep;
 import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -510,7 +510,8 @@ public final class ClientAdmin implements Admin {
   }
 
   /** The step has to be repeated while the answer has reasons to wait. */
-  public Uni<PromoteMirrorResponse> promoteMirror(PromotionStep step, PromoteMirrorRequest request) {
+  public Uni<PromoteMirrorResponse> promoteMirror(
+      PromotionStep step, PromoteMirrorRequest request) {
     return loop.untranslated(() -> new MirrorPromotions(calls).take(step, request));
   }
 }

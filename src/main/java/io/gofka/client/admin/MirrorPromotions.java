@@ -39,10 +39,20 @@ final class MirrorPromotions {
         .brokers()
         .compose(
             brokers -> {
-              List<Integer> ids = brokers.stream().map(it -> it.nodeId()).sorted().limit(count).toList();
-              var last = Future.succeededFuture(ids.isEmpty() ? waiting("No broker is running.") : new PromoteMirrorResponse());
+              List<Integer> ids =
+                  brokers.stream().map(it -> it.nodeId()).sorted().limit(count).toList();
+              var last =
+                  Future.succeededFuture(
+                      ids.isEmpty()
+                          ? waiting("No broker is running.")
+                          : new PromoteMirrorResponse());
               for (int id : ids) {
-                last = last.compose(it -> it.errorCode() == 0 && it.waiting().isEmpty() ? ask(id, call) : Future.succeededFuture(it));
+                last =
+                    last.compose(
+                        it ->
+                            it.errorCode() == 0 && it.waiting().isEmpty()
+                                ? ask(id, call)
+                                : Future.succeededFuture(it));
               }
               return last;
             });
@@ -54,7 +64,8 @@ final class MirrorPromotions {
         .recover(
             cause ->
                 cause instanceof ClientException failure && failure.kind().isTemporary()
-                    ? Future.succeededFuture(waiting("Broker " + broker + " doesn't answer: " + cause.getMessage()))
+                    ? Future.succeededFuture(
+                        waiting("Broker " + broker + " doesn't answer: " + cause.getMessage()))
                     : Future.failedFuture(cause));
   }
 

@@ -17,11 +17,14 @@ import io.gofka.mirror.copy.CopyStep.Append;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.platform.bus.Address;
+import io.gofka.protocol.message.DescribeMirrorsResponse.AbortedMirrorTransaction;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import io.gofka.protocol.message.UpdateMirrorReply;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +39,12 @@ final class LocalSteps {
 
   /** For replicas and for the controller. A step that times out is repeated. */
   private static final int TIMEOUT_MS = 10_000;
+
+  /** For each topic; the log names all. */
+  private static final int MAX_ABORTED_KEPT = 1_000;
+
+  /** What all attempts to end a topic's partitions have aborted. */
+  final Map<UUID, List<AbortedMirrorTransaction>> abortedByTopic = new HashMap<>();
 
   private final BrokerContext broker;
   private final Runnable onAnswered;
@@ -69,7 +78,7 @@ final class LocalSteps {
         PendingStep.ofKind(CopyStep.End.class, steps),
         pending -> new EndMirroring.Ending(pending.id(), pending.leaderEpoch()),
         endings -> new EndMirroring(endings, TIMEOUT_MS),
-        LocalSteps::onEnded);
+        this::onEnded);
     report(
         steps.stream()
             .filter(one -> one.step() instanceof Stop || one.step() instanceof CopyStep.ReportEnd)
@@ -123,13 +132,18 @@ final class LocalSteps {
     }
   }
 
-  private static void onEnded(PendingStep pending, EndMirroring.Ended ended) {
+  private void onEnded(PendingStep pending, EndMirroring.Ended ended) {
+    var told = abortedByTopic.computeIfAbsent(pending.id().topicId(), id -> new ArrayList<>());
     for (EndMirroring.Aborted aborted : ended.aborted()) {
       LOG.info(
           "Aborted the open transaction of the source's producer {} in {}, from offset {}",
           aborted.producerId(),
           pending.atSource(),
           aborted.firstOffset());
+      if (told.size() < MAX_ABORTED_KEPT) {
+        var one = new AbortedMirrorTransaction().partition(pending.id().partition());
+        told.add(one.producerId(aborted.producerId()).firstOffset(aborted.firstOffset()));
+      }
     }
     finish(pending, ended.error());
   }

@@ -13,12 +13,14 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.protocol.message.DescribeMirrorsResponse.AbortedMirrorTransaction;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 
 /**
  * Copies the partitions of one mirror that this broker leads. It owns the timer and hands out the
@@ -66,6 +68,7 @@ public final class MirrorFetcher {
         image.topic(mirrored.topicId()).ifPresent(topic -> follow(image, topic, mirrored, next));
       }
     }
+    here.abortedByTopic.keySet().retainAll(image.mirrors().topics().keySet());
     replace(next);
     schedule();
   }
@@ -146,6 +149,11 @@ public final class MirrorFetcher {
     Map<TopicIdPartition, CopyLag> lags = new TreeMap<>();
     led.forEach((id, one) -> lags.put(id, one.rules.lag()));
     return lags;
+  }
+
+  /** The source's transactions that this fetcher has aborted to promote a topic. */
+  public List<AbortedMirrorTransaction> aborted(UUID topicId) {
+    return List.copyOf(here.abortedByTopic.getOrDefault(topicId, List.of()));
   }
 
   /** Appends that are in flight may still be written. */

@@ -2,14 +2,13 @@ package io.gofka.broker.api.audit;
 
 import static io.gofka.platform.security.audit.AuditEntry.list;
 
-import io.gofka.metadata.command.PromotionStep;
-import io.gofka.protocol.message.PromoteMirrorRequest;
-import io.gofka.common.Uuids;
 import io.gofka.common.ApiException;
 import io.gofka.common.HostPort;
 import io.gofka.common.Scram;
+import io.gofka.common.Uuids;
 import io.gofka.metadata.command.AclMessages;
 import io.gofka.metadata.command.MirrorAction;
+import io.gofka.metadata.command.PromotionStep;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -33,6 +32,7 @@ import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.OffsetDeleteRequest;
+import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;

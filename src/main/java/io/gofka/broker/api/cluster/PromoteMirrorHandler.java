@@ -6,29 +6,24 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ClientName;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.command.PromotionStep;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
-import io.gofka.protocol.message.DescribeMirrorsRequest;
-import io.gofka.protocol.message.DescribeMirrorsResponse;
-import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
-import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
-import io.vertx.core.Future;
-import java.util.Comparator;
-import java.util.List;
-import io.gofka.common.Clock;
-import io.gofka.metadata.command.Commands;
-import io.gofka.metadata.command.PromotionStep;
-import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCompletion;
+import io.vertx.core.Future;
+import java.util.List;
 import java.util.UUID;
 
 /** PromoteMirror, Gofka's own key 20002, version 0: one {@link PromotionStep}. */
@@ -50,16 +45,24 @@ public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorReque
     PromotionStep step =
         PromotionStep.of(request.step())
             .orElseThrow(
-                () -> new ApiException(ErrorCode.INVALID_REQUEST, "unknown step " + request.step()));
+                () ->
+                    new ApiException(ErrorCode.INVALID_REQUEST, "unknown step " + request.step()));
     ClusterImage image = broker.image().get();
     MirrorImage mirror =
-        image.mirrors().mirror(request.name()).orElseThrow(() -> new ApiException(
-          ErrorCode.RESOURCE_NOT_FOUND, "there is no mirror '" + ClientName.shown(request.name()) + "'"));
+        image
+            .mirrors()
+            .mirror(request.name())
+            .orElseThrow(
+                () ->
+                    new ApiException(
+                        ErrorCode.RESOURCE_NOT_FOUND,
+                        "there is no mirror '" + ClientName.shown(request.name()) + "'"));
     var command = new UpdateMirrorCommand().mirror(mirror.name()).mirrorVersion(mirror.version());
     List<UUID> ids = request.topicIds().stream().distinct().toList();
     Future<PromoteMirrorResponse> answer =
         switch (step) {
-          case CHECK -> throw new ApiException(ErrorCode.INVALID_REQUEST, "only --force is supported");
+          case CHECK ->
+              throw new ApiException(ErrorCode.INVALID_REQUEST, "only --force is supported");
           case END -> update(command.endings(ids), context);
           case END_BY_FORCE -> update(command.endings(ids).force(true), context);
           case CONFIRM -> broker.imageDelivered().map(confirmation(image, ids));
@@ -93,7 +96,8 @@ public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorReque
     for (UUID id : ids) {
       MirroredTopicImage mirrored = image.mirrors().topic(id).orElse(null);
       if (mirrored == null) {
-        return answer.waiting(List.of("A topic is deleted, or unknown to broker " + broker.brokerId() + "."));
+        return answer.waiting(
+            List.of("A topic is deleted, or unknown to broker " + broker.brokerId() + "."));
       }
       TopicImage topic = image.topicsById().get(id);
       for (int i = 0; mirrored.isReadOnly() && i < topic.partitions().size(); i++) {
@@ -109,12 +113,14 @@ public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorReque
     PartitionImage partition = topic.partitions().get(index);
     String name = topic.name() + "-" + index;
     if (state != State.ENDING) {
-      return "Broker %s has not heard that %s is being promoted.".formatted(broker.brokerId(), name);
+      return "Broker %s has not heard that %s is being promoted."
+          .formatted(broker.brokerId(), name);
     }
     return partition.leader() < 0
         ? "%s is offline: start one of the brokers %s.".formatted(name, partition.replicas())
         : "Broker %s has not ended %s, of whose %s replicas %s are in sync."
-            .formatted(partition.leader(), name, partition.replicas().size(), partition.isr().size());
+            .formatted(
+                partition.leader(), name, partition.replicas().size(), partition.isr().size());
   }
 
   @Override

@@ -192,7 +192,7 @@ class MirrorCommandTest {
     assertPrints(1, "create b --source " + address(node), "the source is this cluster");
     assertPrints(2, "create b", "--source");
     assertPrints(2, create + " --throttle -1", "--throttle takes");
-    assertPrints(2, create("verify"), "choose another name");
+    assertPrints(2, create("promote"), "choose another name");
     assertEquals(Optional.empty(), await(imageOf(node)).mirrors().mirror("b"));
   }
 
@@ -208,9 +208,11 @@ class MirrorCommandTest {
     var stop = new MirroredStop().topicId(orders).reason(StopReason.DELETED.code()).detail("gone");
     update(new UpdateMirrorCommand().stops(List.of(stop)));
     UUID customers = copied("customers");
-    update(new UpdateMirrorCommand().endings(List.of(customers)).force(true));
-    Await.until(
-        () -> "the promotion", LIMIT, () -> !await(imageOf(node)).mirrors().isReadOnly(customers));
+    String verify = "verify old" + config(PASSWORD, "");
+    update(new UpdateMirrorCommand().unsure(List.of(customers)));
+    assertPrints(0, verify, "customers: 0 keys have the same values. It has missed no deletion.");
+    assertFalse(await(imageOf(node)).mirrors().topic(customers).orElseThrow().unsure());
+    assertPrints(0, "promote old --topics cust.* --force --yes", "1 topic accepts writes.");
     assertEquals(
         """
         old: 2 topics (1 promoted, 1 stopped) from %s
@@ -224,7 +226,6 @@ class MirrorCommandTest {
         mirror(0, "old"));
     assertPrints(0, "", "2 topics (1 promoted, 1 stopped)");
 
-    String verify = "verify old" + config(PASSWORD, "");
     Topic<String, String> topic = Topic.ofStrings("customers");
     try (Gofka there = connectToSource();
         Gofka here = Gofka.connect(address(node))) {
@@ -232,15 +233,13 @@ class MirrorCommandTest {
       assertPrints(1, verify, "orders: can't be read at the source");
       there.admin().ensureTopic("orders", 1).await().atMost(LIMIT);
       there.send(topic.record("ann", "1")).await().atMost(LIMIT);
-      here.send(topic.record("ann", "1")).await().atMost(LIMIT);
+      here.send(topic.record("ann", "2")).await().atMost(LIMIT);
       assertEquals(
-          "customers: 1 key has the same value.\norders: 0 records are equal.\n",
+          "customers: not compared, because it is promoted.\norders: 0 records are equal.\n",
           mirror(0, verify));
-      there.send(topic.record("bob", "1")).await().atMost(LIMIT);
-      here.send(topic.record("bob", "2")).await().atMost(LIMIT);
     }
-    JsonObject found = new JsonObject(mirror(1, verify + " --json"));
-    assertEquals("different", found.getJsonArray("topics").getJsonObject(0).getString("result"));
+    JsonObject found = new JsonObject(mirror(0, verify + " --json"));
+    assertEquals("promoted", found.getJsonArray("topics").getJsonObject(0).getString("result"));
 
     assertPrints(1, "remove old", "--delete-topics");
     assertPrints(0, "remove old --delete-topics --dry-run", "with all records: orders.");

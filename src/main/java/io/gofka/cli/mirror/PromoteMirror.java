@@ -93,7 +93,7 @@ final class PromoteMirror implements Callable<Integer> {
     return admin.connect().chain(() -> admin.mirrorProgress(name)).await().indefinitely().topics();
   }
 
-  private static boolean hasEnded(DescribedMirrorTopic topic) {
+  static boolean hasEnded(DescribedMirrorTopic topic) {
     return topic.state() == State.ENDING.code() || topic.state() == State.PROMOTED.code();
   }
 

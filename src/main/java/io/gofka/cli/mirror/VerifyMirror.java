@@ -5,13 +5,18 @@ import io.gofka.cli.CommandError;
 import io.gofka.cli.text.Printable;
 import io.gofka.client.Gofka;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.gofka.metadata.command.PromotionStep;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.mirror.verify.TopicVerifier;
 import io.gofka.mirror.verify.Verification;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
-import io.vertx.core.json.JsonArray;
+import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -25,6 +30,12 @@ import picocli.CommandLine.Parameters;
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")
 final class VerifyMirror implements Callable<Integer> {
+  private static final long MAX_COPY_WAIT_MS = 10_000;
+  private static final String EQUAL = "equal";
+  private static final String PROMOTED = "promoted";
+
+  private record Result(String topic, String word, String message) {}
+
   @Mixin private ClientConnection connection;
   @Mixin private SourceOptions source;
 
@@ -36,42 +47,74 @@ final class VerifyMirror implements Callable<Integer> {
     return connection.use(
         here -> {
           DescribedMirror mirror = MirrorCommand.find(ClientAdmin.of(here), name);
-          return mirror.topics().isEmpty()
+          return mirror.topics().stream().allMatch(PromoteMirror::hasEnded)
               ? connection.fail(
-                  new CommandError("REFUSED", "Mirror '" + name + "' has no topics to compare."))
+                  new CommandError(
+                      "REFUSED",
+                      "Mirror '"
+                          + name
+                          + "' has no topics to compare; promoted ones are left out."))
               : source.use(
                   connection, Optional.of(mirror), found -> verify(mirror, found.client(), here));
         });
   }
 
   private int verify(DescribedMirror mirror, Gofka there, Gofka here) {
-    JsonArray results = new JsonArray();
-    boolean equal = true;
+    List<Result> results = new ArrayList<>();
     try (TopicVerifier verifier = new TopicVerifier(there, here)) {
       for (DescribedMirrorTopic topic : mirror.topics()) {
-        State state = State.of(topic.state());
-        Verification found =
-            verifier.verify(topic.name(), state == State.ENDING || state == State.PROMOTED);
-        equal &= found.isEqual();
-        results.add(json(topic.name(), found));
+        Result result = verify(topic, verifier, ClientAdmin.of(here));
+        results.add(result);
         if (!connection.json()) {
-          connection.out().println(Printable.of(found.sentence()));
+          connection.out().println(Printable.of(result.message));
           connection.out().flush();
         }
       }
     }
+    boolean equal =
+        results.stream().allMatch(it -> it.word.equals(EQUAL) || it.word.equals(PROMOTED));
     if (connection.json()) {
-      var all = new JsonObject().put("mirror", name).put("equal", equal).put("topics", results);
+      var topics =
+          results.stream()
+              .map(it -> JsonObject.of("name", it.topic, "result", it.word, "message", it.message));
+      var all = JsonObject.of("mirror", name, "equal", equal, "topics", topics.toList());
       connection.out().println(all.encodePrettily());
     }
     return equal ? 0 : 1;
   }
 
-  private static JsonObject json(String topic, Verification found) {
-    String unequal = found instanceof Verification.Unreadable ? "unreadable" : "different";
-    return new JsonObject()
-        .put("name", topic)
-        .put("result", found.isEqual() ? "equal" : unequal)
-        .put("message", found.sentence());
+  private Result verify(DescribedMirrorTopic topic, TopicVerifier verifier, ClientAdmin admin) {
+    if (PromoteMirror.hasEnded(topic)) {
+      return new Result(
+          topic.name(), PROMOTED, topic.name() + ": not compared, because it is promoted.");
+    }
+    long startMs = Clock.SYSTEM.nowMs();
+    boolean isUnsure = topic.unsure() && topic.state() == State.COPYING.code();
+    boolean isWhole = isUnsure && verifier.awaitCopy(topic.name(), MAX_COPY_WAIT_MS);
+    Verification found = verifier.verify(topic.name());
+    if (!found.isEqual()) {
+      String word = found instanceof Verification.Unreadable ? "unreadable" : "different";
+      return new Result(topic.name(), word, found.sentence());
+    }
+    if (!isUnsure) {
+      return new Result(topic.name(), EQUAL, found.sentence());
+    }
+    String obstacle =
+        "the copy is behind, or has missed the end of a transaction. Try again when it has caught up, or delete the topic here";
+    if (isWhole) {
+      // A topic that was deleted and copied again meanwhile has another id, and is refused.
+      var request = new PromoteMirrorRequest().name(name).topicIds(List.of(topic.topicId()));
+      try {
+        admin
+            .promoteMirror(PromotionStep.VERIFIED, request.ageMs(Clock.SYSTEM.nowMs() - startMs))
+            .await()
+            .indefinitely();
+        return new Result(topic.name(), EQUAL, found.sentence() + " It has missed no deletion.");
+      } catch (ApiException refused) {
+        obstacle = refused.getMessage();
+      }
+    }
+    return new Result(
+        topic.name(), "unsure", found.sentence() + " It stays unsure: " + obstacle + ".");
   }
 }

@@ -5,7 +5,6 @@ import io.gofka.common.TopicPartition;
 import io.gofka.mirror.verify.Verification.DifferentOffset;
 import io.gofka.mirror.verify.Verification.EqualRecords;
 import io.gofka.mirror.verify.Verification.Side;
-import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
 import io.netty.buffer.ByteBufUtil;
@@ -17,9 +16,8 @@ import java.util.Optional;
  * of each side. Empty batches, such as fillers, are left out.
  *
  * @param start the first offset that both sides have; it may lie inside a batch
- * @param isPromoted whether the copy may end with the abort markers of a forced promotion
  */
-record BatchComparison(TopicPartition partition, long start, boolean isPromoted) {
+record BatchComparison(TopicPartition partition, long start) {
   /** Each iterator gives the batches that have offsets in the same range, in order. */
   Verification compare(Iterator<RecordBatch> source, Iterator<RecordBatch> here) {
     long records = 0;
@@ -32,8 +30,6 @@ record BatchComparison(TopicPartition partition, long start, boolean isPromoted)
         return new EqualRecords(partition.topic(), records);
       } else if (copy == null || (original != null && first(original) < first(copy))) {
         return new DifferentOffset(partition, first(original), Optional.of(Side.HERE));
-      } else if (isPromoted && isAbort(copy)) {
-        return new EqualRecords(partition.topic(), records); // What follows was written here.
       } else if (original == null || first(copy) < first(original)) {
         return new DifferentOffset(partition, first(copy), Optional.of(Side.SOURCE));
       } else {
@@ -67,11 +63,6 @@ record BatchComparison(TopicPartition partition, long start, boolean isPromoted)
             other.bytes(),
             other.start() + at,
             one.sizeInBytes() - at);
-  }
-
-  private static boolean isAbort(RecordBatch batch) {
-    return batch.isControl()
-        && EndTxnMarker.in(batch).map(EndTxnMarker::type).orElse(null) == EndTxnMarker.Type.ABORT;
   }
 
   private long count(RecordBatch batch) {

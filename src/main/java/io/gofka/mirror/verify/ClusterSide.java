@@ -76,6 +76,10 @@ final class ClusterSide implements AutoCloseable {
     return await(ask(() -> lookup(readCommitted).latest(List.of(partition)))).get(partition);
   }
 
+  void pause(long ms) {
+    await(ask(() -> cluster.pause(ms)));
+  }
+
   private OffsetLookup lookup(boolean readCommitted) {
     return new OffsetLookup(cluster, readCommitted, Optional.of(connections));
   }

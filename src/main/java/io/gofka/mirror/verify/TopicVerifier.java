@@ -1,6 +1,7 @@
 package io.gofka.mirror.verify;
 
 import io.gofka.client.Gofka;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.verify.KeyComparison.Last;
@@ -28,6 +29,7 @@ public final class TopicVerifier implements AutoCloseable {
   /** Retention may delete the oldest records while they are read. */
   private static final int MAX_ATTEMPTS = 5;
 
+  private static final long COPY_PAUSE_MS = 20;
   private static final int MAX_SHOWN_KEY_CHARS = 100;
 
   private final ClusterSide source;
@@ -46,19 +48,38 @@ public final class TopicVerifier implements AutoCloseable {
   }
 
   /**
-   * Compares keys if the topic is compacted on either side, and else batches.
-   *
-   * @param isPromoted whether its promotion has begun: then an abort marker that the source doesn't
-   *     have ends the comparison of a partition's batches
+   * Waits until the copy has all that the source's cleaner can have touched so far. Only then does
+   * a comparison that follows show that no deletion was missed: it leaves out the offsets that
+   * aren't here yet, and those behind a transaction whose marker was missed.
    */
-  public Verification verify(String topic, boolean isPromoted) {
+  public boolean awaitCopy(String topic, long maxWaitMs) {
+    long deadlineMs = Clock.SYSTEM.nowMs() + maxWaitMs;
+    try {
+      for (int i = source.partitions(topic) - 1; i >= 0; i--) {
+        TopicPartition partition = new TopicPartition(topic, i);
+        long end = source.end(partition, true);
+        while (here.end(partition, true) < end) {
+          if (Clock.SYSTEM.nowMs() >= deadlineMs) {
+            return false;
+          }
+          here.pause(COPY_PAUSE_MS);
+        }
+      }
+      return true;
+    } catch (ClusterSide.Failure unreadable) {
+      return false;
+    }
+  }
+
+  /** Compares keys if the topic is compacted on either side, and else batches. */
+  public Verification verify(String topic) {
     try {
       int partitions = Math.min(source.partitions(topic), here.partitions(topic));
       boolean isCompacted = source.isCompacted(topic) || here.isCompacted(topic);
       long equal = 0;
       long notCompared = 0;
       for (int i = 0; i < partitions; i++) {
-        Verification found = verify(new TopicPartition(topic, i), isCompacted, isPromoted);
+        Verification found = verify(new TopicPartition(topic, i), isCompacted);
         if (found instanceof EqualRecords records) {
           equal += records.records();
         } else if (found instanceof EqualKeys keys) {
@@ -76,14 +97,14 @@ public final class TopicVerifier implements AutoCloseable {
     }
   }
 
-  private Verification verify(TopicPartition partition, boolean isCompacted, boolean isPromoted) {
+  private Verification verify(TopicPartition partition, boolean isCompacted) {
     for (int attempt = 1; ; attempt++) {
       long end = Math.min(source.end(partition, isCompacted), here.end(partition, isCompacted));
       long start = Math.max(source.start(partition), here.start(partition));
       try {
         return isCompacted
             ? compareKeys(partition, start, end)
-            : new BatchComparison(partition, start, isPromoted)
+            : new BatchComparison(partition, start)
                 .compare(
                     source.batches(partition, start, end, false),
                     here.batches(partition, start, end, false));

@@ -3,7 +3,6 @@ package io.gofka.mirror.verify;
 import static io.gofka.mirror.verify.MadeUpBatches.batch;
 import static io.gofka.mirror.verify.MadeUpBatches.filler;
 import static io.gofka.mirror.verify.MadeUpBatches.marker;
-import static io.gofka.protocol.record.EndTxnMarker.Type.ABORT;
 import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -16,10 +15,9 @@ import org.junit.jupiter.api.Test;
 
 class BatchComparisonTest {
   private long start;
-  private boolean isPromoted;
 
   private Verification compare(List<RecordBatch> source, List<RecordBatch> here) {
-    return new BatchComparison(new TopicPartition("orders", 2), start, isPromoted)
+    return new BatchComparison(new TopicPartition("orders", 2), start)
         .compare(source.iterator(), here.iterator());
   }
 
@@ -73,17 +71,6 @@ class BatchComparisonTest {
     assertFinds("offset 1 of partition 2 is missing here.", all, some);
     assertFinds("offset 1 of partition 2 is missing at the source.", some, all);
     assertFinds("offset 2 of partition 2 is missing at the source.", all.subList(0, 2), all);
-  }
-
-  @Test
-  void onlyAbortMarkersOfAPromotedTopicEndTheCopy() {
-    List<RecordBatch> source = List.of(batch(0, "a=1"), marker(1, COMMIT), batch(2, "b=2"));
-    List<RecordBatch> forced = List.of(batch(0, "a=1"), marker(1, ABORT), batch(2, "new=1"));
-    assertFinds("offset 1 of partition 2 differs.", source, forced);
-    isPromoted = true;
-    assertFinds("1 record is equal.", source, forced);
-    assertFinds("offset 1 of partition 2 differs.", forced, source);
-    assertFinds("offset 0 of partition 2 is missing here.", source, forced.subList(1, 3));
   }
 
   @Test

@@ -4,6 +4,7 @@ import static io.gofka.mirror.verify.MadeUpBatches.newBatch;
 import static io.gofka.mirror.verify.MadeUpBatches.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
@@ -136,14 +137,14 @@ class TopicVerifierTest {
   }
 
   /** With room for two keys, so that most topics need several passes. */
-  private static Verification verify(String topic, boolean isPromoted) {
+  private static Verification verify(String topic) {
     try (TopicVerifier verifier = new TopicVerifier(source.client, here.client, 2)) {
-      return verifier.verify(topic, isPromoted);
+      return verifier.verify(topic);
     }
   }
 
   private static void assertFinds(String topic, String found) {
-    assertEquals(topic + ": " + found, verify(topic, false).sentence());
+    assertEquals(topic + ": " + found, verify(topic).sentence());
   }
 
   @Test
@@ -180,7 +181,7 @@ class TopicVerifierTest {
   }
 
   @Test
-  void openTransactionIsComparedUpToTheMarkerOfAForcedPromotion() {
+  void openTransactionsAndMarkersAreCompared() {
     both(site -> site.create("orders", 1, "delete"));
     both(site -> site.writeOpen("orders", 7, "a=1", "b=2"));
     assertFinds("orders", "2 records are equal.");
@@ -188,7 +189,21 @@ class TopicVerifierTest {
     here.write("orders", "new=1");
     source.write("orders", "c=3", "d=4");
     assertFinds("orders", "offset 2 of partition 0 differs.");
-    assertEquals("orders: 2 records are equal.", verify("orders", true).sentence());
+  }
+
+  @Test
+  void copyIsNotWholeWhileItIsBehindOrLacksTheEndOfATransaction() {
+    both(site -> site.create("rates", 1, "compact"));
+    try (TopicVerifier verifier = new TopicVerifier(source.client, here.client)) {
+      source.write("rates", "a=1");
+      assertFalse(verifier.awaitCopy("rates", 0));
+      here.write("rates", "a=1");
+      both(site -> site.writeOpen("rates", 7, "b=1"));
+      assertTrue(verifier.awaitCopy("rates", 0));
+      source.end("rates", 7, true);
+      here.write("rates", "c=1");
+      assertFalse(verifier.awaitCopy("rates", 0));
+    }
   }
 
   @Test
@@ -241,7 +256,7 @@ class TopicVerifierTest {
   @Test
   void missingTopicIsNamedWithItsSide() {
     here.create("local", 1, "delete");
-    Verification found = verify("local", false);
+    Verification found = verify("local");
     assertFalse(found.isEqual());
     assertEquals("local: can't be read at the source: there is no topic local", found.sentence());
   }

@@ -2,6 +2,7 @@ package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.cluster.MirrorAddresses;
+import io.gofka.client.connection.ClientLoop;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
@@ -12,23 +13,34 @@ import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import java.util.function.UnaryOperator;
 
 /**
- * Runs this broker's part of all mirrors, on a data loop. Until the image has a mirror, it loads no
- * other class of the mirrors, and none of the client.
+ * Runs this broker's part of all mirrors, on a data loop. Until the first mirror is asked for, it
+ * loads no other class of the mirrors, and none of the client.
  */
 public final class MirrorsVerticle extends VerticleBase {
   private final Bus bus;
   private final int brokerId;
   private final LogShards shards;
   private final EffectiveConfigs configs;
+  private final UnaryOperator<String> references;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean isStopped;
 
   /** Null before the first mirror. */
   private RunningMirrors running;
 
-  public MirrorsVerticle(Bus bus, int brokerId, LogShards shards, BrokerConfig config) {
+  /**
+   * @param references see {@link SourceClients}
+   */
+  public MirrorsVerticle(
+      Bus bus,
+      int brokerId,
+      LogShards shards,
+      BrokerConfig config,
+      UnaryOperator<String> references) {
+    this.references = references;
     this.bus = bus;
     this.brokerId = brokerId;
     this.shards = shards;
@@ -42,7 +54,16 @@ public final class MirrorsVerticle extends VerticleBase {
             listening ->
                 bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(this::onImage)
-        .compose(current -> bus.serve(MirrorAddresses.MIRROR_PROGRESS, this::progress));
+        .compose(current -> bus.serve(MirrorAddresses.MIRROR_PROGRESS, this::progress))
+        .compose(
+            served ->
+                bus.serve(
+                    MirrorAddresses.MIRROR_SOURCE_ID,
+                    request -> sources().clusterId(request, new ClientLoop(vertx, context))));
+  }
+
+  private SourceClients sources() {
+    return new SourceClients("broker " + brokerId, references);
   }
 
   private Future<DescribeMirrorsResponse> progress(DescribeMirrorsRequest request) {
@@ -62,6 +83,7 @@ public final class MirrorsVerticle extends VerticleBase {
       running =
           new RunningMirrors(
               context,
+              sources(),
               new BrokerContext(
                   vertx, bus, brokerId, shards, () -> image, () -> configs.broker(image)));
     }

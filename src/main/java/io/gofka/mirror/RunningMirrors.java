@@ -4,7 +4,6 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
-import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -53,10 +52,12 @@ final class RunningMirrors {
   }
 
   private final BrokerContext broker;
+  private final SourceClients sources;
   private final ClientLoop loop;
   private final Map<String, Running> byName = new HashMap<>();
 
-  RunningMirrors(Context context, BrokerContext broker) {
+  RunningMirrors(Context context, SourceClients sources, BrokerContext broker) {
+    this.sources = sources;
     this.broker = broker;
     this.loop = new ClientLoop(broker.vertx(), context);
   }
@@ -94,12 +95,10 @@ final class RunningMirrors {
   }
 
   private Optional<Parts> start(MirrorImage mirror) {
-    ClientBuilder client = new ClientBuilder(mirror.source());
-    client.properties(Map.of("client.id", "gofka-mirror-" + mirror.name()));
-    client.properties(mirror.clientProperties());
     Cluster source;
     try {
-      source = client.cluster(loop);
+      source =
+          sources.builder(mirror.name(), mirror.source(), mirror.clientProperties()).cluster(loop);
     } catch (RuntimeException refused) {
       LOG.error(
           "Mirror {} copies nothing until its client properties are corrected: {}",

@@ -222,7 +222,13 @@ final class NodeBroker {
             next ->
                 stages.data(1, only -> new TelemetryVerticle(bus, kafka.get(TELEMETRY_MAX_BYTES))))
         .compose(next -> stages.data(1, only -> new ShareSessionVerticle(bus, shards, kafka)))
-        .compose(next -> stages.data(1, only -> new MirrorsVerticle(bus, brokerId, shards, kafka)))
+        .compose(
+            next ->
+                stages.data(
+                    1,
+                    only ->
+                        new MirrorsVerticle(
+                            bus, brokerId, shards, kafka, config.mirrorReferences())))
         .compose(next -> startRegistry(brokerId))
         .compose(next -> clients.listenForTools(brokerId))
         .compose(

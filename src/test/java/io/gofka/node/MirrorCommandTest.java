@@ -19,6 +19,7 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
 import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.metadata.record.ToRecord;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
@@ -49,6 +50,7 @@ import org.junit.jupiter.api.io.TempDir;
 class MirrorCommandTest {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String PASSWORD = "hush-hush";
+  private static final String AWKWARD = PASSWORD + "\"; \\n $1 \\";
 
   @TempDir static Path folder;
 
@@ -77,14 +79,25 @@ class MirrorCommandTest {
             "source",
             """
             login.users.ann: %s
+            login.users.bob: '%s'
             kafka:
               listeners: SASL_SSL://127.0.0.1:0
               ssl.keystore.location: %s
               ssl.truststore.location: %s
               listener.name.sasl_ssl.ssl.client.auth: required
             """
-                .formatted(PASSWORD, folder.resolve("node.pem"), folder.resolve("ca.pem")));
-    node = start("node", "kafka.listeners: PLAINTEXT://127.0.0.1:0");
+                .formatted(
+                    PASSWORD, AWKWARD, folder.resolve("node.pem"), folder.resolve("ca.pem")));
+    node =
+        start(
+            "node",
+            """
+            kafka:
+              listeners: PLAINTEXT://127.0.0.1:0
+              config.providers: directory
+              config.providers.directory.param.allowed.paths: %s
+            """
+                .formatted(Files.createDirectory(folder.resolve("secrets"))));
   }
 
   private static GofkaNode start(String name, String settings) throws Exception {
@@ -176,7 +189,7 @@ class MirrorCommandTest {
     assertPrints(2, "set a --source " + address(node), "add --source-config");
     Path empty = Files.writeString(folder.resolve("empty.properties"), "");
     assertPrints(
-        1, "set a --source " + address(node) + " --source-config " + empty, "belongs to cluster");
+        1, "set a --source " + address(node) + " --source-config " + empty, "copies from cluster");
     assertPrints(1, "verify a", "no topics to compare");
     assertPrints(0, "remove a --dry-run", "Nothing has been changed.");
     assertEquals("Mirror 'a' is removed.\n", mirror(0, "remove a"));
@@ -194,6 +207,35 @@ class MirrorCommandTest {
     assertPrints(2, create + " --throttle -1", "--throttle takes");
     assertPrints(2, create("promote"), "choose another name");
     assertEquals(Optional.empty(), await(imageOf(node)).mirrors().mirror("b"));
+  }
+
+  @Test
+  void passwordFromAFileOfTheBrokerIsNotStored() throws Exception {
+    Path secrets = folder.resolve("secrets");
+    String reference = "${directory:" + secrets.toString().replace('\\', '/') + ":bob}";
+    String create = "create c --topics none --source " + address(source);
+    assertPrints(1, create + asBob("${env:PATH}"), "config.providers.env.param.allowlist.pattern");
+    assertPrints(1, create + asBob(reference), "bob: the file doesn't exist");
+    assertPrints(2, create + config(PASSWORD, "ssl.key.password=" + reference), "Only the pass");
+    assertPrints(2, create + config(PASSWORD + "\" x", ""), "sasl.jaas.config must be");
+
+    Files.writeString(secrets.resolve("bob"), AWKWARD + "\n");
+    mirror(0, create + asBob(reference));
+
+    assertTrue(stored("c").get("sasl.jaas.config").contains(reference));
+    assertFalse(stored("c").toString().contains(PASSWORD));
+    mirror(0, "set c" + asBob(AWKWARD.replace("\\", "\\\\\\\\").replace("\"", "\\\\\"")));
+    ClusterImage image = await(imageOf(node));
+    String texts = image + " " + ToRecord.mirror(image.mirrors().mirror("c").orElseThrow());
+    assertFalse(texts.contains(PASSWORD), texts);
+    mirror(0, "remove c");
+  }
+
+  private static String asBob(String password) throws Exception {
+    return config(
+        PASSWORD,
+        "sasl.jaas.config=x.ScramLoginModule required username=bob password=\"%s\";"
+            .formatted(password));
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.gofka.broker.api;
 import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS;
 
+import io.gofka.broker.api.cluster.AlterMirrorHandler;
 import io.gofka.broker.api.cluster.DescribeMirrorsHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
 import io.gofka.broker.api.cluster.PromoteMirrorHandler;
@@ -114,7 +115,7 @@ public final class BrokerApis {
     apis.register(ApiKey.PUSH_TELEMETRY, new PushTelemetryHandler(broker, apis.software()));
     apis.register(ApiKey.LIST_CONFIG_RESOURCES, new ListConfigResourcesHandler(broker));
     apis.register(ApiKey.DESCRIBE_TOPIC_PARTITIONS, new DescribeTopicPartitionsHandler(broker));
-    apis.register(ApiKey.ALTER_MIRROR, ForwardingHandler.alterMirror(broker));
+    apis.register(ApiKey.ALTER_MIRROR, new AlterMirrorHandler(broker));
     apis.register(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsHandler(broker));
     apis.register(ApiKey.PROMOTE_MIRROR, new PromoteMirrorHandler(broker));
     ControllerApis.register(apis, broker, ControllerApis.loggers());

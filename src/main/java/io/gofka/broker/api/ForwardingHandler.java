@@ -10,8 +10,6 @@ import io.gofka.protocol.message.AddRaftVoterRequest;
 import io.gofka.protocol.message.AddRaftVoterResponse;
 import io.gofka.protocol.message.AlterClientQuotasRequest;
 import io.gofka.protocol.message.AlterClientQuotasResponse;
-import io.gofka.protocol.message.AlterMirrorRequest;
-import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse;
 import io.gofka.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
@@ -130,19 +128,6 @@ public final class ForwardingHandler<Q extends ApiMessage> implements ApiHandler
                   .errorMessage(error.getMessage()));
     }
     return response;
-  }
-
-  /** AlterMirror, Gofka's own key 20000, version 0: create, change or remove a mirror. */
-  public static ApiHandler<AlterMirrorRequest> alterMirror(BrokerContext broker) {
-    return new ForwardingHandler<>(
-        broker,
-        Operation.ALTER,
-        Commands.ALTER_MIRROR,
-        request -> Command.DEFAULT_TIMEOUT_MS,
-        (request, error) ->
-            new AlterMirrorResponse()
-                .errorCode(error.errorCode().code())
-                .errorMessage(error.getMessage()));
   }
 
   /** UnregisterBroker, key 64, version 0: forget a broker that won't come back. */

@@ -4,6 +4,7 @@ import io.gofka.client.connection.Login;
 import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
 import io.gofka.client.security.SslProperties;
+import io.gofka.mirror.SourceClients;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,7 @@ public record SourceConfig(Map<String, String> properties, List<String> unused) 
    */
   public static SourceConfig read(Path file) {
     CommandConfig config = CommandConfig.read(file);
+    SourceClients.checkReferences(config.values());
     if (config.mechanism().filter(Login.BEARER::equals).isPresent()) {
       throw new IllegalArgumentException(
           file + ": a mirror can't log in with OAUTHBEARER; use SCRAM, PLAIN or a certificate");

@@ -74,14 +74,14 @@ abstract class ChangeMirror implements Callable<Integer> {
 
   static AlterMirrorRequest with(AlterMirrorRequest request, Source source) {
     source
-        .config()
+        .properties()
         .ifPresent(
-            config ->
+            properties ->
                 request.clientProperties(
-                    config.properties().entrySet().stream()
+                    properties.entrySet().stream()
                         .map(it -> property(it.getKey(), it.getValue()))
                         .toList()));
-    return request.source(source.address()).sourceClusterId(source.clusterId());
+    return request.source(source.address()).sourceClusterId(""); // The broker asks the source.
   }
 
   private static AlterMirrorConfig property(String key, String value) {
@@ -111,12 +111,8 @@ abstract class ChangeMirror implements Callable<Integer> {
         throw connection.mistake("'" + name + "' is a command: choose another name");
       }
       AlterMirrorRequest request = request(MirrorAction.CREATE);
-      return connection.administer(
-          admin ->
-              source.use(
-                  connection,
-                  Optional.empty(),
-                  found -> send(admin, with(request, found), "created")));
+      Source given = source.read(connection, Optional.empty());
+      return connection.administer(admin -> send(admin, with(request, given), "created"));
     }
   }
 
@@ -132,11 +128,10 @@ abstract class ChangeMirror implements Callable<Integer> {
       AlterMirrorRequest request = request(MirrorAction.SET);
       if (source.isGiven()) {
         return connection.administer(
-            admin ->
-                source.use(
-                    connection,
-                    Optional.of(MirrorCommand.find(admin, name)),
-                    found -> send(admin, with(request, found), "changed")));
+            admin -> {
+              Source given = source.read(connection, Optional.of(MirrorCommand.find(admin, name)));
+              return send(admin, with(request, given), "changed");
+            });
       }
       if (request.equals(new AlterMirrorRequest().name(name).action(request.action()))) {
         throw connection.mistake("Give an option to change, such as --topics");

@@ -6,10 +6,12 @@ import io.gofka.cli.login.SourceConfig;
 import io.gofka.client.Gofka;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ClientException;
-import io.gofka.client.facade.ClientBuilder;
 import io.gofka.common.ApiException;
+import io.gofka.mirror.SourceClients;
+import io.gofka.node.config.file.References;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
@@ -18,11 +20,9 @@ import picocli.CommandLine.Option;
 /** The options that say how to reach the source cluster. */
 final class SourceOptions {
   /**
-   * A source that has answered.
-   *
-   * @param config empty without {@code --source-config}
+   * @param properties empty without {@code --source-config}
    */
-  record Source(String address, Optional<SourceConfig> config, String clusterId, Gofka client) {}
+  record Source(String address, Optional<Map<String, String>> properties) {}
 
   @Option(
       names = "--source",
@@ -35,7 +35,8 @@ final class SourceOptions {
       paramLabel = "FILE",
       description =
           "TLS and login at the source, as properties of Kafka's clients: PLAIN, SCRAM, or a"
-              + " client certificate.")
+              + " client certificate. The password may be a reference such as $${env:NAME}: brokers"
+              + " resolve it, and for verify this machine.")
   private Path file;
 
   boolean isGiven() {
@@ -43,13 +44,11 @@ final class SourceOptions {
   }
 
   /**
-   * Connects with the properties that the brokers get, and runs a task.
+   * The source as the options give it. References in it are not resolved.
    *
-   * @param mirror whose source it must be; empty for a new mirror
-   * @return the exit code
+   * @param mirror whose source it is; empty for a new mirror
    */
-  int use(
-      ClientConnection connection, Optional<DescribedMirror> mirror, ToIntFunction<Source> task) {
+  Source read(ClientConnection connection, Optional<DescribedMirror> mirror) {
     String at =
         Optional.ofNullable(address)
             .or(() -> mirror.map(it -> it.source()))
@@ -58,10 +57,22 @@ final class SourceOptions {
       throw connection.mistake(
           "The source needs TLS or a login, which brokers never give out: add --source-config");
     }
-    Optional<SourceConfig> config = Optional.ofNullable(file).map(it -> read(connection, it));
+    return new Source(
+        at,
+        Optional.ofNullable(file).map(it -> read(connection, it)).map(SourceConfig::properties));
+  }
+
+  /**
+   * Connects from this machine, which also resolves the password's reference, and runs a task.
+   *
+   * @return the exit code
+   */
+  int use(ClientConnection connection, DescribedMirror mirror, ToIntFunction<Gofka> task) {
+    Source source = read(connection, Optional.of(mirror));
+    References here = new References(System.getenv(), List.of(), List.of());
     try (Gofka client =
-        new ClientBuilder(at)
-            .properties(config.map(SourceConfig::properties).orElse(Map.of()))
+        new SourceClients("this machine", here::value)
+            .builder(mirror.name(), source.address(), source.properties().orElse(Map.of()))
             .properties(Map.of("request.timeout.ms", connection.timeout().toMillis()))
             .connect()) {
       ClientAdmin admin = ClientAdmin.of(client);
@@ -75,14 +86,14 @@ final class SourceOptions {
                 "The source can't be used: %s. Check --source and --source-config."
                     .formatted(failure.getMessage().replaceFirst("\\.$", ""))));
       }
-      String wanted = mirror.map(it -> it.sourceClusterId()).orElse(id);
+      String wanted = mirror.sourceClusterId();
       return wanted.equals(id)
-          ? task.applyAsInt(new Source(at, config, id, client))
+          ? task.applyAsInt(client)
           : connection.fail(
               new CommandError(
                   "INCONSISTENT_CLUSTER_ID",
                   "%s belongs to cluster %s, but the mirror copies from cluster %s. Check --source."
-                      .formatted(at, id, wanted)));
+                      .formatted(source.address(), id, wanted)));
     }
   }
 

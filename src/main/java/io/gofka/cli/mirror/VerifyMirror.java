@@ -17,7 +17,6 @@ import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -54,8 +53,7 @@ final class VerifyMirror implements Callable<Integer> {
                       "Mirror '"
                           + name
                           + "' has no topics to compare; promoted ones are left out."))
-              : source.use(
-                  connection, Optional.of(mirror), found -> verify(mirror, found.client(), here));
+              : source.use(connection, mirror, there -> verify(mirror, there, here));
         });
   }
 

@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Supplier;
 
 /** Passwords and tokens that the user's code or a file has. They are read at each login. */
 public final class Secrets {
@@ -36,6 +37,22 @@ public final class Secrets {
     return changing(
         "the Uni of the password",
         () -> new Value(Login.requireText(await(password), "password"), 0, Value.FOR_EVER));
+  }
+
+  /**
+   * @param name of the source, for messages
+   * @param password may block; its IllegalArgumentException refuses the login
+   */
+  public static Secret password(String name, Supplier<String> password) {
+    return changing(
+        name,
+        () -> {
+          try {
+            return new Value(Login.requireText(password.get(), "password"), 0, Value.FOR_EVER);
+          } catch (IllegalArgumentException none) {
+            throw refusal(none.getMessage());
+          }
+        });
   }
 
   public static Secret token(Uni<String> token) {

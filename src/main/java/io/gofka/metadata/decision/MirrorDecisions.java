@@ -29,7 +29,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 
 /** Decisions about creating, changing and removing mirrors. No message repeats a secret. */
-final class MirrorDecisions {
+public final class MirrorDecisions {
   static final int MAX_MIRRORS = 100;
 
   /** Characters of all client properties together, including certificates. */
@@ -154,7 +154,8 @@ final class MirrorDecisions {
             image.metadataOffset() + 1)); // Above every earlier version, also of a removed mirror.
   }
 
-  private static String addresses(String source) {
+  /** Checks the source's addresses, and gives the form that is stored. */
+  public static String addresses(String source) {
     List<String> addresses = new ArrayList<>();
     for (String address : source.split(",", -1)) {
       try {
@@ -179,7 +180,8 @@ final class MirrorDecisions {
     }
   }
 
-  private static Map<String, String> properties(List<AlterMirrorConfig> given) {
+  /** Refuses properties that would make a broker open a file. */
+  public static Map<String, String> properties(List<AlterMirrorConfig> given) {
     Map<String, String> properties = new TreeMap<>();
     long length = 0;
     for (AlterMirrorConfig property : given) {

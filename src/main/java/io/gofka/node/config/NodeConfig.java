@@ -1,5 +1,6 @@
 package io.gofka.node.config;
 
+import io.gofka.node.config.file.MirrorReferences;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigValues;
@@ -26,7 +27,8 @@ public record NodeConfig(
     boolean opensNodePort,
     BrokerConfig kafka,
     List<String> notes,
-    List<String> interpretations)
+    List<String> interpretations,
+    MirrorReferences mirrorReferences)
     implements ConfigValues {
 
   public NodeConfig {

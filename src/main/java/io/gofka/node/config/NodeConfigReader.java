@@ -3,6 +3,7 @@ package io.gofka.node.config;
 import io.gofka.node.config.environment.EnvironmentSettings;
 import io.gofka.node.config.environment.StraySettings;
 import io.gofka.node.config.file.JaasFile;
+import io.gofka.node.config.file.MirrorReferences;
 import io.gofka.node.config.file.References;
 import io.gofka.node.directory.FileVolumes;
 import io.gofka.platform.config.BrokerConfig;
@@ -47,6 +48,8 @@ public final class NodeConfigReader {
   /** Keys whose values are mistakes. */
   private final Set<String> notUnderstood = new HashSet<>();
 
+  private References references = new References(Map.of(), mistakes, notes);
+
   private NodeConfigReader() {}
 
   /**
@@ -90,7 +93,8 @@ public final class NodeConfigReader {
   }
 
   private void expand(Map<String, String> environment) {
-    notUnderstood.addAll(new References(environment, mistakes, notes).expand(settings));
+    references = new References(environment, mistakes, notes);
+    notUnderstood.addAll(references.expand(settings));
   }
 
   /** A property of the JVM, or one that Kafka's start script would give to it. */
@@ -153,7 +157,8 @@ public final class NodeConfigReader {
     } else {
       AddressOnly.note(values).ifPresent(notes::add);
     }
-    return values.config(broker, notes, interpretations());
+    return values.config(
+        broker, notes, interpretations(), new MirrorReferences(references, settings.values()));
   }
 
   private NodeValues withDerived(NodeValues written) {

@@ -2,6 +2,7 @@ package io.gofka.node.config;
 
 import io.gofka.common.HostPort;
 import io.gofka.common.Role;
+import io.gofka.node.config.file.MirrorReferences;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigKey;
 import io.gofka.platform.config.ConfigValues;
@@ -257,7 +258,11 @@ public final class NodeValues implements ConfigValues {
     return kafka;
   }
 
-  NodeConfig config(BrokerConfig kafka, List<String> notes, List<String> interpretations) {
+  NodeConfig config(
+      BrokerConfig kafka,
+      List<String> notes,
+      List<String> interpretations,
+      MirrorReferences references) {
     return new NodeConfig(
         this,
         new ServerSettings(
@@ -278,6 +283,7 @@ public final class NodeValues implements ConfigValues {
         opensNodePort(),
         kafka,
         notes,
-        interpretations);
+        interpretations,
+        references);
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.broker.api.cluster;
 
 import io.gofka.platform.bus.Address;
+import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 
@@ -12,6 +13,14 @@ public final class MirrorAddresses {
    */
   public static final Address<DescribeMirrorsRequest, DescribeMirrorsResponse> MIRROR_PROGRESS =
       new Address<>("mirror.progress");
+
+  /**
+   * The cluster id of the source in the request. Answered by MirrorsVerticle on every broker.
+   * Errors: INVALID_REQUEST, SASL_AUTHENTICATION_FAILED; INVALID_CONFIG if the source can't be used
+   * for another reason.
+   */
+  public static final Address<AlterMirrorRequest, String> MIRROR_SOURCE_ID =
+      new Address<>("mirror.source-id");
 
   private MirrorAddresses() {}
 }

@@ -4,6 +4,7 @@ import io.gofka.node.config.NodeValues;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Map;
@@ -47,15 +48,50 @@ record ConfigProvider(String name, Kind kind, Optional<String> limit) {
       require(limit.map(variable::matches).orElse(true), variable);
       return Optional.ofNullable(environment.get(variable)).orElseThrow(() -> unset(variable));
     }
+    String[] parts = parts(target);
+    return kind == Kind.FILE
+        ? property(file(parts), parts[1])
+        : text(file(parts)).replaceFirst("\\r?\\n\\z", "");
+  }
+
+  /** For a target from a request: there must be a limit, and no link may lead out of it. */
+  String valueWithinLimit(String target, Map<String, String> environment) {
+    if (limit.isEmpty()) {
+      throw new IllegalArgumentException(
+          "it is not allowed; name %s in the node's config.providers, and set config.providers.%1$s.param.%s"
+              .formatted(name, kind.parameter));
+    }
+    if (kind != Kind.ENV) {
+      Path file = file(parts(target)).normalize();
+      require(
+          NodeValues.paths(limit.get()).stream()
+              .filter(file::startsWith)
+              .anyMatch(allowed -> staysWithin(file, allowed)),
+          file);
+    }
+    return value(target, environment);
+  }
+
+  private static boolean staysWithin(Path file, Path allowed) {
+    try {
+      return file.toRealPath().startsWith(allowed.toRealPath()) && Files.isRegularFile(file);
+    } catch (IOException unreadable) {
+      return true; // Reading it fails, too, and tells why.
+    }
+  }
+
+  private Path file(String[] parts) {
+    return kind == Kind.FILE ? Path.of(parts[0]) : Path.of(parts[0]).resolve(parts[1]);
+  }
+
+  private String[] parts(String target) {
     // The colon of a drive, as in C:/secrets:name, belongs to the path.
     String[] parts = target.split("(?<!^[A-Za-z]):|:(?![/\\\\])", 2);
     if (parts.length < 2 || parts[0].isEmpty()) {
       throw new IllegalArgumentException(
           "its reference must have the form ${" + name + ":PATH:NAME}");
     }
-    return kind == Kind.FILE
-        ? property(Path.of(parts[0]), parts[1])
-        : text(Path.of(parts[0]).resolve(parts[1])).replaceFirst("\\r?\\n\\z", "");
+    return parts;
   }
 
   static IllegalArgumentException unset(String variable) {

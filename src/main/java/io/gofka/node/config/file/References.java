@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 /**
  * Replaces references by their values: those to Kafka's providers in all settings, and those to
  * environment variables in YAML. What a reference gives is not searched for further ones. Only the
- * settings of the start are expanded, so that no request can make a node read a file.
+ * settings of the start are expanded; a request can make a node read a file only through {@link
+ * MirrorReferences}.
  */
 public final class References {
   private static final String PROVIDERS = NodeConfigReader.KAFKA + "config.providers";
@@ -34,6 +35,7 @@ public final class References {
   private final List<Mistake> mistakes;
   private final List<String> notes;
   private final Map<String, ConfigProvider> providers = new HashMap<>();
+  private final Set<String> given = new HashSet<>();
 
   public References(Map<String, String> environment, List<Mistake> mistakes, List<String> notes) {
     this.environment = environment;
@@ -43,6 +45,35 @@ public final class References {
       String name = kind.name().toLowerCase(Locale.ROOT);
       providers.put(name, new ConfigProvider(name, kind, Optional.empty()));
     }
+  }
+
+  /**
+   * The value of one reference to a provider, as in {@code ${env:NAME}}.
+   *
+   * @throws IllegalArgumentException with the reason why there is none
+   */
+  public String value(String reference) {
+    return provider(reference).value(target(reference), environment);
+  }
+
+  /** The same, but only from a provider that has a limit. */
+  String valueWithinLimit(String reference) {
+    return provider(reference).valueWithinLimit(target(reference), environment);
+  }
+
+  private ConfigProvider provider(String reference) {
+    String name = reference.substring("${".length(), reference.indexOf(':'));
+    return Optional.ofNullable(providers.get(name))
+        .orElseThrow(() -> new IllegalArgumentException("config.providers has no " + name));
+  }
+
+  private static String target(String reference) {
+    return reference.substring(reference.indexOf(':') + 1, reference.length() - 1);
+  }
+
+  /** The values that references in the settings have given. */
+  Set<String> given() {
+    return given;
   }
 
   /** The environment variables that a text refers to. */
@@ -135,11 +166,14 @@ public final class References {
     return Forms.REFERENCE
         .matcher(text)
         .replaceAll(
-            found ->
-                Matcher.quoteReplacement(
-                    setting.form() == Setting.Form.YAML
-                        ? inYaml(found, setting)
-                        : inKafkasForm(found, setting)));
+            found -> {
+              String value =
+                  setting.form() == Setting.Form.YAML
+                      ? inYaml(found, setting)
+                      : inKafkasForm(found, setting);
+              given.add(value);
+              return Matcher.quoteReplacement(value);
+            });
   }
 
   private String inYaml(MatchResult found, Setting setting) {

@@ -21,6 +21,8 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -130,6 +132,70 @@ class ReferencesTest {
         Path.of(file) + ": the file doesn't exist",
         assertThrows(IllegalArgumentException.class, () -> provider.value(target, Map.of()))
             .getMessage());
+  }
+
+  private MirrorReferences ofMirrors() throws IOException {
+    Path secrets = folder.resolve("secrets");
+    Files.writeString(secrets.resolve("source"), "a\"b\\$1\n");
+    Files.writeString(secrets.resolve("pem"), "BEGIN\nhunter3\nEND\n");
+    Files.writeString(secrets.resolve("line"), "password=hunter2\n");
+    String own = "ssl.key.password=${d:FOLDER/secrets:key}\nssl.keystore.password=hunter4";
+    return NodeConfigReader.read(
+            file("server.properties", PROVIDERS + own),
+            Map.of("PASS", "x", "PASS_OWN", "hunter4", "OTHER", "hunter5"))
+        .mirrorReferences();
+  }
+
+  @Test
+  void mirrorGetsTheCurrentValueOfWhatALimitAllows() throws IOException {
+    MirrorReferences references = ofMirrors();
+    String file = "${d:" + folder.resolve("secrets") + ":source}";
+
+    assertEquals("x", references.apply("${e:PASS}"));
+    assertEquals("a\"b\\$1", references.apply(file));
+    Files.writeString(folder.resolve("secrets/source"), "next");
+    assertEquals("next", references.apply(file));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "${env:PASS} | set config.providers.env.param.allowlist.pattern",
+        "${f:FOLDER/all.properties:a.b} | set config.providers.f.param.allowed.paths",
+        "${vault:a} | config.providers has no vault",
+        "${e:OTHER} | doesn't allow OTHER",
+        "${e:PASS_NONE} | is not set",
+        "${d:FOLDER/secrets:../all.properties} | doesn't allow",
+        "${d:FOLDER/secrets:../none} | doesn't allow",
+        "${d:FOLDER/secrets:FOLDER/all.properties} | doesn't allow",
+        "${d:FOLDER/secrets:none} | doesn't exist",
+        "${d:FOLDER/secrets:pem} | one line",
+        "${d:FOLDER/secrets:key} | a secret of this node",
+        "${d:FOLDER/secrets:line} | a secret of this node",
+        "${e:PASS_OWN} | a secret of this node"
+      })
+  void mirrorGetsNothingElse(String reference, String reason) throws IOException {
+    assertRefusedToMirrors(reference, reason);
+  }
+
+  @Test
+  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege")
+  void mirrorFollowsLinksOnlyWithinTheLimit() throws IOException {
+    Path secrets = folder.resolve("secrets");
+    Files.createSymbolicLink(secrets.resolve("in"), Files.writeString(secrets.resolve("x"), "x"));
+    Files.createSymbolicLink(secrets.resolve("out"), Files.writeString(folder.resolve("y"), "y"));
+
+    assertEquals("x", ofMirrors().apply("${d:" + secrets + ":in}"));
+    assertRefusedToMirrors("${d:FOLDER/secrets:out}", "doesn't allow");
+  }
+
+  private void assertRefusedToMirrors(String reference, String reason) throws IOException {
+    MirrorReferences references = ofMirrors();
+    String text = reference.replace("FOLDER", folder.toString());
+    String message =
+        assertThrows(IllegalArgumentException.class, () -> references.apply(text)).getMessage();
+    assertTrue(message.contains(reason) && !message.contains("hunter"), message);
   }
 
   @Test

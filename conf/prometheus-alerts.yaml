@@ -170,3 +170,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} leaves out the {{ $value }} smallest lags."
           description: "Delete groups that are not needed."
+
+  - name: gofka-mirrors
+    rules:
+      - alert: GofkaMirrorStopped
+        expr: max by (job, mirror) (gofka_mirror_stopped_topics) > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "Mirror {{ $labels.mirror }} has stopped copying {{ $value }} of its topics."
+          description: "`gofka mirror MIRROR` names them, with cause and remedy."
+      - alert: GofkaMirrorBehind
+        expr: max by (job, mirror) (gofka_mirror_lag_seconds) > 300
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} behind its source."
+          description: "It is too slow, or paused. `gofka mirror MIRROR` shows the topics and the cause."

@@ -108,6 +108,8 @@ final class LocalProgress {
             .stopReason(topic.reason().code())
             .detail(topic.detail())
             .unsure(topic.unsure())
+            .skipped(
+                topic.skips().values().stream().mapToLong(MirroredTopicImage.Skip::count).sum())
             .storedCompleteAgeMs(Math.max(0, Clock.SYSTEM.timestampMs() - topic.completeAtMs()));
     for (int index = 0; index < local.partitions().size(); index++) {
       CopyLag lag = lags.get(local.partition(index));
@@ -128,7 +130,6 @@ final class LocalProgress {
         .answerAgeMs(ageMs(lag.answeredAtMs()))
         .completeAgeMs(ageMs(lag.completeAtMs()))
         .caughtUp(lag.isCaughtUp())
-        .skipped(lag.skipped())
         .problem(cut(lag.problem()));
   }
 

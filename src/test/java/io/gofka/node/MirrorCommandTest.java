@@ -160,7 +160,12 @@ class MirrorCommandTest {
 
   @Test
   void mirrorIsCreatedChangedAndRemoved() throws Exception {
-    assertEquals("Mirror 'a' is created.\n", mirror(0, create("a") + " --topics x.* --acls"));
+    assertPrints(
+        0,
+        create("a") + " --topics x.* --acls",
+        "Mirror 'a' copies 0 topics (0 partitions) and the offsets of 0 groups from %s.\nThe source's ACLs can't be read"
+            .formatted(address(source)));
+    assertPrints(0, "--names", "a\n");
     assertPrints(1, create("a"), "already exists");
     assertEquals(
         Set.of(
@@ -172,9 +177,8 @@ class MirrorCommandTest {
             "ssl.truststore.certificates"),
         stored("a").keySet());
     assertTrue(stored("a").get("ssl.truststore.certificates").length() > Short.MAX_VALUE);
-    assertEquals(
-        "a: no topics from %s\nTopics: x.*\nACLs: as at the source\n".formatted(address(source)),
-        mirror(0, "a"));
+    assertPrints(0, "a", "a: nothing to copy from " + address(source));
+    assertPrints(0, "a", "\nTopics: x.*\nACLs: as at the source\n");
 
     assertEquals("Mirror 'a' is changed.\n", mirror(0, "set a --no-acls --throttle 1.5"));
     assertPrints(0, "set a" + config(PASSWORD, "acks=1"), "source.properties, not acks.");
@@ -257,16 +261,17 @@ class MirrorCommandTest {
     assertPrints(0, "promote old --topics cust.* --force --yes", "1 topic accepts writes.");
     assertEquals(
         """
-        old: 2 topics (1 promoted, 1 stopped) from %s
+        old: nothing to copy from %s; 1 stopped: deleted; 1 promoted
 
-        TOPIC      PARTITIONS  STATE
-        customers           1  promoted
-        orders              1  stopped: deleted
-        orders: gone
+        TOPIC      PARTITIONS  STATE             RECORDS BEHIND  TIME BEHIND
+        customers           1  promoted                       -            -
+        orders              1  stopped: deleted               -            -
+
+        orders: gone. Keep the records with `gofka mirror promote --force`, or delete the topic here to copy it again.
         """
             .formatted(address(source)),
-        mirror(0, "old"));
-    assertPrints(0, "", "2 topics (1 promoted, 1 stopped)");
+        mirror(0, "old").replaceFirst("; group offsets.*", ""));
+    assertPrints(0, "", "1 stopped: deleted; 1 promoted");
 
     Topic<String, String> topic = Topic.ofStrings("customers");
     try (Gofka there = connectToSource();

@@ -223,6 +223,25 @@ class MirrorFetcherIT {
   }
 
   @Test
+  void recordsThatTheSourceDeletesTooEarlyAreCountedInTheMetadata() throws Exception {
+    create("logs", 1);
+    UUID topicId = mirror("logs", 1, clusterId());
+    try (var producer = producer("acks", "all")) {
+      send(producer, "logs", 2);
+      until(() -> read(here(), "logs", "read_uncommitted").size() == 2);
+      await(loop.call(fetcher::close));
+      send(producer, "logs", 5);
+      send(producer, "logs", 1);
+    }
+    var start = Map.of(new TopicPartition("logs", 0), RecordsToDelete.beforeOffset(7));
+    admin.deleteRecords(start).all().get();
+    replaceFetcher("logs");
+    List<String> rest = read(source.bootstrap(), "logs", "read_uncommitted");
+    until(() -> rest.equals(read(here(), "logs", "read_uncommitted")));
+    assertEquals(Map.of(0, new MirroredTopicImage.Skip(5, 7)), state(topicId).skips());
+  }
+
+  @Test
   void anotherClusterAtTheAddressIsNamedAndNotCopied() throws Exception {
     create("views", 1);
     UUID topicId = mirror("views", 1, "expected");

@@ -29,6 +29,7 @@ final class CompletionWords {
               "COMPATIBILITY",
               "BACKWARD BACKWARD_TRANSITIVE FORWARD FORWARD_TRANSITIVE FULL FULL_TRANSITIVE NONE"),
           Map.entry("REGISTRY_MODE", "READWRITE READONLY READONLY_OVERRIDE IMPORT"),
+          Map.entry("MIRROR", "@mirror"),
           Map.entry("APP", "@streams"),
           Map.entry("PROFILE", "@profiles"),
           Map.entry("MEANING", "tombstone empty"),

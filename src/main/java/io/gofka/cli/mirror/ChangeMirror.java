@@ -3,13 +3,17 @@ package io.gofka.cli.mirror;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.cli.ClientConnection;
+import io.gofka.cli.CommandError;
 import io.gofka.cli.mirror.SourceOptions.Source;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.metadata.command.MirrorAction;
+import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.json.JsonObject;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -88,13 +92,13 @@ abstract class ChangeMirror implements Callable<Integer> {
     return new AlterMirrorConfig().key(key).value(Unpooled.wrappedBuffer(value.getBytes(UTF_8)));
   }
 
-  final int send(ClientAdmin admin, AlterMirrorRequest request, String done) {
+  final int send(ClientAdmin admin, AlterMirrorRequest request) {
     admin.connect().chain(() -> admin.alterMirror(request)).await().indefinitely();
-    connection.print(
-        "Mirror '%s' is %s.".formatted(name, done),
-        new JsonObject().put("mirror", name).put(done, true));
-    return 0;
+    return report(admin);
   }
+
+  /** Prints the result of the change, and returns the exit code. */
+  abstract int report(ClientAdmin admin);
 
   /** {@code gofka mirror create}. */
   @Command(
@@ -103,6 +107,11 @@ abstract class ChangeMirror implements Callable<Integer> {
       abbreviateSynopsis = true,
       optionListHeading = "%nOptions:%n")
   static final class Create extends ChangeMirror {
+    /** For the brokers' first comparison of both clusters. */
+    private static final Duration MAX_WAIT = Duration.ofSeconds(10);
+
+    private static final Duration POLL = Duration.ofMillis(100);
+
     @Spec private CommandSpec spec;
 
     @Override
@@ -112,7 +121,43 @@ abstract class ChangeMirror implements Callable<Integer> {
       }
       AlterMirrorRequest request = request(MirrorAction.CREATE);
       Source given = source.read(connection, Optional.empty());
-      return connection.administer(admin -> send(admin, with(request, given), "created"));
+      return connection.administer(admin -> send(admin, with(request, given)));
+    }
+
+    @Override
+    int report(ClientAdmin admin) {
+      DescribedMirror mirror =
+          admin
+              .mirrorProgress(name)
+              .repeat()
+              .withDelay(POLL)
+              .indefinitely()
+              .filter(it -> it.lastRound() != null)
+              .toUni()
+              .ifNoItem()
+              .after(MAX_WAIT)
+              .fail()
+              .onFailure()
+              .recoverWithNull()
+              .await()
+              .indefinitely();
+      JsonObject json = new JsonObject().put("mirror", name).put("created", true);
+      if (mirror == null) {
+        String warning =
+            ("Mirror '%s' is created, but the brokers have not read the source within %s s. They may"
+                    + " not reach it: `gofka mirror %s` will tell.")
+                .formatted(name, MAX_WAIT.toSeconds(), name);
+        connection.print(warning, json.put("warning", warning));
+        return 0;
+      }
+      MirrorStatus status = MirrorStatus.of(mirror);
+      if (status.activity() == MirrorStatus.Activity.PAUSED) {
+        String text = "Mirror '" + name + "' is created, but copies nothing. ";
+        return connection.fail(
+            new CommandError("MIRROR_PAUSED", text + String.join(" ", MirrorReport.notes(status))));
+      }
+      connection.print(MirrorReport.created(status), json.put("status", MirrorReport.json(status)));
+      return 0;
     }
   }
 
@@ -130,13 +175,21 @@ abstract class ChangeMirror implements Callable<Integer> {
         return connection.administer(
             admin -> {
               Source given = source.read(connection, Optional.of(MirrorCommand.find(admin, name)));
-              return send(admin, with(request, given), "changed");
+              return send(admin, with(request, given));
             });
       }
       if (request.equals(new AlterMirrorRequest().name(name).action(request.action()))) {
         throw connection.mistake("Give an option to change, such as --topics");
       }
-      return connection.administer(admin -> send(admin, request, "changed"));
+      return connection.administer(admin -> send(admin, request));
+    }
+
+    @Override
+    int report(ClientAdmin admin) {
+      connection.print(
+          "Mirror '" + name + "' is changed.",
+          new JsonObject().put("mirror", name).put("changed", true));
+      return 0;
     }
   }
 }

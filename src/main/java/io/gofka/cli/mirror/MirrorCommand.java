@@ -4,11 +4,14 @@ import io.gofka.cli.ClientConnection;
 import io.gofka.cli.HelpCommand;
 import io.gofka.cli.Listing;
 import io.gofka.client.admin.ClientAdmin;
+import io.gofka.mirror.status.MirrorStatus;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code gofka mirror}: all mirrors, or the topics of the one that is named. */
@@ -42,8 +45,19 @@ public final class MirrorCommand implements Callable<Integer> {
   @Parameters(paramLabel = "MIRROR", arity = "0..1", description = "Show the topics of this one.")
   private String name;
 
+  @Option(names = "--names", description = "Print only the names of the mirrors, one a line.")
+  private boolean onlyNames;
+
   @Override
   public Integer call() {
+    if (onlyNames) {
+      if (name != null) {
+        throw connection.mistake("--names lists all mirrors: leave out the name");
+      }
+      return connection.ask(
+          ClientAdmin::mirrors,
+          all -> listing(all).printNames(connection, it -> Stream.of(it.mirror().name())));
+    }
     return name == null
         ? connection.ask(
             ClientAdmin::mirrors,
@@ -55,8 +69,9 @@ public final class MirrorCommand implements Callable<Integer> {
             one -> listing(List.of(one)).printEach(connection, MirrorReport::print));
   }
 
-  private static Listing<DescribedMirror> listing(List<DescribedMirror> mirrors) {
-    return new Listing<>("mirrors", mirrors, MirrorReport::json);
+  private static Listing<MirrorStatus> listing(List<DescribedMirror> mirrors) {
+    return new Listing<>(
+        "mirrors", mirrors.stream().map(MirrorStatus::of).toList(), MirrorReport::json);
   }
 
   static DescribedMirror find(ClientAdmin admin, String name) {

@@ -1,34 +1,47 @@
 package io.gofka.cli.mirror;
 
+import io.gofka.cli.text.Ages;
 import io.gofka.cli.text.Bytes;
 import io.gofka.cli.text.Counts;
 import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.metadata.image.MirrorImage;
-import io.gofka.metadata.image.MirroredTopicImage.State;
-import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.mirror.status.MirrorStatus;
+import io.gofka.mirror.status.MirrorStatus.Activity;
+import io.gofka.mirror.status.TopicState;
+import io.gofka.mirror.status.TopicStatus;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
-import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Mirrors as text and as JSON. */
 final class MirrorReport {
+  /** An older answer of the source is shown with its age. */
+  private static final long MAX_CURRENT_MS = 10_000;
+
   private MirrorReport() {}
 
-  static void printList(List<DescribedMirror> mirrors, PrintWriter out) {
-    TextTable table = new TextTable("MIRROR", "SOURCE", "TOPICS");
-    mirrors.forEach(mirror -> table.add(mirror.name(), mirror.source(), summary(mirror)));
+  static void printList(List<MirrorStatus> mirrors, PrintWriter out) {
+    TextTable table = new TextTable("MIRROR", "TOPICS", "STATE").numbers("TOPICS");
+    mirrors.forEach(
+        it -> table.add(it.mirror().name(), Counts.text(it.topics().size()), headline(it)));
     table.print(out);
   }
 
-  static void print(DescribedMirror mirror, PrintWriter out) {
-    out.println(Printable.of(mirror.name() + ": " + summary(mirror) + " from " + mirror.source()));
+  static void print(MirrorStatus status, PrintWriter out) {
+    DescribedMirror mirror = status.mirror();
+    out.println(Printable.of(mirror.name() + ": " + headline(status)));
     if (!mirror.topicPattern().equals(MirrorImage.DEFAULT_TOPICS)) {
       out.println("Topics: " + Printable.of(mirror.topicPattern()));
     }
@@ -44,52 +57,99 @@ final class MirrorReport {
     if (mirror.throttleBytesPerSecond() != MirrorImage.NO_THROTTLE) {
       out.println("Throttle: " + Bytes.text(mirror.throttleBytesPerSecond()) + "/s per broker");
     }
-    if (!mirror.topics().isEmpty()) {
+    if (!status.topics().isEmpty()) {
       out.println();
-      printTopics(mirror.topics(), out);
+      printTopics(status.topics(), out);
+    }
+    List<String> notes = notes(status);
+    if (!notes.isEmpty()) {
+      out.println();
+      notes.forEach(note -> out.println(Printable.of(note)));
     }
   }
 
-  private static void printTopics(List<DescribedMirrorTopic> topics, PrintWriter out) {
-    TextTable table = new TextTable("TOPIC", "PARTITIONS", "STATE").numbers("PARTITIONS");
-    for (DescribedMirrorTopic topic : topics) {
-      String reason = isStopped(topic) ? ": " + word(StopReason.of(topic.stopReason())) : "";
-      table.add(topic.name(), topic.partitionCount(), shownState(topic) + reason);
+  static String created(MirrorStatus status) {
+    List<TopicStatus> topics = status.followed();
+    String first =
+        "Mirror '%s' copies %s (%s) and the offsets of %s from %s."
+            .formatted(
+                status.mirror().name(),
+                Counts.of(topics.size(), "topic"),
+                Counts.of(topics.stream().mapToLong(TopicStatus::partitions).sum(), "partition"),
+                Counts.of(status.groups(), "group"),
+                status.mirror().source());
+    return Stream.concat(Stream.of(first), notes(status).stream())
+        .map(Printable::of)
+        .collect(Collectors.joining(System.lineSeparator()));
+  }
+
+  private static String headline(MirrorStatus status) {
+    StringBuilder text = new StringBuilder(status.activity().text(status.mirror().source()));
+    if (status.offsetsBehind().isPresent()) {
+      text.append(", ").append(Counts.of(status.offsetsBehind().getAsLong(), "record"));
+      long ageMs = status.answerAgeMs().orElse(0);
+      boolean isOld = status.activity() == Activity.PAUSED || ageMs > MAX_CURRENT_MS;
+      text.append(isOld ? " behind as of " + age(ageMs) + " ago" : " behind");
+    } else if (!status.followed().isEmpty()) {
+      text.append(", lag unknown");
+    }
+    Map<TopicState, Long> counts = new EnumMap<>(TopicState.class);
+    status.topics().forEach(topic -> counts.merge(topic.state(), 1L, Long::sum));
+    counts.remove(status.activity() == Activity.PAUSED ? TopicState.PAUSED : TopicState.COPYING);
+    counts.forEach((state, count) -> text.append("; " + Counts.text(count) + " " + state.label()));
+    long skipped = status.topics().stream().mapToLong(TopicStatus::skipped).sum();
+    if (skipped > 0) {
+      text.append("; " + Counts.of(skipped, "record") + " skipped");
+    }
+    status
+        .offsetsAgeMs()
+        .ifPresent(ms -> text.append("; group offsets copied " + age(ms) + " ago"));
+    return text.toString();
+  }
+
+  private static void printTopics(List<TopicStatus> topics, PrintWriter out) {
+    TextTable table =
+        new TextTable("TOPIC", "PARTITIONS", "STATE", "RECORDS BEHIND", "TIME BEHIND")
+            .numbers("PARTITIONS", "RECORDS BEHIND", "TIME BEHIND");
+    for (TopicStatus topic : topics) {
+      boolean exists = topic.partitions() > 0;
+      String none = exists && topic.state().isFollowed() ? "unknown" : "-";
+      table.add(
+          topic.name(),
+          exists ? Counts.text(topic.partitions()) : "-",
+          topic.state().label(),
+          topic.offsetsBehind().isPresent() ? Counts.text(topic.offsetsBehind().getAsLong()) : none,
+          topic.behindMs().isPresent() ? age(topic.behindMs().getAsLong()) : none);
     }
     table.print(out);
-    for (DescribedMirrorTopic topic : topics) {
-      if (isStopped(topic) && !topic.detail().isEmpty()) {
-        out.println(Printable.of(topic.name() + ": " + topic.detail()));
-      }
+  }
+
+  /** Those of the mirror, then those of its topics; one that several topics have comes once. */
+  static List<String> notes(MirrorStatus status) {
+    Map<String, List<String>> topics = new LinkedHashMap<>();
+    for (TopicStatus topic : status.topics()) {
+      topic
+          .notes()
+          .forEach(it -> topics.computeIfAbsent(it, first -> new ArrayList<>()).add(topic.name()));
     }
+    List<String> notes = new ArrayList<>(status.notes());
+    topics.forEach(
+        (note, names) -> {
+          String more =
+              names.size() > 1 ? " and " + Counts.of(names.size() - 1, "other topic") : "";
+          notes.add(
+              note.startsWith("Topic " + names.get(0)) ? note : names.get(0) + more + ": " + note);
+        });
+    return notes;
   }
 
-  /** Such as "2 copying, 1 stopped". */
-  private static String summary(DescribedMirror mirror) {
-    TreeMap<String, Long> counts = new TreeMap<>();
-    mirror.topics().forEach(topic -> counts.merge(shownState(topic), 1L, Long::sum));
-    return counts.isEmpty()
-        ? "no topics"
-        : counts.entrySet().stream()
-            .map(state -> Counts.text(state.getValue()) + " " + state.getKey())
-            .collect(
-                Collectors.joining(", ", Counts.of(mirror.topics().size(), "topic") + " (", ")"));
+  /** In whole seconds: a copy that is up to date is asked twice a second. */
+  private static String age(long ms) {
+    return Ages.text(Duration.ofSeconds(ms / 1_000));
   }
 
-  private static boolean isStopped(DescribedMirrorTopic topic) {
-    return topic.state() == State.STOPPED.code();
-  }
-
-  private static String shownState(DescribedMirrorTopic topic) {
-    State state = State.of(topic.state());
-    return state == State.COPYING && topic.unsure() ? "unsure" : word(state);
-  }
-
-  private static String word(Enum<?> value) {
-    return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
-  }
-
-  static JsonObject json(DescribedMirror mirror) {
+  static JsonObject json(MirrorStatus status) {
+    DescribedMirror mirror = status.mirror();
     return new JsonObject()
         .put("name", mirror.name())
         .put("source", mirror.source())
@@ -100,16 +160,28 @@ final class MirrorReport {
         .put("groupPattern", mirror.groupPattern())
         .put("acls", mirror.acls())
         .put("throttleBytesPerSecond", mirror.throttleBytesPerSecond())
-        .put("topics", new JsonArray(mirror.topics().stream().map(MirrorReport::json).toList()));
+        .put("state", status.activity().name().toLowerCase(Locale.ROOT))
+        .put("recordsBehind", orNull(status.offsetsBehind()))
+        .put("timeBehindMs", orNull(status.behindMs()))
+        .put("sourceAnswerAgeMs", orNull(status.answerAgeMs()))
+        .put("groupOffsetsAgeMs", orNull(status.offsetsAgeMs()))
+        .put("groups", status.groups())
+        .put("notes", new JsonArray(status.notes()))
+        .put("topics", new JsonArray(status.topics().stream().map(MirrorReport::json).toList()));
   }
 
-  private static JsonObject json(DescribedMirrorTopic topic) {
+  private static JsonObject json(TopicStatus topic) {
     return new JsonObject()
         .put("name", topic.name())
-        .put("partitions", topic.partitionCount())
-        .put("state", word(State.of(topic.state())))
-        .put("reason", isStopped(topic) ? word(StopReason.of(topic.stopReason())) : null)
-        .put("detail", isStopped(topic) ? topic.detail() : null)
-        .put("unsure", topic.unsure());
+        .put("partitions", topic.partitions())
+        .put("state", topic.state().label())
+        .put("recordsBehind", orNull(topic.offsetsBehind()))
+        .put("timeBehindMs", orNull(topic.behindMs()))
+        .put("skippedRecords", topic.skipped())
+        .put("notes", new JsonArray(topic.notes()));
+  }
+
+  private static Long orNull(OptionalLong value) {
+    return value.isPresent() ? value.getAsLong() : null;
   }
 }

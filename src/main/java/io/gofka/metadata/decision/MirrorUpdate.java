@@ -25,6 +25,7 @@ import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredGrowth;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSettings;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSkip;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import io.gofka.protocol.message.UpdateMirrorReply;
 import io.gofka.protocol.message.UpdateMirrorReply.MirroredRefusal;
@@ -92,6 +93,7 @@ final class MirrorUpdate {
         .settings()
         .forEach(wanted -> change(wanted.topicId(), topic -> configure(topic, wanted)));
     command.stops().forEach(stop -> change(stop.topicId(), topic -> stop(topic, stop)));
+    command.skips().forEach(skip -> change(skip.topicId(), topic -> skip(topic, skip)));
     command.unsure().forEach(id -> change(id, this::becomeUnsure));
     command.completions().forEach(at -> change(at.topicId(), topic -> complete(topic, at)));
     int refusedBefore = refusals.size();
@@ -106,6 +108,7 @@ final class MirrorUpdate {
   private long changeCount() {
     long count =
         (long) command.stops().size()
+            + command.skips().size()
             + command.unsure().size()
             + command.completions().size()
             + command.endings().size()
@@ -215,6 +218,12 @@ final class MirrorUpdate {
     }
     throw new ApiException(
         ErrorCode.INVALID_REQUEST, "unknown reason " + code + " to stop a topic");
+  }
+
+  private void skip(MirroredTopicImage topic, MirroredSkip skip) {
+    // A replaced leader doesn't know what its successor has copied.
+    requireLeader(topic, skip.partition(), skip.leaderEpoch());
+    put(topic.withSkip(skip.partition(), skip.startOffset(), skip.endOffset()));
   }
 
   private void becomeUnsure(MirroredTopicImage topic) {

@@ -1,8 +1,10 @@
 package io.gofka.metadata.image;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import org.pcollections.TreePMap;
 import org.pcollections.TreePSet;
 
 /**
@@ -18,6 +20,7 @@ import org.pcollections.TreePSet;
  * @param detail what was found when the topic was stopped, for users; otherwise empty
  * @param completeAtMs wall clock: when the copy began, or last had all that the source had
  * @param unsure whether a compacted topic may have missed deletions
+ * @param skips by partition: what the source deleted before it was copied
  * @param endedPartitions while ENDING: those whose leaders have reported their end
  */
 public record MirroredTopicImage(
@@ -29,6 +32,7 @@ public record MirroredTopicImage(
     String detail,
     long completeAtMs,
     boolean unsure,
+    Map<Integer, Skip> skips,
     Set<Integer> endedPartitions) {
   public static final String NO_MIRROR = "";
 
@@ -77,7 +81,14 @@ public record MirroredTopicImage(
     }
   }
 
+  /**
+   * @param count of the skipped offsets
+   * @param endOffset after the last of them, so that a repeated report isn't counted again
+   */
+  public record Skip(long count, long endOffset) {}
+
   public MirroredTopicImage {
+    skips = TreePMap.from(skips);
     endedPartitions = TreePSet.from(endedPartitions);
   }
 
@@ -102,6 +113,7 @@ public record MirroredTopicImage(
         "",
         timestampMs,
         false,
+        Map.of(),
         Set.of());
   }
 
@@ -112,7 +124,7 @@ public record MirroredTopicImage(
 
   public MirroredTopicImage with(State next, Set<Integer> ended) {
     return new MirroredTopicImage(
-        topicId, mirror, sourceTopicId, next, reason, detail, completeAtMs, unsure, ended);
+        topicId, mirror, sourceTopicId, next, reason, detail, completeAtMs, unsure, skips, ended);
   }
 
   public MirroredTopicImage stopped(StopReason why, String found) {
@@ -125,6 +137,7 @@ public record MirroredTopicImage(
         found,
         completeAtMs,
         unsure,
+        skips,
         endedPartitions);
   }
 
@@ -138,6 +151,28 @@ public record MirroredTopicImage(
         detail,
         timestampMs,
         isUnsure,
+        skips,
+        endedPartitions);
+  }
+
+  /** Counts those offsets of the range that aren't counted yet. */
+  public MirroredTopicImage withSkip(int partition, long startOffset, long endOffset) {
+    Skip before = skips.getOrDefault(partition, new Skip(0, 0));
+    long more = endOffset - Math.max(startOffset, before.endOffset);
+    if (more <= 0) {
+      return this;
+    }
+    var all = TreePMap.from(skips).plus(partition, new Skip(before.count + more, endOffset));
+    return new MirroredTopicImage(
+        topicId,
+        mirror,
+        sourceTopicId,
+        state,
+        reason,
+        detail,
+        completeAtMs,
+        unsure,
+        all,
         endedPartitions);
   }
 
@@ -151,6 +186,7 @@ public record MirroredTopicImage(
         detail,
         completeAtMs,
         unsure,
+        skips,
         endedPartitions);
   }
 }

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Builds parts of the image from records. Their constructors copy every list, so the image shares
@@ -173,6 +174,11 @@ public final class ToImage {
         record.detail(),
         record.completeAtMs(),
         record.unsure(),
+        record.skips().stream()
+            .collect(
+                Collectors.toMap(
+                    it -> it.partition(),
+                    it -> new MirroredTopicImage.Skip(it.count(), it.endOffset()))),
         Set.copyOf(record.endedPartitions()));
   }
 

@@ -234,6 +234,15 @@ public final class ToRecord {
         .detail(topic.detail())
         .completeAtMs(topic.completeAtMs())
         .unsure(topic.unsure())
+        .skips(
+            topic.skips().entrySet().stream()
+                .map(
+                    it ->
+                        new MirroredTopicRecord.SkippedOffsets()
+                            .partition(it.getKey())
+                            .count(it.getValue().count())
+                            .endOffset(it.getValue().endOffset()))
+                .toList())
         .endedPartitions(List.copyOf(topic.endedPartitions()));
   }
 

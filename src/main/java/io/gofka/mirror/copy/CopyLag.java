@@ -9,13 +9,11 @@ import java.util.OptionalLong;
  * @param answeredAtMs when the source last told its end
  * @param completeAtMs the latest time of which everything that the source had is here
  * @param isCaughtUp whether the source's current leader has confirmed the log and has nothing more
- * @param skipped offsets that the source deleted before this leader had copied them
- * @param problem why the last step failed; empty while the copy works
+ * @param problem why the last step failed, or none is taken; empty while the copy works
  */
 public record CopyLag(
     OptionalLong offsets,
     OptionalLong answeredAtMs,
     OptionalLong completeAtMs,
     boolean isCaughtUp,
-    long skipped,
     String problem) {}

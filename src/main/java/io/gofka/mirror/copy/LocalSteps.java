@@ -21,6 +21,7 @@ import io.gofka.protocol.message.DescribeMirrorsResponse.AbortedMirrorTransactio
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSkip;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import io.gofka.protocol.message.UpdateMirrorReply;
 import java.util.ArrayList;
@@ -30,7 +31,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 
 /** Carries out steps in this cluster, with one message for each shard and kind of step. */
@@ -67,12 +70,11 @@ final class LocalSteps {
         LocalSteps::batches,
         batches -> new AppendMirrored(batches, TIMEOUT_MS),
         (pending, result) -> finish(pending, result.error()));
-    ask(
-        LogAddresses.LOG_MOVE_MIRRORED_STARTS,
-        PendingStep.ofKind(MoveStart.class, steps),
-        LocalSteps::start,
-        starts -> new MoveMirroredStarts(starts, TIMEOUT_MS),
-        (pending, moved) -> finish(pending, moved.error()));
+    Map<Boolean, List<PendingStep>> moves =
+        PendingStep.ofKind(MoveStart.class, steps).stream()
+            .collect(Collectors.partitioningBy(one -> one.rules().losesRecords(one.step())));
+    moveStarts(moves.get(false));
+    report(moves.get(true), mirror, this::moveStarts);
     ask(
         LogAddresses.LOG_END_MIRRORING,
         PendingStep.ofKind(CopyStep.End.class, steps),
@@ -83,7 +85,17 @@ final class LocalSteps {
         steps.stream()
             .filter(one -> one.step() instanceof Stop || one.step() instanceof CopyStep.ReportEnd)
             .toList(),
-        mirror);
+        mirror,
+        accepted -> accepted.forEach(pending -> pending.rules().onDone()));
+  }
+
+  private void moveStarts(List<PendingStep> steps) {
+    ask(
+        LogAddresses.LOG_MOVE_MIRRORED_STARTS,
+        steps,
+        LocalSteps::start,
+        starts -> new MoveMirroredStarts(starts, TIMEOUT_MS),
+        (pending, moved) -> finish(pending, moved.error()));
   }
 
   /** Each shard's answers are handed on as they come, so that a slow shard delays no other. */
@@ -156,7 +168,8 @@ final class LocalSteps {
     }
   }
 
-  private void report(List<PendingStep> steps, MirrorImage mirror) {
+  private void report(
+      List<PendingStep> steps, MirrorImage mirror, Consumer<List<PendingStep>> onAccepted) {
     if (steps.isEmpty()) {
       return;
     }
@@ -169,6 +182,10 @@ final class LocalSteps {
         var one = new MirroredStop().topicId(topicId).reason(stop.reason().code());
         one.detail(stop.detail()).partition(index).leaderEpoch(pending.leaderEpoch());
         command.stops().add(one);
+      } else if (pending.step() instanceof MoveStart move) {
+        var one = new MirroredSkip().topicId(topicId).partition(index);
+        one.startOffset(move.logEndOffset()).endOffset(move.logStartOffset());
+        command.skips().add(one.leaderEpoch(pending.leaderEpoch()));
       } else {
         ends.computeIfAbsent(topicId, id -> new MirroredEnd().topicId(id))
             .partitions()
@@ -179,16 +196,22 @@ final class LocalSteps {
     ForwardingVerticle.ask(
             broker.bus(),
             new CommandRequest<>(Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS, TIMEOUT_MS))
-        .onSuccess(reply -> steps.forEach(pending -> onReported(pending, reply)))
+        .onSuccess(reply -> onAccepted.accept(failRefused(steps, reply)))
         .onFailure(cause -> steps.forEach(pending -> pending.fail(cause)))
         .onComplete(result -> onAnswered.run());
   }
 
-  private static void onReported(PendingStep pending, UpdateMirrorReply reply) {
-    reply.refusals().stream()
-        .filter(refusal -> refusal.topicId().equals(pending.id().topicId()))
-        .filter(one -> one.partition() < 0 || one.partition() == pending.id().partition())
-        .findFirst()
-        .ifPresentOrElse(refusal -> pending.fail(refusal.errorMessage()), pending.rules()::onDone);
+  /** Returns the others. */
+  private static List<PendingStep> failRefused(List<PendingStep> steps, UpdateMirrorReply reply) {
+    List<PendingStep> accepted = new ArrayList<>();
+    for (PendingStep pending : steps) {
+      reply.refusals().stream()
+          .filter(refusal -> refusal.topicId().equals(pending.id().topicId()))
+          .filter(one -> one.partition() < 0 || one.partition() == pending.id().partition())
+          .findFirst()
+          .ifPresentOrElse(
+              refusal -> pending.fail(refusal.errorMessage()), () -> accepted.add(pending));
+    }
+    return accepted;
   }
 }

@@ -45,6 +45,10 @@ public final class MirroredPartition {
    */
   public static final long CONFIRM_MS = 10_000;
 
+  private static final String BELOW_MIN_ISR =
+      "A partition has fewer in-sync replicas here than min.insync.replicas. Start the brokers that"
+          + " are down.";
+
   /** How the local log relates to that of the source's leader. */
   private enum Overlap {
     /** The next fetch asks for the last local batch. */
@@ -78,7 +82,6 @@ public final class MirroredPartition {
   private CopyStep inFlight;
   private CopyStep decided;
   private BatchHeader appended;
-  private MoveStart uncountedSkip;
 
   private Overlap overlap = Overlap.UNCHECKED;
 
@@ -95,7 +98,6 @@ public final class MirroredPartition {
   private boolean isFinished;
 
   private long retryAtMs = Long.MIN_VALUE;
-  private long skipped;
   private String problem = "";
 
   /**
@@ -174,7 +176,6 @@ public final class MirroredPartition {
     logStartOffset = start;
     logEndOffset = end;
     lastBatch = last;
-    countSkip();
   }
 
   public void onLeader(SourceLeader found, long nowMs) {
@@ -300,18 +301,17 @@ public final class MirroredPartition {
   }
 
   private void skipTo(long offset) {
-    MoveStart skip = new MoveStart(logEndOffset, offset);
-    decided = skip;
-    // What the source deleted before the mirror began is no loss.
-    uncountedSkip = logEndOffset > 0 || sawFirstOffset ? skip : null;
+    decided = new MoveStart(logEndOffset, offset);
   }
 
-  /** A skip that was answered with an error may have happened all the same. */
-  private void countSkip() {
-    if (uncountedSkip != null && logEndOffset == uncountedSkip.logStartOffset()) {
-      skipped += logEndOffset - uncountedSkip.logEndOffset();
-      uncountedSkip = null;
-    }
+  /**
+   * Whether the step skips records that should have been copied; the controller has to count them
+   * before it is carried out. What the source deleted before the mirror began is no loss.
+   */
+  boolean losesRecords(CopyStep step) {
+    return step instanceof MoveStart move
+        && move.logStartOffset() > move.logEndOffset()
+        && (move.logEndOffset() > 0 || sawFirstOffset);
   }
 
   /** A local step, or one at the controller, has succeeded. */
@@ -328,7 +328,6 @@ public final class MirroredPartition {
       if (logStartOffset > logEndOffset) {
         logEndOffset = logStartOffset;
         lastBatch = Optional.empty();
-        countSkip();
       }
     } else if (done instanceof End && state == State.ENDING) {
       decided = new ReportEnd();
@@ -409,6 +408,7 @@ public final class MirroredPartition {
   }
 
   public CopyLag lag() {
-    return source.lag(logEndOffset, state == State.COPYING && isConfirmed(), skipped, problem);
+    String why = isPaused ? BELOW_MIN_ISR : problem;
+    return source.lag(logEndOffset, state == State.COPYING && isConfirmed(), why);
   }
 }

@@ -42,12 +42,12 @@ final class SourceProgress {
     return highWatermark;
   }
 
-  CopyLag lag(long logEndOffset, boolean isConfirmed, long skipped, String problem) {
+  CopyLag lag(long logEndOffset, boolean isConfirmed, String problem) {
     OptionalLong offsets =
         answeredAtMs.isEmpty()
             ? OptionalLong.empty()
             : OptionalLong.of(Math.max(0, highWatermark - Math.max(logEndOffset, logStartOffset)));
     boolean isCaughtUp = isConfirmed && offsets.isPresent() && logEndOffset == highWatermark;
-    return new CopyLag(offsets, answeredAtMs, completeAtMs, isCaughtUp, skipped, problem);
+    return new CopyLag(offsets, answeredAtMs, completeAtMs, isCaughtUp, problem);
   }
 }

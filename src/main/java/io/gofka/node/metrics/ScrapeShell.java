@@ -1,5 +1,6 @@
 package io.gofka.node.metrics;
 
+import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.broker.network.MeasureTraffic;
 import io.gofka.broker.network.MeasureTraffic.Errors;
 import io.gofka.broker.network.MeasureTraffic.Traffic;
@@ -25,6 +26,7 @@ import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.quota.QuotaAddresses;
+import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -58,6 +60,7 @@ final class ScrapeShell {
             groups(),
             lags(),
             shares(),
+            mirrors(),
             quotas(),
             pushed());
     return Future.all(texts).map(all -> String.join("", all.<String>list()));
@@ -99,6 +102,13 @@ final class ScrapeShell {
         .compose(
             groups -> parts.lags().apply(groups).map(LagMetrics::text),
             refused -> Future.succeededFuture(""));
+  }
+
+  /** Empty on a node that isn't a broker. */
+  private Future<String> mirrors() {
+    return bus.request(MirrorAddresses.MIRROR_PROGRESS, new DescribeMirrorsRequest())
+        .map(progress -> MirrorMetrics.text(progress.mirrors()))
+        .otherwise("");
   }
 
   /** Empty on a node without Kafka listeners. */

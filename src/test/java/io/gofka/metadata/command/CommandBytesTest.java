@@ -28,6 +28,7 @@ import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredGrowth;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredPartitionEnd;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSettings;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSkip;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import io.gofka.protocol.message.UpdateMirrorReply;
 import io.gofka.protocol.message.UpdateMirrorReply.MirroredRefusal;
@@ -171,6 +172,14 @@ class CommandBytesTest {
                     .detail("d")
                     .partition(6)
                     .leaderEpoch(7)))
+        .skips(
+            List.of(
+                new MirroredSkip()
+                    .topicId(TOPIC)
+                    .partition(11)
+                    .leaderEpoch(12)
+                    .startOffset(13)
+                    .endOffset(14)))
         .unsure(List.of(TOPIC))
         .completions(List.of(new MirroredCompletion().topicId(TOPIC).timestampMs(8).verified(true)))
         .endings(List.of(TOPIC))

@@ -29,6 +29,7 @@ import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCompletion;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredConfig;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredGrowth;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSettings;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSkip;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import java.util.List;
 import java.util.Map;
@@ -184,6 +185,23 @@ class MirrorUpdateTest {
     controller.done(stop(StopReason.DIVERGED, 0));
     controller.done(stop(StopReason.DELETED, 0));
     assertEquals(before.stopped(StopReason.DIVERGED, "at 7"), controller.topic(id));
+  }
+
+  private UpdateMirrorCommand skip(int leaderEpoch, long start, long end) {
+    var skip = new MirroredSkip().topicId(id).leaderEpoch(leaderEpoch);
+    return update().skips(List.of(skip.startOffset(start).endOffset(end)));
+  }
+
+  @Test
+  void skippedOffsetsAreCountedOnceAndOutlastThePromotion() {
+    assertEquals(List.of(ErrorCode.FENCED_LEADER_EPOCH), controller.errors(skip(1, 0, 500)));
+    controller.done(skip(0, 10, 50));
+    controller.done(skip(0, 10, 60));
+    controller.done(skip(0, 10, 50));
+    controller.done(skip(0, 100, 107));
+    controller.done(update().endings(List.of(id)).ends(List.of(end(id, 0, 0, 1))));
+    assertEquals(State.PROMOTED, controller.topic(id).state());
+    assertEquals(Map.of(0, new MirroredTopicImage.Skip(57, 107)), controller.topic(id).skips());
   }
 
   @Test

@@ -150,6 +150,7 @@ final class RandomImages {
                     "d",
                     random.nextInt(99),
                     random.nextBoolean(),
+                    Map.of(random.nextInt(3), new MirroredTopicImage.Skip(random.nextInt(9), 9)),
                     Set.copyOf(some(List.of(0, 1, 2))))));
       }
     }

@@ -124,6 +124,7 @@ class RecordBytesTest {
           "d",
           7,
           true,
+          Map.of(2, new MirroredTopicImage.Skip(3, 4)),
           Set.of(1));
 
   /** Records that add to an empty image, in an order in which they fit. */

@@ -124,11 +124,11 @@ class MirroredPartitionTest {
     fetched(105, 105, 110, batch(100, 109));
     assertEquals(new Append(100, batch(100, 109)), done());
     assertEquals(new MoveStart(110, 105), done());
-    assertEquals(0, partition.lag().skipped());
+    assertFalse(partition.losesRecords(new MoveStart(0, 100)));
   }
 
   @Test
-  void skippedRecordsAreCountedOnceEvenIfTheAnswerIsLost() {
+  void skipIsALossAndIsNotRepeatedIfItsAnswerIsLost() {
     beginWith(batch(5, 9));
     outOfRange(9, 50, 50);
     fetched(50, 50, 50);
@@ -138,7 +138,8 @@ class MirroredPartitionTest {
     find(LEADER);
     fetched(50, 50, 50);
     assertEquals(new MoveStart(50, 50), done());
-    assertEquals(40, partition.lag().skipped());
+    assertTrue(partition.losesRecords(new MoveStart(10, 50)));
+    assertFalse(partition.losesRecords(new MoveStart(50, 50)));
   }
 
   @Test

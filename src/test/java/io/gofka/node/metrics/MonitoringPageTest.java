@@ -48,6 +48,7 @@ class MonitoringPageTest {
                 + GroupMetricsTest.EXAMPLE.text()
                 + LagMetricsTest.EXAMPLE
                 + ShareMetricsTest.EXAMPLE.text()
+                + MirrorMetricsTest.EXAMPLE
                 + QuotaMetrics.text(quotas)
                 + PushedMetrics.text(new ListPushed.Pushed(List.of(), 1, 1, 1)))
             .lines()

@@ -8,6 +8,7 @@ package io.gofka.common;
  */
 public record Principal(String type, String name) {
   private static final String USER = "User";
+  private static final String MIRROR = "Mirror";
 
   /** A client without authentication. */
   public static final Principal ANONYMOUS = new Principal(USER, "ANONYMOUS");
@@ -32,6 +33,18 @@ public record Principal(String type, String name) {
               + "\" is not a principal: write its type, a colon and its name, as in User:alice");
     }
     return new Principal(text.substring(0, colon), text.substring(colon + 1));
+  }
+
+  /**
+   * A mirror in its own cluster, where it may do everything. No client can have this identity:
+   * every login, certificate and delegation token gives the type {@code User}.
+   */
+  public static Principal ofMirror(String name) {
+    return new Principal(MIRROR, name);
+  }
+
+  public boolean isMirror() {
+    return type.equals(MIRROR);
   }
 
   @Override

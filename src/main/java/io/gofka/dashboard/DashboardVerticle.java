@@ -6,7 +6,6 @@ import io.gofka.cluster.rpc.report.PassedCall;
 import io.gofka.cluster.rpc.report.ReportAddresses;
 import io.gofka.common.Clock;
 import io.gofka.dashboard.cluster.ClusterMemory;
-import io.gofka.dashboard.cluster.ClusterShell;
 import io.gofka.dashboard.cluster.NodeLinks;
 import io.gofka.dashboard.registry.Registries;
 import io.gofka.metadata.image.ImageAddresses;
@@ -67,7 +66,7 @@ public final class DashboardVerticle extends VerticleBase {
 
   private Future<Buffer> answer(PassedCall call) {
     return switch (call.name()) {
-      case ClusterShell.KAFKA_REQUEST ->
+      case PassedCall.KAFKA_REQUEST ->
           bus.request(NetworkAddresses.RELAYED_REQUEST, call.request());
       case Registries.PASSED_CALL -> dashboard.answerForRegistry(call.request());
       default -> dashboard.load().compose(loaded -> loaded.cluster().answer(call));

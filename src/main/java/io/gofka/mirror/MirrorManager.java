@@ -1,36 +1,24 @@
 package io.gofka.mirror;
 
 import io.gofka.broker.api.BrokerContext;
-import io.gofka.client.admin.ClientAdmin;
-import io.gofka.client.connection.ClientLoop;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
-import io.gofka.common.Principal;
-import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.MirrorImage;
-import io.gofka.metadata.node.ForwardingVerticle;
-import io.gofka.mirror.plan.Listing;
-import io.gofka.mirror.plan.LocalView;
-import io.gofka.mirror.plan.MirrorPlan;
-import io.gofka.mirror.plan.SourceReader;
-import io.gofka.mirror.plan.SourceView;
-import io.gofka.mirror.plan.TopicUpdates;
-import io.gofka.protocol.message.UpdateMirrorCommand;
-import io.vertx.core.Future;
-import io.vertx.core.Promise;
-import java.util.LinkedHashSet;
-import java.util.Map;
+import io.gofka.mirror.MirrorRound.Purpose;
+import io.gofka.mirror.plan.MirrorPlan.Kind;
+import io.gofka.mirror.plan.MirrorPlan.Problem;
+import io.gofka.platform.config.BrokerGroupKeys;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Gives this cluster the topics, partitions and settings of one mirror's source, while this broker
- * is the active one with the lowest id. One round runs at a time, and what fails is left to the
- * next. It copies neither group offsets nor ACLs. Confined to the event loop of the source's
- * client.
+ * Runs the rounds of one mirror while this broker is the active one with the lowest id. One round
+ * runs at a time, and what fails is left to the next. Confined to the event loop of the rounds.
  */
 final class MirrorManager {
   private static final Logger LOG = Loggers.of(MirrorManager.class);
@@ -38,14 +26,15 @@ final class MirrorManager {
   /** From the end of one round to the start of the next. */
   private static final long INTERVAL_MS = 5_000;
 
+  /** How often unchanged offsets are committed within {@code offsets.retention.minutes}. */
+  private static final int RENEWALS_PER_RETENTION = 10;
+
   private static final int MAX_LOGGED_PROBLEMS = 20;
   private static final long NOT_MANAGING = -1;
   private static final long NO_TIMER = -1;
 
-  private final String name;
   private final BrokerContext broker;
-  private final ClientAdmin source;
-  private final ClientLoop loop;
+  private final MirrorRound round;
 
   /** The version of the mirror that this broker manages. */
   private long version = NOT_MANAGING;
@@ -53,16 +42,14 @@ final class MirrorManager {
   private long timer = NO_TIMER;
   private boolean isInRound;
 
-  /** A problem is logged when it begins. */
-  private Set<String> lastProblems = Set.of();
-
+  private long renewalDueMs = Long.MIN_VALUE;
+  private OptionalLong offsetsCopiedAtMs = OptionalLong.empty();
+  private int groups;
   private Optional<LastRound> lastRound = Optional.empty();
 
-  MirrorManager(String name, BrokerContext broker, ClientAdmin source, ClientLoop loop) {
-    this.name = name;
-    this.broker = broker;
-    this.source = source;
-    this.loop = loop;
+  MirrorManager(MirrorRound round) {
+    this.broker = round.broker();
+    this.round = round;
   }
 
   /** A new manager and a changed mirror begin a round at once. The image must have the mirror. */
@@ -71,12 +58,12 @@ final class MirrorManager {
     boolean manages =
         image.isActive(self)
             && image.brokers().keySet().stream().noneMatch(id -> id < self && image.isActive(id));
-    manage(manages ? image.mirrors().mirror(name).orElseThrow().version() : NOT_MANAGING);
+    manage(manages ? image.mirrors().mirror(round.name()).orElseThrow().version() : NOT_MANAGING);
   }
 
   /** Empty unless this broker is the manager and has finished a round. */
   Optional<LastRound> lastRound() {
-    return lastRound.filter(round -> round.version() == version);
+    return lastRound.filter(last -> last.version() == version);
   }
 
   /** A command that is in flight may still be applied. */
@@ -98,79 +85,53 @@ final class MirrorManager {
     }
     isInRound = true;
     long begunWith = version;
-    Set<String> problems = new LinkedHashSet<>();
-    loop.call(() -> round(problems))
-        .onFailure(cause -> problems.add("The clusters can't be compared: " + cause))
+    long begunMs = Clock.SYSTEM.nowMs();
+    Purpose purpose = begunMs >= renewalDueMs ? Purpose.RENEW_OFFSETS : Purpose.COPY;
+    round
+        .run(broker.image().get(), purpose)
         .onComplete(
             done -> {
               isInRound = false;
-              if (version == begunWith) {
-                log(problems);
-                timer = broker.vertx().setTimer(INTERVAL_MS, id -> maybeBeginRound());
-              } else {
+              if (version != begunWith) {
                 maybeBeginRound();
+                return;
+              }
+              timer = broker.vertx().setTimer(INTERVAL_MS, id -> maybeBeginRound());
+              if (done.succeeded()) {
+                onResult(done.result(), purpose, begunMs);
+              } else {
+                String message = "The clusters can't be compared: " + done.cause().getMessage();
+                report(List.of(new Problem(Kind.STEP_FAILED, "", message)));
               }
             });
   }
 
-  private Future<Void> round(Set<String> problems) {
-    // Taken before the source is read, as LocalView requires.
-    ClusterImage image = broker.image().get();
-    MirrorImage mirror = image.mirrors().mirror(name).orElseThrow();
-    LocalView local = new LocalView(image, broker.config().get(), Map.of(), Listing.of(Map.of()));
-    long timestampMs = Clock.SYSTEM.timestampMs();
-    if (mirror.acls()) {
-      problems.add("ACLs are not copied. Create them in this cluster.");
+  private void onResult(MirrorRound.Result result, Purpose purpose, long begunMs) {
+    if (result.copiedGroups().isPresent()) {
+      offsetsCopiedAtMs = OptionalLong.of(begunMs);
+      groups = result.copiedGroups().getAsInt();
+      if (purpose == Purpose.RENEW_OFFSETS) {
+        long retentionMs =
+            TimeUnit.MINUTES.toMillis(
+                broker.config().get().get(BrokerGroupKeys.OFFSETS_RETENTION_MINUTES));
+        renewalDueMs = begunMs + retentionMs / RENEWALS_PER_RETENTION;
+      }
     }
-    Promise<Listing<SourceView>> read = Promise.promise();
-    new SourceReader(source, mirror).read(image).subscribe().with(read::complete, read::fail);
-    return read.future()
-        .compose(view -> loop.offload(() -> MirrorPlan.of(mirror, view, local, timestampMs)))
-        .compose(
-            plan -> {
-              plan.problems().forEach(problem -> problems.add(problem.message()));
-              Future<Void> sent = Future.succeededFuture();
-              for (UpdateMirrorCommand command : TopicUpdates.of(name, plan, timestampMs)) {
-                sent = sent.compose(before -> send(command, problems));
-              }
-              return sent.onSuccess(
-                  all ->
-                      lastRound =
-                          Optional.of(
-                              new LastRound(
-                                  plan.version(),
-                                  Clock.SYSTEM.nowMs(),
-                                  plan.problems(),
-                                  OptionalLong.empty(),
-                                  0)));
-            });
+    report(Stream.concat(result.plan().problems().stream(), result.failures().stream()).toList());
   }
 
-  /** Never fails: a command that is refused in every round must not hold up those behind it. */
-  private Future<Void> send(UpdateMirrorCommand command, Set<String> problems) {
-    if (command.mirrorVersion() != version) {
-      return Future.succeededFuture();
-    }
-    return ForwardingVerticle.ask(
-            broker.bus(), Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS)
-        .onSuccess(
-            reply ->
-                reply
-                    .refusals()
-                    .forEach(it -> problems.add("Topic " + it.name() + ": " + it.errorMessage())))
-        .onFailure(cause -> problems.add("Topics can't be changed here: " + cause.getMessage()))
-        .<Void>mapEmpty()
-        .otherwiseEmpty();
-  }
-
-  private void log(Set<String> problems) {
-    var begun = problems.stream().filter(problem -> !lastProblems.contains(problem)).toList();
+  /** A problem is logged when it begins. */
+  private void report(List<Problem> problems) {
+    Set<Problem> known = Set.copyOf(lastRound.map(LastRound::problems).orElse(List.of()));
+    var begun = problems.stream().filter(problem -> !known.contains(problem)).toList();
     begun.stream()
         .limit(MAX_LOGGED_PROBLEMS)
-        .forEach(problem -> LOG.warn("Mirror {}: {}", name, problem));
+        .forEach(problem -> LOG.warn("Mirror {}: {}", round.name(), problem.message()));
     if (begun.size() > MAX_LOGGED_PROBLEMS) {
-      LOG.warn("Mirror {} has {} more problems", name, begun.size() - MAX_LOGGED_PROBLEMS);
+      LOG.warn("Mirror {} has {} more problems", round.name(), begun.size() - MAX_LOGGED_PROBLEMS);
     }
-    lastProblems = problems;
+    lastRound =
+        Optional.of(
+            new LastRound(version, Clock.SYSTEM.nowMs(), problems, offsetsCopiedAtMs, groups));
   }
 }

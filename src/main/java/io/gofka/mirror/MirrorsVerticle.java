@@ -3,6 +3,7 @@ package io.gofka.mirror;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
@@ -13,6 +14,7 @@ import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /**
@@ -25,6 +27,7 @@ public final class MirrorsVerticle extends VerticleBase {
   private final LogShards shards;
   private final EffectiveConfigs configs;
   private final UnaryOperator<String> references;
+  private final Optional<RpcSettings> otherNodes;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean isStopped;
 
@@ -33,13 +36,16 @@ public final class MirrorsVerticle extends VerticleBase {
 
   /**
    * @param references see {@link SourceClients}
+   * @param otherNodes for connections to them; empty when this node has none
    */
   public MirrorsVerticle(
       Bus bus,
       int brokerId,
       LogShards shards,
       BrokerConfig config,
-      UnaryOperator<String> references) {
+      UnaryOperator<String> references,
+      Optional<RpcSettings> otherNodes) {
+    this.otherNodes = otherNodes;
     this.references = references;
     this.bus = bus;
     this.brokerId = brokerId;
@@ -85,7 +91,8 @@ public final class MirrorsVerticle extends VerticleBase {
               context,
               sources(),
               new BrokerContext(
-                  vertx, bus, brokerId, shards, () -> image, () -> configs.broker(image)));
+                  vertx, bus, brokerId, shards, () -> image, () -> configs.broker(image)),
+              otherNodes);
     }
     if (running != null) {
       running.onImage(image);

@@ -4,6 +4,8 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
+import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.Loggers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -25,10 +27,19 @@ final class RunningMirrors {
   private static final Logger LOG = Loggers.of(RunningMirrors.class);
 
   private record Parts(
-      Cluster source, ClientAdmin admin, MirrorFetcher fetcher, MirrorManager manager) {
+      Cluster source,
+      Cluster own,
+      MirrorRound round,
+      MirrorFetcher fetcher,
+      MirrorManager manager) {
     Future<Void> close() {
       manager.close();
-      return fetcher.close().eventually(admin::close).eventually(source::close);
+      return fetcher
+          .close()
+          .eventually(round.source()::close)
+          .eventually(source::close)
+          .eventually(round.own()::close)
+          .eventually(own::close);
     }
   }
 
@@ -54,12 +65,22 @@ final class RunningMirrors {
   private final BrokerContext broker;
   private final SourceClients sources;
   private final ClientLoop loop;
+  private final OwnCluster ownCluster;
   private final Map<String, Running> byName = new HashMap<>();
 
-  RunningMirrors(Context context, SourceClients sources, BrokerContext broker) {
+  RunningMirrors(
+      Context context,
+      SourceClients sources,
+      BrokerContext broker,
+      Optional<RpcSettings> otherNodes) {
     this.sources = sources;
     this.broker = broker;
     this.loop = new ClientLoop(broker.vertx(), context);
+    this.ownCluster =
+        new OwnCluster(
+            broker,
+            loop,
+            otherNodes.map(settings -> new ReportLinks(broker.vertx(), broker.bus(), settings)));
   }
 
   void onImage(ClusterImage image) {
@@ -94,6 +115,11 @@ final class RunningMirrors {
     return progress.answer();
   }
 
+  /** Empty if there is no such mirror, or its client properties are refused. */
+  Optional<MirrorRound> round(String name) {
+    return Optional.ofNullable(byName.get(name)).flatMap(Running::parts).map(Parts::round);
+  }
+
   private Optional<Parts> start(MirrorImage mirror) {
     Cluster source;
     try {
@@ -106,16 +132,20 @@ final class RunningMirrors {
           refused.getMessage());
       return Optional.empty();
     }
-    ClientAdmin admin = new ClientAdmin(source);
+    Cluster own = ownCluster.connect(mirror.name());
+    MirrorRound round =
+        new MirrorRound(mirror.name(), broker, loop, new ClientAdmin(source), new ClientAdmin(own));
     return Optional.of(
         new Parts(
             source,
-            admin,
+            own,
+            round,
             new MirrorFetcher(mirror.name(), broker, source),
-            new MirrorManager(mirror.name(), broker, admin, loop)));
+            new MirrorManager(round)));
   }
 
   Future<?> close() {
-    return Future.join(byName.values().stream().map(Running::close).toList());
+    return Future.join(byName.values().stream().map(Running::close).toList())
+        .eventually(ownCluster::close);
   }
 }

@@ -9,6 +9,7 @@
  *
  * <p>Every broker has a {@link io.gofka.mirror.MirrorsVerticle}. With the first mirror it starts
  * {@code RunningMirrors}, which keeps a client, a fetcher and a {@code MirrorManager} for each. The
- * manager works only on the active broker with the lowest id, and applies the plan for topics.
+ * manager works only on the active broker with the lowest id. In each {@code MirrorRound}, it reads
+ * both clusters, and {@code PlanSteps} carries out the plan, with a client from {@code OwnCluster}.
  */
 package io.gofka.mirror;

@@ -228,7 +228,12 @@ final class NodeBroker {
                     1,
                     only ->
                         new MirrorsVerticle(
-                            bus, brokerId, shards, kafka, config.mirrorReferences())))
+                            bus,
+                            brokerId,
+                            shards,
+                            kafka,
+                            config.mirrorReferences(),
+                            others.links())))
         .compose(next -> startRegistry(brokerId))
         .compose(next -> clients.listenForTools(brokerId))
         .compose(

@@ -21,7 +21,7 @@ public final class NetworkAddresses {
   public static final Address<AskParts, NodeParts> NODE_PARTS = new Address<>("node.parts");
 
   /**
-   * Answers a Kafka request of a dashboard in the name of its user: the bytes of a {@link
+   * Answers a Kafka request of a dashboard's user, or of a mirror: the bytes of a {@link
    * io.gofka.broker.network.RelayedRequest}, and those of the response. Answered by the
    * RequestRelay of a broker.
    */

@@ -11,8 +11,9 @@ import java.net.UnknownHostException;
 import java.util.List;
 
 /**
- * A Kafka request that a dashboard sends in the name of its user. As bytes, principal, host and
- * listener come first, each after its length as an int32; the rest is the frame.
+ * A Kafka request that a dashboard sends in the name of its user, or a mirror in its own. As bytes,
+ * principal, host and listener come first, each after its length as an int32; the rest is the
+ * frame.
  *
  * @param host of the user's browser
  * @param listener whose addresses the response names

@@ -30,6 +30,7 @@ import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.protocol.message.OffsetCommitRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.smallrye.mutiny.Uni;
@@ -45,6 +46,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -66,6 +68,7 @@ public final class ClientAdmin implements Admin {
   private final TopicDeletion topicDeletion;
   private final RecordDeletion recordDeletion;
   private final GroupReader groups;
+  private final CommittedOffsets offsets;
   private final ProgressReader progress;
   private final LagReader lags;
   private final OffsetResets resets;
@@ -93,7 +96,7 @@ public final class ClientAdmin implements Admin {
     this.topicDeletion = new TopicDeletion(calls);
     this.recordDeletion = new RecordDeletion(calls);
     GroupCalls coordinators = new GroupCalls(calls);
-    CommittedOffsets offsets = new CommittedOffsets(calls, coordinators);
+    this.offsets = new CommittedOffsets(calls, coordinators);
     this.groups = new GroupReader(calls, coordinators);
     ShareOffsets shares = new ShareOffsets(calls, coordinators);
     this.progress = new ProgressReader(groups, offsets, shares);
@@ -332,9 +335,20 @@ public final class ClientAdmin implements Admin {
     return loop.uni(() -> settings.ofTopics(names));
   }
 
-  /** Needs no permission on groups with other names. Share groups are left out. */
-  public Uni<List<GroupWithOffsets>> groupsWithOffsets(Predicate<String> names) {
-    return loop.uni(() -> progress.committedBy(names));
+  /**
+   * Needs no permission on groups with other names. Share groups are left out.
+   *
+   * @param stable whether offsets can be {@link GroupWithOffsets#PENDING}
+   * @param onRefused gets the groups that can't be described, on the client's event loop
+   */
+  public Uni<List<GroupWithOffsets>> groupsWithOffsets(
+      Predicate<String> names, boolean stable, BiConsumer<String, ApiException> onRefused) {
+    return loop.uni(() -> progress.committedBy(names, stable, onRefused));
+  }
+
+  /** For a group without members. The request names its topics by name and by id. */
+  public Uni<Void> commitOffsets(OffsetCommitRequest request) {
+    return loop.uni(() -> offsets.commit(request));
   }
 
   public Uni<Map<TopicPartition, Long>> highWatermarks(List<TopicPartition> of) {

@@ -2,6 +2,8 @@ package io.gofka.client.admin;
 
 import io.gofka.client.GofkaException;
 import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientException;
+import io.gofka.client.connection.ClientException.Kind;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
@@ -53,14 +55,26 @@ final class CommittedOffsets {
    */
   Future<Map<TopicPartition, Long>> of(String group, boolean stable) {
     return groups
-        .ask(group, fetch(List.of(group), stable), response -> found(group, response))
+        .ask(group, fetch(List.of(group), stable), response -> stable(group, response))
         .compose(found -> topicNames(List.of(found)).map(names -> named(found, names).offsets()));
   }
 
-  /** Asks the coordinator of these groups once. An old one answers only for the first. */
-  Future<Map<String, GroupProgress>> of(int brokerId, List<String> batch) {
+  private static List<Found> stable(String group, OffsetFetchResponse response) {
+    List<Found> found = found(group, response);
+    if (found.stream().anyMatch(each -> each.offset == GroupWithOffsets.PENDING)) {
+      check(group, ErrorCode.UNSTABLE_OFFSET_COMMIT.code());
+    }
+    return found;
+  }
+
+  /**
+   * Asks the coordinator of these groups once. An old one answers only for the first.
+   *
+   * @param stable whether offsets can be {@link GroupWithOffsets#PENDING}
+   */
+  Future<Map<String, GroupProgress>> of(int brokerId, List<String> batch, boolean stable) {
     return calls
-        .send(brokerId, fetch(batch, false))
+        .send(brokerId, fetch(batch, stable))
         .compose(
             response -> {
               Map<String, List<Found>> found = new HashMap<>();
@@ -101,14 +115,8 @@ final class CommittedOffsets {
     check(group, response.errorCode());
     for (var topic : response.topics()) {
       for (var each : topic.partitions()) {
-        check(group, each.errorCode());
-        found.add(
-            new Found(
-                topic.name(),
-                null,
-                each.partitionIndex(),
-                each.committedOffset(),
-                each.metadata()));
+        long offset = offset(group, each.errorCode(), each.committedOffset());
+        found.add(new Found(topic.name(), null, each.partitionIndex(), offset, each.metadata()));
       }
     }
     response.groups().forEach(answer -> found.addAll(found(answer)));
@@ -122,17 +130,21 @@ final class CommittedOffsets {
     List<Found> found = new ArrayList<>();
     for (var topic : answer.topics()) {
       for (var each : topic.partitions()) {
-        check(answer.groupId(), each.errorCode());
+        long offset = offset(answer.groupId(), each.errorCode(), each.committedOffset());
         found.add(
             new Found(
-                topic.name(),
-                topic.topicId(),
-                each.partitionIndex(),
-                each.committedOffset(),
-                each.metadata()));
+                topic.name(), topic.topicId(), each.partitionIndex(), offset, each.metadata()));
       }
     }
     return found;
+  }
+
+  private static long offset(String group, short errorCode, long committed) {
+    if (errorCode == ErrorCode.UNSTABLE_OFFSET_COMMIT.code()) {
+      return GroupWithOffsets.PENDING;
+    }
+    check(group, errorCode);
+    return committed;
   }
 
   private static void check(String group, short errorCode) {
@@ -160,7 +172,8 @@ final class CommittedOffsets {
     Map<TopicPartition, String> metadata = new HashMap<>();
     for (Found each : found) {
       String name = each.topic.isEmpty() ? names.get(each.id) : each.topic;
-      if (name != null && each.offset >= 0) { // A deleted topic has no name.
+      boolean exists = each.offset >= 0 || each.offset == GroupWithOffsets.PENDING;
+      if (name != null && exists) { // A deleted topic has no name.
         TopicPartition partition = new TopicPartition(name, each.partition);
         offsets.put(partition, each.offset);
         if (each.metadata != null && !each.metadata.isEmpty()) {
@@ -190,20 +203,31 @@ final class CommittedOffsets {
                                             .committedOffset(each.getValue())
                                             .committedMetadata(""))
                                 .toList())));
+    return commit(request);
+  }
+
+  /** The request names its topics by name and by id. */
+  Future<Void> commit(OffsetCommitRequest request) {
+    String group = request.groupId();
+    List<UUID> ids = request.topics().stream().map(OffsetCommitRequestTopic::topicId).toList();
     return groups.ask(
         group,
         new Call<>(ApiKey.OFFSET_COMMIT, version -> request, OffsetCommitResponse.class)
-            .namingTopics(WITH_TOPIC_IDS, List.of(topic.id())),
+            .namingTopics(WITH_TOPIC_IDS, ids),
         response -> {
-          for (var answer : AdminCalls.single(response.topics()).partitions()) {
-            ErrorCode error = ErrorCode.of(answer.errorCode());
-            if (error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.STALE_MEMBER_EPOCH) {
-              throw hasMembers(group);
+          if (response.topics().size() != ids.size()) {
+            throw new ClientException(Kind.UNREADABLE, "the node answers for other topics");
+          }
+          for (int i = 0; i < ids.size(); i++) {
+            String what =
+                "group " + group + " can't get offsets in " + request.topics().get(i).name();
+            for (var answer : response.topics().get(i).partitions()) {
+              ErrorCode error = ErrorCode.of(answer.errorCode());
+              if (error == ErrorCode.UNKNOWN_MEMBER_ID || error == ErrorCode.STALE_MEMBER_EPOCH) {
+                throw hasMembers(group);
+              }
+              AdminCalls.check(answer.errorCode(), what, null);
             }
-            AdminCalls.check(
-                answer.errorCode(),
-                "group " + group + " can't get offsets in " + topic.name(),
-                null);
           }
           return null;
         });

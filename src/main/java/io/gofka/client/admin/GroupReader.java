@@ -4,6 +4,7 @@ import io.gofka.client.GroupDetails;
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.client.connection.Remedy;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.ApiKey;
@@ -26,9 +27,12 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Describes groups. Each type of group has a request of its own for that. */
 final class GroupReader {
@@ -44,8 +48,12 @@ final class GroupReader {
           GroupDetails.Type.STREAMS);
 
   /** A request for groups of one type, and how its response is read. */
-  private record Question<R extends ApiMessage>(
-      Call<R> call, Function<R, List<Optional<GroupDetails>>> read) {}
+  private record Question<R extends ApiMessage>(Call<R> call, Function<R, Stream<Answer>> read) {}
+
+  /**
+   * @param details throws the error of this group
+   */
+  private record Answer(String group, Supplier<Optional<GroupDetails>> details) {}
 
   private final AdminCalls calls;
   private final GroupCalls groups;
@@ -63,28 +71,36 @@ final class GroupReader {
                   ApiKey.DESCRIBE_GROUPS,
                   version -> new DescribeGroupsRequest().groups(names),
                   DescribeGroupsResponse.class),
-              response -> response.groups().stream().map(GroupDescriptions::of).toList());
+              response ->
+                  response.groups().stream()
+                      .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
       case CONSUMER ->
           new Question<>(
               new Call<>(
                   ApiKey.CONSUMER_GROUP_DESCRIBE,
                   version -> new ConsumerGroupDescribeRequest().groupIds(names),
                   ConsumerGroupDescribeResponse.class),
-              response -> response.groups().stream().map(GroupDescriptions::of).toList());
+              response ->
+                  response.groups().stream()
+                      .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
       case SHARE ->
           new Question<>(
               new Call<>(
                   ApiKey.SHARE_GROUP_DESCRIBE,
                   version -> new ShareGroupDescribeRequest().groupIds(names),
                   ShareGroupDescribeResponse.class),
-              response -> response.groups().stream().map(GroupDescriptions::of).toList());
+              response ->
+                  response.groups().stream()
+                      .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
       case STREAMS ->
           new Question<>(
               new Call<>(
                   ApiKey.STREAMS_GROUP_DESCRIBE,
                   version -> new StreamsGroupDescribeRequest().groupIds(names),
                   StreamsGroupDescribeResponse.class),
-              response -> response.groups().stream().map(GroupDescriptions::of).toList());
+              response ->
+                  response.groups().stream()
+                      .map(it -> new Answer(it.groupId(), () -> GroupDescriptions.of(it))));
     };
   }
 
@@ -179,7 +195,10 @@ final class GroupReader {
 
   private <R extends ApiMessage> Future<Optional<GroupDetails>> ask(
       String name, Question<R> question) {
-    return groups.ask(name, question.call, question.read.andThen(AdminCalls::single));
+    return groups.ask(
+        name,
+        question.call,
+        response -> AdminCalls.single(question.read.apply(response).toList()).details.get());
   }
 
   private static boolean isUnsupported(Throwable cause) {
@@ -206,6 +225,21 @@ final class GroupReader {
   <T> Future<List<T>> fromCoordinators(
       Predicate<ListedGroup> wanted,
       BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more) {
+    return fromCoordinators(
+        wanted,
+        more,
+        (group, refusal) -> {
+          throw refusal;
+        });
+  }
+
+  /**
+   * @param onRefused gets the groups that another attempt wouldn't describe either
+   */
+  <T> Future<List<T>> fromCoordinators(
+      Predicate<ListedGroup> wanted,
+      BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more,
+      BiConsumer<String, ApiException> onRefused) {
     return calls.repeat(
         ApiKey.LIST_GROUPS,
         () ->
@@ -218,7 +252,7 @@ final class GroupReader {
                                 .map(broker -> broker.nodeId())
                                 .map(
                                     id ->
-                                        coordinatedBy(id, wanted)
+                                        coordinatedBy(id, wanted, onRefused)
                                             .compose(found -> more.apply(id, found)))
                                 .toList())));
   }
@@ -233,7 +267,8 @@ final class GroupReader {
             });
   }
 
-  private Future<List<GroupDetails>> coordinatedBy(int brokerId, Predicate<ListedGroup> wanted) {
+  private Future<List<GroupDetails>> coordinatedBy(
+      int brokerId, Predicate<ListedGroup> wanted, BiConsumer<String, ApiException> onRefused) {
     return calls
         .send(brokerId, listCall())
         .compose(
@@ -248,7 +283,7 @@ final class GroupReader {
                         .toList();
                 for (int i = 0; i < listed.size(); i += BATCH) {
                   List<ListedGroup> batch = listed.subList(i, Math.min(listed.size(), i + BATCH));
-                  parts.add(describe(brokerId, type, batch));
+                  parts.add(describe(brokerId, type, batch, onRefused));
                 }
               }
               return all(parts);
@@ -266,8 +301,12 @@ final class GroupReader {
 
   /** Of a type that is switched off, only what the list says is known. */
   private Future<List<GroupDetails>> describe(
-      int brokerId, GroupDetails.Type type, List<ListedGroup> listed) {
+      int brokerId,
+      GroupDetails.Type type,
+      List<ListedGroup> listed,
+      BiConsumer<String, ApiException> onRefused) {
     return send(brokerId, question(type, listed.stream().map(ListedGroup::groupId).toList()))
+        .map(answers -> answers.flatMap(it -> details(it, onRefused).stream()).toList())
         .recover(
             cause ->
                 type != GroupDetails.Type.CLASSIC && isUnsupported(cause)
@@ -276,11 +315,20 @@ final class GroupReader {
                     : Future.failedFuture(cause));
   }
 
-  private <R extends ApiMessage> Future<List<GroupDetails>> send(
-      int brokerId, Question<R> question) {
-    return calls
-        .send(brokerId, question.call)
-        .map(question.read)
-        .map(found -> found.stream().flatMap(Optional::stream).toList());
+  private <R extends ApiMessage> Future<Stream<Answer>> send(int brokerId, Question<R> question) {
+    return calls.send(brokerId, question.call).map(question.read);
+  }
+
+  private static Optional<GroupDetails> details(
+      Answer answer, BiConsumer<String, ApiException> onRefused) {
+    try {
+      return answer.details.get();
+    } catch (ApiException refusal) {
+      if (isUnsupported(refusal) || Remedy.of(refusal.errorCode()).isTemporary()) {
+        throw refusal;
+      }
+      onRefused.accept(answer.group, refusal);
+      return Optional.empty();
+    }
   }
 }

@@ -10,4 +10,7 @@ import java.util.Map;
  * @param metadata the strings that were committed with the offsets, apart from empty ones
  */
 public record GroupWithOffsets(
-    GroupDetails group, Map<TopicPartition, Long> offsets, Map<TopicPartition, String> metadata) {}
+    GroupDetails group, Map<TopicPartition, Long> offsets, Map<TopicPartition, String> metadata) {
+  /** In place of an offset that an open transaction is about to change. */
+  public static final long PENDING = Long.MIN_VALUE;
+}

@@ -3,11 +3,13 @@ package io.gofka.client.admin;
 import io.gofka.client.GroupDetails;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientException.Kind;
+import io.gofka.common.ApiException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -52,12 +54,14 @@ final class ProgressReader {
   }
 
   /** Of the groups with these names, apart from share groups, which commit no offsets. */
-  Future<List<GroupWithOffsets>> committedBy(Predicate<String> names) {
+  Future<List<GroupWithOffsets>> committedBy(
+      Predicate<String> names, boolean stable, BiConsumer<String, ApiException> onRefused) {
     String share = GroupDetails.Type.SHARE.name();
     return groups
         .<Listed>fromCoordinators(
             group -> !group.groupType().equalsIgnoreCase(share) && names.test(group.groupId()),
-            this::of)
+            (brokerId, listed) -> of(brokerId, listed, stable),
+            onRefused)
         .map(
             all ->
                 all.stream()
@@ -70,6 +74,10 @@ final class ProgressReader {
 
   /** Of groups that this broker coordinates. Asks once. */
   Future<List<Listed>> of(int brokerId, List<GroupDetails> listed) {
+    return of(brokerId, listed, false);
+  }
+
+  private Future<List<Listed>> of(int brokerId, List<GroupDetails> listed, boolean stable) {
     List<String> committing = new ArrayList<>();
     List<String> sharing = new ArrayList<>();
     for (GroupDetails group : listed) {
@@ -81,7 +89,7 @@ final class ProgressReader {
     }
     Map<String, GroupProgress> found = new HashMap<>();
     GroupProgress none = new GroupProgress(true, Map.of(), Map.of());
-    return inBatches(committing, batch -> committed.of(brokerId, batch), found)
+    return inBatches(committing, batch -> committed.of(brokerId, batch, stable), found)
         .compose(done -> inBatches(sharing, batch -> shares.of(brokerId, batch), found))
         .map(
             done ->

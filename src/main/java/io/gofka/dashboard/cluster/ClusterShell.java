@@ -38,9 +38,6 @@ import org.slf4j.Logger;
 
 /** What this node knows of the cluster; collects the reports of all nodes while somebody looks. */
 public final class ClusterShell implements Cluster {
-  /** Name of the passed call whose request is a {@link io.gofka.broker.network.RelayedRequest}. */
-  public static final String KAFKA_REQUEST = "kafka.request";
-
   private static final Logger LOG = Loggers.of(ClusterShell.class);
 
   /** Time for which the reports go on after the last viewer has left, in case one comes back. */
@@ -111,7 +108,7 @@ public final class ClusterShell implements Cluster {
     HostPort address = otherAddresses().get(nodeId);
     return address == null
         ? Future.failedFuture(nodeId + " has no address for other nodes")
-        : links.call(nodeId, address, KAFKA_REQUEST, request, timeoutMs);
+        : links.call(nodeId, address, PassedCall.KAFKA_REQUEST, request, timeoutMs);
   }
 
   public Future<Void> close() {

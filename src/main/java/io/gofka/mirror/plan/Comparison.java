@@ -1,5 +1,6 @@
 package io.gofka.mirror.plan;
 
+import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.decision.TopicNames;
@@ -16,16 +17,20 @@ import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.acl.Acl;
+import io.gofka.platform.security.acl.Permission;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,11 +41,15 @@ final class Comparison {
   /** How often {@code completeAt} is stored in the time after which a topic is unsure. */
   private static final int STORES_PER_RETENTION = 4;
 
+  /** The controller adds at most 10,000 at once. The next plans add the others. */
+  private static final int MAX_NEW_PARTITIONS = 5_000;
+
   private final MirrorImage mirror;
   private final MirrorSelection selection;
   private final LocalView local;
   private final ClusterImage image;
   private final long timestampMs;
+  private final boolean renewsOffsets;
   private final List<Step> steps = new ArrayList<>();
   private final List<Problem> problems = new ArrayList<>();
 
@@ -53,7 +62,10 @@ final class Comparison {
   /** Those of them that have all of the source's partitions. */
   private final Set<String> withAllPartitions = new HashSet<>();
 
-  Comparison(MirrorImage mirror, LocalView local, long timestampMs) {
+  private OptionalInt copiedGroups = OptionalInt.empty();
+
+  Comparison(MirrorImage mirror, LocalView local, long timestampMs, boolean renewsOffsets) {
+    this.renewsOffsets = renewsOffsets;
     this.mirror = mirror;
     this.selection = new MirrorSelection(mirror);
     this.local = local;
@@ -74,12 +86,12 @@ final class Comparison {
               new TreeMap<>(source.topics()).forEach(this::maybeCreate);
               copyOffsets(source);
               if (mirror.acls()) {
-                read(source.acls(), Kind.ACLS_UNREADABLE, "", "The source's ACLs")
-                    .ifPresent(this::copyAcls);
+                copyAcls(source.acls());
               }
             });
     copying.stream().filter(topic -> !topic.unsure()).forEach(this::checkCompleteness);
-    return new MirrorPlan(mirror.version(), List.copyOf(steps), List.copyOf(problems));
+    return new MirrorPlan(
+        mirror.version(), List.copyOf(steps), List.copyOf(problems), copiedGroups);
   }
 
   private boolean isSameCluster(SourceView source) {
@@ -130,7 +142,8 @@ final class Comparison {
     String name = here.name();
     confirmed.put(name, here);
     if (there.partitions() > here.partitions().size()) {
-      steps.add(new Step.AddPartitions(name, here.id(), there.partitions()));
+      int partitions = Math.min(there.partitions(), here.partitions().size() + MAX_NEW_PARTITIONS);
+      steps.add(new Step.AddPartitions(name, here.id(), partitions));
     } else {
       withAllPartitions.add(name);
     }
@@ -185,9 +198,10 @@ final class Comparison {
   /** Never without its settings: the default retention could delete what the source keeps. */
   private void create(String name, SourceView.Topic there) {
     int replicas = Math.max(1, Math.min(there.replicas(), image.brokers().size()));
+    int partitions = Math.min(there.partitions(), MAX_NEW_PARTITIONS);
     readOfTopic(there.settings(), name, "The settings of topic")
         .map(source -> settings(name, source).overrides())
-        .map(set -> new Step.CreateTopic(name, there.id(), there.partitions(), replicas, set))
+        .map(set -> new Step.CreateTopic(name, there.id(), partitions, replicas, set))
         .ifPresent(steps::add);
   }
 
@@ -208,13 +222,32 @@ final class Comparison {
             Math.min(
                 before.get(TopicConfigs.DELETE_RETENTION_MS),
                 after.get(TopicConfigs.DELETE_RETENTION_MS)));
-    long completeAtMs = reportedCompleteAtMs(here);
-    if ((before.compacts() || after.compacts())
+    boolean isEmpty = isEmpty(here);
+    long completeAtMs = isEmpty ? timestampMs : reportedCompleteAtMs(here);
+    if (!isEmpty
+        && (before.compacts() || after.compacts())
         && timestampMs - mirrored.completeAtMs() > retentionMs) {
       steps.add(new Step.MarkUnsure(here.name(), here.id()));
     } else if (completeAtMs - mirrored.completeAtMs() >= retentionMs / STORES_PER_RETENTION) {
       steps.add(new Step.SetCompleteAt(here.name(), here.id(), completeAtMs));
     }
+  }
+
+  /**
+   * A copy that hasn't begun has missed no deletion. While a replica is out of sync, there may be
+   * records above the high watermark.
+   */
+  private boolean isEmpty(TopicImage topic) {
+    for (int i = 0; i < topic.partitions().size(); i++) {
+      LocalView.Progress progress = local.progress().get(topic.partition(i));
+      var partition = topic.partitions().get(i);
+      if (progress == null
+          || progress.highWatermark() > 0
+          || partition.isr().size() < partition.replicas().size()) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The earliest time of all the source's partitions; 0 if one of them has none. */
@@ -235,19 +268,30 @@ final class Comparison {
     if (there.isEmpty() || here.isEmpty()) {
       return;
     }
-    new TreeMap<>(there.get())
-        .forEach(
-            (name, group) -> {
-              GroupView own = here.get().getOrDefault(name, GroupView.NONE);
-              if (own.members() == 0 && selection.hasGroup(name)) {
-                copyOffsets(name, group, own);
-              }
-            });
+    int copied = 0;
+    for (var entry : new TreeMap<>(there.get()).entrySet()) {
+      String name = entry.getKey();
+      GroupView own = here.get().getOrDefault(name, GroupView.NONE);
+      if (own.members() > 0 || !selection.hasGroup(name)) {
+        continue;
+      }
+      if (!entry.getValue().failure().isEmpty()) {
+        String sentences =
+            "Group %s can't be read at the source: %s. Give the mirror's user Describe on it, or leave it out with --groups.";
+        report(Kind.GROUPS_UNREADABLE, "", sentences, name, entry.getValue().failure());
+      } else if (copyOffsets(name, entry.getValue(), own)) {
+        copied++;
+      }
+    }
+    copiedGroups = OptionalInt.of(copied);
   }
 
-  private void copyOffsets(String group, GroupView there, GroupView here) {
+  /** Returns whether the group has an offset of the source afterwards. */
+  private boolean copyOffsets(String group, GroupView there, GroupView here) {
     int maxMetadata = local.config().get(BrokerGroupKeys.OFFSET_METADATA_MAX_BYTES);
     Map<TopicIdPartition, Offset> commits = new LinkedHashMap<>();
+    Set<String> ahead = new TreeSet<>();
+    boolean hasEqual = false;
     for (var entry : new TreeMap<>(there.offsets()).entrySet()) {
       TopicPartition named = entry.getKey();
       TopicImage topic = confirmed.get(named.topic());
@@ -255,38 +299,70 @@ final class Comparison {
       if (partition == null || !local.progress().containsKey(partition)) {
         continue;
       }
+      long offset = entry.getValue().offset();
       long highWatermark = local.progress().get(partition).highWatermark();
-      Offset wanted =
-          new Offset(
-              Math.min(entry.getValue().offset(), highWatermark), entry.getValue().metadata());
+      Offset wanted = new Offset(Math.min(offset, highWatermark), entry.getValue().metadata());
       Offset current = here.offsets().get(named);
-      // A group without members at the source may have moved, and read on here.
-      boolean isAhead =
-          current != null && current.offset() > wanted.offset() && there.members() == 0;
-      if (isAhead || wanted.equals(current)) {
-        continue;
-      }
-      if (wanted.metadata().length() <= maxMetadata) {
+      if (offset == GroupWithOffsets.PENDING) {
+        String sentence =
+            "A transaction at the source is about to change the offset of group %s in %s.";
+        report(Kind.GROUPS_UNREADABLE, named.topic(), sentence, group, named);
+      } else if (current != null && current.offset() > wanted.offset() && there.members() == 0) {
+        // A group without members at the source may have moved, and read on here.
+        if (current.offset() > offset && ahead.add(named.topic())) {
+          String sentences =
+              "Group %s keeps its offset %,d in %s, which is %,d at the source. To get the source's offsets, delete the group here.";
+          report(
+              Kind.OFFSET_AHEAD, named.topic(), sentences, group, current.offset(), named, offset);
+        }
+      } else if (wanted.equals(current) && !renewsOffsets) {
+        hasEqual = true;
+      } else if (wanted.metadata().length() <= maxMetadata) {
         commits.put(partition, wanted);
       } else {
-        String message =
-            "The offset of group %s in %s has %s characters of metadata. Raise offset.metadata.max.bytes, which is %s."
-                .formatted(group, named, wanted.metadata().length(), maxMetadata);
-        problems.add(new Problem(Kind.OFFSET_REFUSED, named.topic(), message));
+        String sentences =
+            "The offset of group %s in %s has %s characters of metadata. Raise offset.metadata.max.bytes, which is %s.";
+        report(
+            Kind.OFFSET_REFUSED,
+            named.topic(),
+            sentences,
+            group,
+            named,
+            wanted.metadata().length(),
+            maxMetadata);
       }
     }
     if (!commits.isEmpty()) {
-      steps.add(new Step.CommitOffsets(group, commits));
+      steps.add(new Step.CommitOffsets(group, commits, here.offsets()));
     }
+    return hasEqual || !commits.isEmpty();
+  }
+
+  private void report(Kind kind, String topic, String sentences, Object... values) {
+    problems.add(new Problem(kind, topic, String.format(Locale.ROOT, sentences, values)));
   }
 
   // ---- ACLs
 
-  private void copyAcls(List<Acl> source) {
-    Set<Acl> there = copied(source.stream());
-    Set<Acl> here = copied(image.acls().values().stream().map(AclImage::acl));
-    if (!there.equals(here)) {
-      steps.add(new Step.ChangeAcls(without(there, here), without(here, there)));
+  private void copyAcls(Listing<List<Acl>> source) {
+    String sentences =
+        "ACLs are not copied, because %s. Correct that, or switch them off with --no-acls.";
+    if (!local.config().hasAuthorizer()) {
+      report(Kind.ACLS_UNREADABLE, "", sentences, "this cluster has no authorizer.class.name");
+    } else if (source.value().isEmpty()) {
+      report(
+          Kind.ACLS_UNREADABLE,
+          "",
+          sentences,
+          "the source's can't be read (" + source.failure() + ")");
+    } else {
+      Set<Acl> there = copied(source.value().get().stream());
+      Set<Acl> here = copied(image.acls().values().stream().map(AclImage::acl));
+      if (!there.equals(here)) {
+        steps.add(
+            new Step.ChangeAcls(
+                without(there, here, Permission.DENY), without(here, there, Permission.ALLOW)));
+      }
     }
   }
 
@@ -295,10 +371,12 @@ final class Comparison {
         .collect(Collectors.toSet());
   }
 
-  private static List<Acl> without(Set<Acl> acls, Set<Acl> others) {
+  private static List<Acl> without(Set<Acl> acls, Set<Acl> others, Permission first) {
     return acls.stream()
         .filter(acl -> !others.contains(acl))
-        .sorted(Comparator.comparing(Acl::toString))
+        .sorted(
+            Comparator.comparing((Acl acl) -> acl.permission() != first)
+                .thenComparing(Acl::toString))
         .toList();
   }
 }

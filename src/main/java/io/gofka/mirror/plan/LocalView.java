@@ -13,6 +13,8 @@ import java.util.OptionalLong;
  *     topic that the source's view lacks, which would then be stopped as deleted.
  * @param config the effective settings of this broker
  * @param progress of the mirrored partitions whose leaders have answered
+ * @param groups read before the source, too. Otherwise, an offset that another manager has copied
+ *     in between would be replaced with an older one.
  */
 public record LocalView(
     ClusterImage image,

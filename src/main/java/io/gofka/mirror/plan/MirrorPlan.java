@@ -2,14 +2,18 @@ package io.gofka.mirror.plan;
 
 import io.gofka.metadata.image.MirrorImage;
 import java.util.List;
+import java.util.OptionalInt;
 
 /**
  * The result of comparing both clusters.
  *
  * @param version of the mirror for which the steps were decided
  * @param problems what is not copied, and why
+ * @param copiedGroups how many groups have offsets of the source after the steps; empty if the
+ *     groups can't be read
  */
-public record MirrorPlan(long version, List<Step> steps, List<Problem> problems) {
+public record MirrorPlan(
+    long version, List<Step> steps, List<Problem> problems, OptionalInt copiedGroups) {
   /**
    * @param topic empty if it concerns the whole mirror
    * @param message sentences for users
@@ -24,7 +28,11 @@ public record MirrorPlan(long version, List<Step> steps, List<Problem> problems)
     SETTINGS_OMITTED,
     GROUPS_UNREADABLE,
     OFFSET_REFUSED,
-    ACLS_UNREADABLE
+    /** A group has read on here, and keeps its offset. */
+    OFFSET_AHEAD,
+    ACLS_UNREADABLE,
+    /** A step was not carried out. */
+    STEP_FAILED
   }
 
   /**
@@ -37,6 +45,12 @@ public record MirrorPlan(long version, List<Step> steps, List<Problem> problems)
    */
   public static MirrorPlan of(
       MirrorImage mirror, Listing<SourceView> source, LocalView local, long timestampMs) {
-    return new Comparison(mirror, local, timestampMs).with(source);
+    return new Comparison(mirror, local, timestampMs, false).with(source);
+  }
+
+  /** The same, but equal offsets are committed again, so that they don't expire here. */
+  public static MirrorPlan renewing(
+      MirrorImage mirror, Listing<SourceView> source, LocalView local, long timestampMs) {
+    return new Comparison(mirror, local, timestampMs, true).with(source);
   }
 }

@@ -153,7 +153,7 @@ public final class PlannedPromotion {
   private void check(MirrorPlan.Problem problem) {
     boolean applies = problem.topic().isEmpty() || isAsked.test(problem.topic());
     boolean stays = problem.kind() == Kind.NAME_TAKEN || problem.kind() == Kind.OFFSET_REFUSED;
-    if (applies && problem.kind() != Kind.SETTINGS_OMITTED) {
+    if (applies && problem.kind() != Kind.SETTINGS_OMITTED && problem.kind() != Kind.OFFSET_AHEAD) {
       add(stays ? Reason.REFUSAL : Reason.UNREADABLE, "%s", problem.message());
     }
   }

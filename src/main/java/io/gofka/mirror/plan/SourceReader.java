@@ -29,7 +29,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * Reads the source of one version of a mirror. Its results never fail: what can't be read, within
@@ -55,36 +54,49 @@ public final class SourceReader {
    * @param image that of the {@link LocalView}
    */
   public Uni<Listing<SourceView>> read(ClusterImage image) {
+    return read(image, false);
+  }
+
+  /**
+   * @param stable whether to look for transactions that are about to change group offsets. A group
+   *     that always has one would never be copied.
+   */
+  public Uni<Listing<SourceView>> read(ClusterImage image, boolean stable) {
     Uni<Listing<List<Acl>>> acls =
         mirror.acls()
             ? listing(source.acls().map(SourceReader::copied))
             : Uni.createFrom().item(Listing.failed("they were not asked for"));
+    // The other calls try again for a minute before they tell that the source is gone.
     return listing(
-        Uni.combine()
-            .all()
-            .unis(groups(source), acls)
-            .withUni(
-                (groups, rules) ->
-                    source
-                        .topicListing()
-                        .chain(
-                            listed ->
-                                topics(listed, image)
-                                    .map(
-                                        it ->
-                                            new SourceView(
-                                                listed.clusterId(), it, groups, rules)))));
+        source
+            .connect()
+            .chain(() -> Uni.combine().all().unis(groups(source, stable), acls).asTuple())
+            .chain(first -> view(first.getItem1(), first.getItem2(), image)));
+  }
+
+  private Uni<SourceView> view(
+      Listing<Map<String, GroupView>> groups, Listing<List<Acl>> acls, ClusterImage image) {
+    return source
+        .topicListing()
+        .chain(
+            listed ->
+                topics(listed, image)
+                    .map(it -> new SourceView(listed.clusterId(), it, groups, acls)));
   }
 
   /** The groups that the mirror selects, in the source or in this cluster. */
-  public Uni<Listing<Map<String, GroupView>>> groups(ClientAdmin cluster) {
+  public Uni<Listing<Map<String, GroupView>>> groups(ClientAdmin cluster, boolean stable) {
+    Map<String, GroupView> groups = new HashMap<>();
     return listing(
         cluster
-            .groupsWithOffsets(selection::hasGroup)
-            .map(
-                all ->
-                    all.stream()
-                        .collect(Collectors.toMap(it -> it.group().name(), SourceReader::group))));
+            .groupsWithOffsets(
+                selection::hasGroup,
+                stable,
+                (name, refusal) ->
+                    groups.put(
+                        name, new GroupView(0, Set.of(), Map.of(), refusal.errorCode().toString())))
+            .invoke(all -> all.forEach(it -> groups.put(it.group().name(), group(it))))
+            .replaceWith(groups));
   }
 
   public Uni<Ends> ends(List<TopicPartition> partitions, Clock clock) {
@@ -270,5 +282,17 @@ public final class SourceReader {
                     (byte) acl.operation().ordinal(),
                     (acl.allows() ? Permission.ALLOW : Permission.DENY).code()))
         .toList();
+  }
+
+  @SuppressWarnings("EnumOrdinal") // As above.
+  public static io.gofka.client.admin.Acl forClient(Acl acl) {
+    return new io.gofka.client.admin.Acl(
+        acl.principal().toString(),
+        acl.host(),
+        acl.permission() == Permission.ALLOW,
+        io.gofka.client.admin.Acl.Operation.values()[acl.operation().code()],
+        io.gofka.client.admin.Acl.Type.values()[acl.type().code()],
+        acl.name(),
+        acl.pattern() == PatternType.PREFIXED);
   }
 }

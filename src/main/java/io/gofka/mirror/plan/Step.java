@@ -1,15 +1,20 @@
 package io.gofka.mirror.plan;
 
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
 import io.gofka.platform.security.acl.Acl;
+import io.gofka.protocol.message.OffsetCommitRequest;
+import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 
 /**
- * A change in this cluster. It applies only while the mirror has the plan's version, and the topics
- * with these local ids are COPYING. Each may be repeated, and none depends on another.
+ * A change in this cluster. That of a topic applies only while the mirror has the plan's version,
+ * and the topic with this local id is COPYING. Each may be repeated, and none depends on another.
  */
 public sealed interface Step {
   record CreateTopic(
@@ -33,12 +38,41 @@ public sealed interface Step {
   record MarkUnsure(String topic, UUID topicId) implements Step {}
 
   /**
-   * An ordinary commit with the leader epoch -1. The coordinator checks only that the group has no
-   * members and that the topic ids exist, so the sender checks version and states just before.
+   * A commit with the leader epoch -1. The coordinator refuses all of it if the group has members,
+   * if one of the offsets has changed since it was read, or if its image has one of the topics in
+   * another state than COPYING.
+   *
+   * @param replaced the group's offsets in the {@link LocalView}
    */
-  record CommitOffsets(String group, Map<TopicIdPartition, GroupView.Offset> offsets)
-      implements Step {}
+  record CommitOffsets(
+      String group,
+      Map<TopicIdPartition, GroupView.Offset> offsets,
+      Map<TopicPartition, GroupView.Offset> replaced)
+      implements Step {
+    public OffsetCommitRequest request() {
+      Map<UUID, OffsetCommitRequestTopic> topics = new LinkedHashMap<>();
+      offsets.forEach(
+          (at, offset) ->
+              topics
+                  .computeIfAbsent(
+                      at.topicId(),
+                      id -> new OffsetCommitRequestTopic().topicId(id).name(at.topic()))
+                  .partitions()
+                  .add(partition(at, offset)));
+      return new OffsetCommitRequest().groupId(group).topics(List.copyOf(topics.values()));
+    }
 
-  /** Creations come before deletions, so that a changed DENY is never missing. */
+    private OffsetCommitRequestPartition partition(TopicIdPartition at, GroupView.Offset offset) {
+      return new OffsetCommitRequestPartition()
+          .partitionIndex(at.partition())
+          .committedOffset(offset.offset())
+          .committedMetadata(offset.metadata());
+    }
+  }
+
+  /**
+   * To be applied in order, creations first, up to the first failure. A DENY is then created before
+   * any ALLOW, and deleted after all. The next plan takes back a change that was outdated.
+   */
   record ChangeAcls(List<Acl> created, List<Acl> deleted) implements Step {}
 }

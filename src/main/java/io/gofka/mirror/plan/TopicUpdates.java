@@ -2,6 +2,7 @@ package io.gofka.mirror.plan;
 
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
 import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCompletion;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredConfig;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredGrowth;
@@ -11,10 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/**
- * The commands for those steps of a plan that create, grow, configure or stop a topic. Steps about
- * completeness, group offsets and ACLs are left out.
- */
+/** The commands for the steps of a plan, apart from those for group offsets and ACLs. */
 public final class TopicUpdates {
   /**
    * Partitions and settings in one command, unless a single step has more. Well below the
@@ -65,6 +63,12 @@ public final class TopicUpdates {
     } else if (step instanceof Step.StopTopic stop) {
       MirroredStop deleted = new MirroredStop().reason(StopReason.DELETED.code());
       withRoomFor(1).stops().add(deleted.topicId(stop.topicId()).detail(stop.detail()));
+    } else if (step instanceof Step.SetCompleteAt at) {
+      withRoomFor(1)
+          .completions()
+          .add(new MirroredCompletion().topicId(at.topicId()).timestampMs(at.completeAtMs()));
+    } else if (step instanceof Step.MarkUnsure mark) {
+      withRoomFor(1).unsure().add(mark.topicId());
     }
   }
 

@@ -15,12 +15,15 @@ import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
 import io.gofka.mirror.plan.MirrorPlan.Problem;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.acl.Acl;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -62,7 +65,7 @@ class MirrorPlanTest {
             "1000");
     assertEquals(List.of(new Step.CreateTopic("orders", id, 6, 2, wanted)), steps());
     both.carryOut(both.plan());
-    assertEquals(new MirrorPlan(1, List.of(), List.of()), both.plan());
+    assertEquals(new MirrorPlan(1, List.of(), List.of(), OptionalInt.of(0)), both.plan());
   }
 
   @Test
@@ -83,7 +86,7 @@ class MirrorPlanTest {
     both.atSource("orders", 2, "retention.ms=5");
     assertEquals(List.of(), steps());
     both.deleteHere("orders");
-    assertEquals(new MirrorPlan(1, List.of(), List.of()), both.plan());
+    assertEquals(new MirrorPlan(1, List.of(), List.of(), OptionalInt.of(0)), both.plan());
   }
 
   @Test
@@ -209,8 +212,8 @@ class MirrorPlanTest {
         new MirrorPlan(
             1,
             List.of(),
-            List.of(
-                new Problem(Kind.PAUSED, "", "The source kafka:9092 can't be read: no answer"))),
+            List.of(new Problem(Kind.PAUSED, "", "The source kafka:9092 can't be read: no answer")),
+            OptionalInt.empty()),
         both.plan(Listing.failed("no answer")));
   }
 
@@ -270,10 +273,35 @@ class MirrorPlanTest {
     assertEquals(List.of(), steps());
   }
 
+  @Test
+  void compactedTopicOfWhichNothingIsCopiedYetDoesNotBecomeUnsure() {
+    both.mirrored("t", 1, COMPACTED);
+    both.progress.put(both.partition("t", 0), new LocalView.Progress(0, OptionalLong.empty()));
+    both.timestampMs += 60 * MINUTE_MS;
+    both.carryOut(both.plan(Listing.failed("away")));
+    // The first copy then has the whole retention.
+    both.progress.put(both.partition("t", 0), new LocalView.Progress(9, OptionalLong.empty()));
+    both.timestampMs += 40 * MINUTE_MS;
+    both.carryOut(both.plan());
+    assertFalse(both.state("t").unsure());
+    both.timestampMs++;
+    assertEquals(List.of(new Step.MarkUnsure("t", both.id("t"))), steps());
+  }
+
+  @Test
+  void topicWithMorePartitionsThanTheControllerAddsAtOnceGrowsInSteps() {
+    both.atSource("t", 12_000);
+    assertEquals(5_000, ((Step.CreateTopic) steps().get(0)).partitions());
+    both.carryOut(both.plan());
+    assertEquals(List.of(new Step.AddPartitions("t", both.id("t"), 10_000)), steps());
+  }
+
   private List<Step> commit(long offset, String metadata) {
     return List.of(
         new Step.CommitOffsets(
-            "g", Map.of(both.partition("t", 0), new GroupView.Offset(offset, metadata))));
+            "g",
+            Map.of(both.partition("t", 0), new GroupView.Offset(offset, metadata)),
+            both.localGroups.getOrDefault("g", GroupView.NONE).offsets()));
   }
 
   @Test
@@ -298,6 +326,7 @@ class MirrorPlanTest {
     both.localGroups.put("g", group(0, "t", 90, ""));
     both.sourceGroups.put("g", group(0, "t", 10, ""));
     assertEquals(List.of(), steps());
+    assertEquals(List.of(Kind.OFFSET_AHEAD), problems());
     both.sourceGroups.put("g", group(1, "t", 10, ""));
     assertEquals(commit(10, ""), steps());
     var blind =
@@ -305,6 +334,18 @@ class MirrorPlanTest {
     assertEquals(List.of(), MirrorPlan.of(both.mirror(), both.source(), blind, START_MS).steps());
     both.localGroups.put("g", group(1, "t", 5, ""));
     assertEquals(List.of(), steps());
+  }
+
+  @Test
+  void equalOffsetsAreCommittedOnlyToRenewThem() {
+    both.mirrored("t", 1);
+    both.copied("t", 0, 100);
+    both.sourceGroups.put("g", group(1, "t", 10, ""));
+    both.carryOut(both.plan());
+    assertEquals(new MirrorPlan(1, List.of(), List.of(), OptionalInt.of(1)), both.plan());
+    assertEquals(
+        commit(10, ""),
+        MirrorPlan.renewing(both.mirror(), both.source(), both.local(), START_MS).steps());
   }
 
   @Test
@@ -337,6 +378,31 @@ class MirrorPlanTest {
   }
 
   @Test
+  void denyIsCreatedFirstAndDeletedLast() {
+    both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);
+    List<Acl> denyFirst =
+        List.of(
+            Acl.of(ResourceType.TOPIC.code(), "t", (byte) 3, "User:z", "*", (byte) 2, (byte) 2),
+            acl(ResourceType.TOPIC, "t", "*"));
+    both.acls = Listing.of(denyFirst);
+    assertEquals(List.of(new Step.ChangeAcls(denyFirst, List.of())), steps());
+    both.carryOut(both.plan());
+    both.acls = Listing.of(List.of());
+    assertEquals(
+        List.of(new Step.ChangeAcls(List.of(), List.of(denyFirst.get(1), denyFirst.get(0)))),
+        steps());
+  }
+
+  @Test
+  void lackOfAnAuthorizerHereIsNamed() {
+    both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);
+    var open = new LocalView(both.image, BrokerConfig.DEFAULTS, Map.of(), Listing.of(Map.of()));
+    assertEquals(
+        "ACLs are not copied, because this cluster has no authorizer.class.name. Correct that, or switch them off with --no-acls.",
+        MirrorPlan.of(both.mirror(), both.source(), open, START_MS).problems().get(0).message());
+  }
+
+  @Test
   void tenThousandTopicsNeedOneRound() {
     for (int i = 0; i < 10_000; i++) {
       both.atSource("team_" + i % 50 + ".topic-" + i, 1);
@@ -344,6 +410,6 @@ class MirrorPlanTest {
     MirrorPlan first = both.plan();
     assertEquals(10_000, first.steps().size());
     both.carryOut(first);
-    assertEquals(new MirrorPlan(1, List.of(), List.of()), both.plan());
+    assertEquals(new MirrorPlan(1, List.of(), List.of(), OptionalInt.of(0)), both.plan());
   }
 }

@@ -20,8 +20,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -118,12 +120,18 @@ class SourceReaderTest {
             "ALLOW User:mirror DESCRIBE_CONFIGS on TOPIC prefix app- from *",
             "ALLOW User:mirror READ on TOPIC prefix app- from *"),
         both.image.acls().values().stream().map(it -> it.acl().toString()).sorted().toList());
-    assertEquals(new MirrorPlan(2, List.of(), List.of()), both.plan(read(reader)));
+    assertEquals(
+        new MirrorPlan(2, List.of(), List.of(), OptionalInt.of(1)), both.plan(read(reader)));
 
     both.select("app-orders", "", ".*", false);
-    SourceView partial = read(reader).value().orElseThrow();
-    assertTrue(partial.groups().failure().contains("forbidden"), partial.groups().failure());
-    assertEquals(Set.of("app-orders"), partial.topics().keySet());
+    both.localGroups.clear();
+    MirrorPlan partial = both.plan(read(reader));
+    both.carryOut(partial);
+    assertEquals(Set.of("app-billing"), both.localGroups.keySet());
+    assertEquals(
+        List.of(
+            "Group forbidden can't be read at the source: GROUP_AUTHORIZATION_FAILED. Give the mirror's user Describe on it, or leave it out with --groups."),
+        partial.problems().stream().map(MirrorPlan.Problem::message).toList());
   }
 
   @Test
@@ -175,6 +183,40 @@ class SourceReaderTest {
       assertEquals(
           Listing.of(Map.of(partition, new End(2, 1))),
           await(reading(reader).ends(List.of(partition), Clock.SYSTEM)).offsets());
+    }
+  }
+
+  @Test
+  @SuppressWarnings("removal") // The group has no member that could give its metadata.
+  void offsetThatATransactionIsAboutToChangeHoldsUpOnlyAPromotion() throws Exception {
+    cluster.createTopic("app-input", 1);
+    both.select("app-input", "", "app-pending", false);
+    both.carryOut(both.plan(read(reader)));
+    both.copied("app-input", 0, 10);
+    var input = new org.apache.kafka.common.TopicPartition("app-input", 0);
+    Map<String, Object> settings = new HashMap<>(cluster.clientSettings("owner"));
+    try (Admin admin = Admin.create(settings)) {
+      admin
+          .alterConsumerGroupOffsets("app-pending", Map.of(input, new OffsetAndMetadata(3)))
+          .all()
+          .get();
+    }
+    settings.put("transactional.id", "pending");
+    try (var producer =
+        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+      producer.initTransactions();
+      producer.beginTransaction();
+      producer.sendOffsetsToTransaction(
+          Map.of(input, new OffsetAndMetadata(5)), new ConsumerGroupMetadata("app-pending"));
+
+      both.carryOut(both.plan(read(reader)));
+      MirrorPlan forPromotion = both.plan(await(reading(reader).read(both.image, true)));
+
+      assertEquals(TwoClusters.group(0, "app-input", 3, ""), both.localGroups.get("app-pending"));
+      assertEquals(
+          List.of(
+              "A transaction at the source is about to change the offset of group app-pending in app-input-0."),
+          forPromotion.problems().stream().map(MirrorPlan.Problem::message).toList());
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +23,7 @@ class TopicUpdatesTest {
 
     assertEquals(
         List.of(List.of("a", "b"), List.of("c"), List.of("d"), List.of("e")),
-        TopicUpdates.of("old", new MirrorPlan(7, steps, List.of()), 0).stream()
+        TopicUpdates.of("old", new MirrorPlan(7, steps, List.of(), OptionalInt.empty()), 0).stream()
             .map(command -> command.creations().stream().map(MirroredCreation::name).toList())
             .toList());
   }

@@ -37,6 +37,8 @@ import java.util.function.UnaryOperator;
 final class TwoClusters {
   static final String MIRROR = "old";
   static final long START_MS = 1_700_000_000_000L;
+  private static final BrokerConfig CONFIG =
+      BrokerConfig.of(Map.of("authorizer.class.name", "StandardAuthorizer"));
 
   final Map<String, Listing<SourceView.Topic>> topics = new TreeMap<>();
   final Map<String, GroupView> sourceGroups = new TreeMap<>();
@@ -188,8 +190,7 @@ final class TwoClusters {
   }
 
   LocalView local() {
-    return new LocalView(
-        image, BrokerConfig.DEFAULTS, Map.copyOf(progress), Listing.of(Map.copyOf(localGroups)));
+    return new LocalView(image, CONFIG, Map.copyOf(progress), Listing.of(Map.copyOf(localGroups)));
   }
 
   MirrorPlan plan() {

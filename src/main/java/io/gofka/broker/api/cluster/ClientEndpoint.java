@@ -16,6 +16,13 @@ import java.util.Optional;
  * @param host name or address
  */
 public record ClientEndpoint(String host, int port) {
+  /** The listener of relayed requests whose client belongs to none. */
+  public static final String NO_LISTENER = "";
+
+  /** What a client without a listener is told. Only its relay can reach this address. */
+  public static HostPort withoutListener(int brokerId) {
+    return new HostPort("broker-" + brokerId, 1);
+  }
 
   /**
    * The broker's address for this client; empty when the broker doesn't have the client's listener.
@@ -24,6 +31,10 @@ public record ClientEndpoint(String host, int port) {
    */
   public static Optional<ClientEndpoint> of(
       BrokerImage broker, int askedId, Connection connection) {
+    if (connection.listener().equals(NO_LISTENER)) {
+      HostPort relayed = withoutListener(broker.id());
+      return Optional.of(new ClientEndpoint(relayed.host(), relayed.port()));
+    }
     return broker.endpoints().stream()
         .filter(endpoint -> endpoint.listener().equals(connection.listener()))
         .findFirst()

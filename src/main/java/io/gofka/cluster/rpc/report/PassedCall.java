@@ -7,4 +7,7 @@ import io.vertx.core.buffer.Buffer;
  *
  * @param request its fields, a JSON object
  */
-public record PassedCall(String name, Buffer request) {}
+public record PassedCall(String name, Buffer request) {
+  /** The call whose request is a {@link io.gofka.broker.network.RelayedRequest} instead. */
+  public static final String KAFKA_REQUEST = "kafka.request";
+}

@@ -1,0 +1,143 @@
+package io.gofka.mirror;
+
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.ClientLoop;
+import io.gofka.common.Clock;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.mirror.plan.GroupView;
+import io.gofka.mirror.plan.Listing;
+import io.gofka.mirror.plan.LocalView;
+import io.gofka.mirror.plan.MirrorPlan;
+import io.gofka.mirror.plan.SourceReader;
+import io.gofka.mirror.plan.SourceView;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+
+/**
+ * Reads both clusters of one mirror, compares them, and carries out the plan. Any broker may do
+ * that, also while another one does. Confined to the event loop of the clients.
+ *
+ * @param own the client of this cluster, under the mirror's identity
+ */
+record MirrorRound(
+    String name, BrokerContext broker, ClientLoop loop, ClientAdmin source, ClientAdmin own) {
+  enum Purpose {
+    COPY,
+    /** Also commits the offsets that are equal, so that they don't expire here. */
+    RENEW_OFFSETS,
+    /** Also finds the transactions that are about to change group offsets at the source. */
+    PROMOTE
+  }
+
+  /**
+   * Both clusters as they were before the steps.
+   *
+   * @param timestampMs wall clock of the comparison
+   * @param failures the steps that were not carried out, and why
+   * @param copiedGroups how many have offsets of the source; empty if the groups can't be read
+   */
+  record Result(
+      MirrorImage mirror,
+      Listing<SourceView> source,
+      LocalView local,
+      long timestampMs,
+      MirrorPlan plan,
+      List<MirrorPlan.Problem> failures,
+      OptionalInt copiedGroups) {}
+
+  /**
+   * Fails only if no broker of this cluster answers.
+   *
+   * @param image has the mirror, and is older than everything that was read from the source
+   */
+  Future<Result> run(ClusterImage image, Purpose purpose) {
+    return loop.call(
+        () -> {
+          SourceReader reader = new SourceReader(source, mirror(image));
+          // In this order, as LocalView requires.
+          return future(reader.groups(own, false))
+              .compose(
+                  groups ->
+                      future(reader.read(image, purpose == Purpose.PROMOTE))
+                          .compose(there -> finish(image, groups, there, purpose)));
+        });
+  }
+
+  private MirrorImage mirror(ClusterImage image) {
+    return image.mirrors().mirror(name).orElseThrow();
+  }
+
+  private Future<Result> finish(
+      ClusterImage image,
+      Listing<Map<String, GroupView>> groups,
+      Listing<SourceView> there,
+      Purpose purpose) {
+    long timestampMs = Clock.SYSTEM.timestampMs();
+    return future(own.mirrorProgress(name))
+        .map(it -> new LocalView(image, broker.config().get(), progress(it, timestampMs), groups))
+        .compose(local -> compare(there, local, timestampMs, purpose));
+  }
+
+  private Future<Result> compare(
+      Listing<SourceView> there, LocalView local, long timestampMs, Purpose purpose) {
+    MirrorImage mirror = mirror(local.image());
+    return loop.offload(
+            () ->
+                purpose == Purpose.RENEW_OFFSETS
+                    ? MirrorPlan.renewing(mirror, there, local, timestampMs)
+                    : MirrorPlan.of(mirror, there, local, timestampMs))
+        .compose(
+            plan -> {
+              PlanSteps steps = new PlanSteps(name, broker, own, plan);
+              return steps
+                  .carryOut(timestampMs)
+                  .map(
+                      failures ->
+                          new Result(
+                              mirror,
+                              there,
+                              local,
+                              timestampMs,
+                              plan,
+                              failures,
+                              steps.copiedGroups()));
+            });
+  }
+
+  /**
+   * @param askedMs wall clock before the question, so that no time comes out too late
+   */
+  private static Map<TopicIdPartition, LocalView.Progress> progress(
+      DescribedMirror mirror, long askedMs) {
+    Map<TopicIdPartition, LocalView.Progress> progress = new HashMap<>();
+    for (var topic : mirror.topics()) {
+      for (var partition : topic.partitions()) {
+        long ageMs = partition.completeAgeMs();
+        if (partition.highWatermark() >= 0) {
+          progress.put(
+              new TopicIdPartition(topic.topicId(), topic.name(), partition.index()),
+              new LocalView.Progress(
+                  partition.highWatermark(),
+                  ageMs < 0 ? OptionalLong.empty() : OptionalLong.of(askedMs - ageMs)));
+        }
+      }
+    }
+    return progress;
+  }
+
+  static <T> Future<T> future(Uni<T> answer) {
+    Promise<T> promise = Promise.promise();
+    answer.subscribe().with(promise::complete, promise::fail);
+    return promise.future();
+  }
+}

@@ -1,0 +1,155 @@
+package io.gofka.mirror;
+
+import io.gofka.broker.api.BrokerContext;
+import io.gofka.client.GofkaException;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Principal;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.mirror.plan.MirrorPlan;
+import io.gofka.mirror.plan.MirrorPlan.Kind;
+import io.gofka.mirror.plan.MirrorPlan.Problem;
+import io.gofka.mirror.plan.SourceReader;
+import io.gofka.mirror.plan.Step;
+import io.gofka.mirror.plan.TopicUpdates;
+import io.gofka.platform.security.acl.Acl;
+import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.smallrye.mutiny.Multi;
+import io.smallrye.mutiny.Uni;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalInt;
+import java.util.function.Function;
+
+/**
+ * Carries out the steps of one plan in this cluster. What fails holds up no other step, and is left
+ * to the next plan. Confined to the event loop of the client.
+ */
+final class PlanSteps {
+  private static final int MAX_COMMITS_IN_FLIGHT = 64;
+  private static final int MAX_ACLS_PER_REQUEST = 1_000;
+
+  /** No commit begins later than this, so that missing coordinators don't hold up the topics. */
+  private static final long MAX_COMMITTING_MS = 30_000;
+
+  private final String mirror;
+  private final BrokerContext broker;
+  private final ClientAdmin own;
+  private final MirrorPlan plan;
+  private final List<Problem> failures = new ArrayList<>();
+  private int committed;
+
+  PlanSteps(String mirror, BrokerContext broker, ClientAdmin own, MirrorPlan plan) {
+    this.mirror = mirror;
+    this.broker = broker;
+    this.own = own;
+    this.plan = plan;
+  }
+
+  /** Completes with the failures. ACLs come first, so that they protect a new topic at once. */
+  Future<List<Problem>> carryOut(long timestampMs) {
+    Future<Void> done =
+        MirrorRound.future(steps(Step.ChangeAcls.class).call(this::change).onItem().ignoreAsUni());
+    for (UpdateMirrorCommand command : TopicUpdates.of(mirror, plan, timestampMs)) {
+      done = done.compose(before -> send(command));
+    }
+    return done.compose(before -> MirrorRound.future(commitAll())).map(failures);
+  }
+
+  /** As in the plan, less those whose commits were not made. */
+  OptionalInt copiedGroups() {
+    int missing =
+        (int) plan.steps().stream().filter(Step.CommitOffsets.class::isInstance).count()
+            - committed;
+    return plan.copiedGroups().stream().map(planned -> planned - missing).findAny();
+  }
+
+  private <T extends Step> Multi<T> steps(Class<T> type) {
+    return Multi.createFrom().items(plan.steps().stream().filter(type::isInstance).map(type::cast));
+  }
+
+  private boolean isOutdated() {
+    var current = broker.image().get().mirrors().mirror(mirror);
+    return current.isEmpty() || current.get().version() != plan.version();
+  }
+
+  private void fail(String topic, String what, String cause) {
+    failures.add(new Problem(Kind.STEP_FAILED, topic, what + " can't be changed here: " + cause));
+  }
+
+  private Future<Void> send(UpdateMirrorCommand command) {
+    if (isOutdated()) {
+      return Future.succeededFuture();
+    }
+    return ForwardingVerticle.ask(
+            broker.bus(), Commands.UPDATE_MIRROR, command, Principal.ofMirror(mirror))
+        .onSuccess(
+            reply ->
+                reply
+                    .refusals()
+                    .forEach(it -> fail(it.name(), "Topic " + it.name(), it.errorMessage())))
+        .onFailure(cause -> fail("", "Topics", cause.getMessage()))
+        .<Void>mapEmpty()
+        .otherwiseEmpty();
+  }
+
+  private Uni<Void> change(Step.ChangeAcls acls) {
+    return inBatches(acls.created(), own::createAcls)
+        .chain(() -> inBatches(acls.deleted(), own::deleteAcls))
+        .onFailure()
+        .invoke(cause -> fail("", "ACLs", cause.getMessage()))
+        .onFailure()
+        .recoverWithNull();
+  }
+
+  private Uni<Void> inBatches(
+      List<Acl> acls, Function<List<io.gofka.client.admin.Acl>, Uni<Void>> request) {
+    return Multi.createFrom()
+        .items(acls.stream().map(SourceReader::forClient))
+        .group()
+        .intoLists()
+        .of(MAX_ACLS_PER_REQUEST)
+        .filter(batch -> !isOutdated())
+        .call(request::apply)
+        .onItem()
+        .ignoreAsUni();
+  }
+
+  private Uni<Void> commitAll() {
+    long deadlineMs = Clock.SYSTEM.nowMs() + MAX_COMMITTING_MS;
+    return steps(Step.CommitOffsets.class)
+        .filter(step -> Clock.SYSTEM.nowMs() < deadlineMs && !isOutdated())
+        .onItem()
+        .transformToUni(
+            step ->
+                own.commitOffsets(step.request())
+                    .invoke(() -> committed++)
+                    .onFailure()
+                    .invoke(cause -> onRefused(step, cause))
+                    .onFailure()
+                    .recoverWithNull())
+        .merge(MAX_COMMITS_IN_FLIGHT)
+        .onItem()
+        .ignoreAsUni();
+  }
+
+  private void onRefused(Step.CommitOffsets step, Throwable cause) {
+    String code = cause instanceof GofkaException refused ? refused.code().orElse("") : "";
+    if (code.equals(ErrorCode.GROUP_ID_NOT_FOUND.toString())) {
+      String message =
+          "Group %s is a share group here, which takes no offsets. Delete it, or leave it out with --groups."
+              .formatted(step.group());
+      step.offsets().keySet().stream()
+          .map(partition -> new Problem(Kind.OFFSET_REFUSED, partition.topic(), message))
+          .distinct()
+          .forEach(failures::add);
+    } else if (!code.equals(ErrorCode.NON_EMPTY_GROUP.toString())
+        && !code.equals(ErrorCode.INVALID_UPDATE_VERSION.toString())) {
+      // These two only say that the group has changed since it was read.
+      fail("", "The offsets of group " + step.group(), cause.getMessage());
+    }
+  }
+}

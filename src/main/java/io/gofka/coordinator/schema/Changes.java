@@ -173,7 +173,7 @@ final class Changes {
   }
 
   Decision<Void> setMode(Optional<String> subject, Mode mode, boolean force) {
-    if (subject.isPresent() || mode != Mode.READWRITE || !force) {
+    if (subject.isPresent() || mode != Mode.READWRITE || !force || topic.mirror().isPresent()) {
       checkOwnTopic();
     }
     if (subject.isPresent()) {
@@ -190,6 +190,17 @@ final class Changes {
       }
     }
     return new Decision<>(null, List.of(new ModeSet(subject, Optional.of(mode))));
+  }
+
+  /**
+   * Marks a promoted topic as Gofka's, so that a registry that writes to it later is noticed. The
+   * record repeats the mode.
+   */
+  Decision<Void> maybeTakeOver() {
+    Optional<String> all = Optional.empty();
+    return topic.awaitsTakeOver()
+        ? new Decision<>(null, List.of(new ModeSet(all, subjects.mode(all))))
+        : Decision.unchanged(null);
   }
 
   Decision<Mode> deleteMode(String name) {
@@ -218,7 +229,14 @@ final class Changes {
   }
 
   private void checkOwnTopic() {
-    if (topic.isWrittenByOthers()) {
+    if (topic.isReadOnly() && topic.mirror().isPresent()) {
+      throw refusal(
+          NOT_PERMITTED,
+          "Mirror '%s' copies the topic _schemas, so this registry only reads it. Change schemas"
+              + " at the source, or promote the topic: 'gofka mirror promote %1$s'.",
+          topic.mirror().get());
+    }
+    if (topic.isReadOnly()) {
       throw refusal(
           NOT_PERMITTED,
           "Somebody else has created the topic _schemas or writes to it, so this registry only reads it. %s",

@@ -8,6 +8,7 @@ import io.gofka.coordinator.schema.SchemaAddresses.Exchange;
 import io.gofka.coordinator.schema.SchemaRecord.VersionRemoved;
 import io.gofka.coordinator.schema.SchemaRecord.VersionSet;
 import io.gofka.coordinator.schema.SchemaRecord.Written;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.protocol.record.LogRecord;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
@@ -30,7 +31,7 @@ import java.util.function.Consumer;
  *
  * <p>Gofka may write to an empty topic that it has created, and to a log that ends with its own
  * record {@link Written}. Any other record at the end shows that somebody else writes, even after
- * compaction has removed it.
+ * compaction has removed it. A mirrored topic becomes Gofka's with its promotion.
  */
 final class LoadedTopic {
   /** In place of the id of a topic that doesn't exist. */
@@ -62,6 +63,7 @@ final class LoadedTopic {
   private int numWarnings;
   private long awaitedChangeId;
   private boolean hasAwaitedChange;
+  private Optional<MirroredTopicImage> mirrored = Optional.empty();
 
   /** What an excerpt has brought. */
   enum Progress {
@@ -88,6 +90,28 @@ final class LoadedTopic {
   /** Before the first read. Its creator may not have written to it yet. */
   void onCreatedByOthers() {
     ownEndOffset = -1;
+  }
+
+  /** Before each decision about a topic that a mirror has created. */
+  void onMirrored(MirroredTopicImage state) {
+    mirrored = Optional.of(state);
+  }
+
+  /** The mirror that keeps the topic read-only. */
+  Optional<String> mirror() {
+    return mirrored.filter(MirroredTopicImage::isReadOnly).map(MirroredTopicImage::mirror);
+  }
+
+  /**
+   * Whether it is promoted, and has no record of this cluster's registry yet. Not with two schemas
+   * for one id: the first change deletes one, which the user has to ask for.
+   */
+  boolean awaitsTakeOver() {
+    return mirrored.isPresent() && mirror().isEmpty() && ownEndOffset <= 0 && ignored.isEmpty();
+  }
+
+  boolean isReadOnly() {
+    return isWrittenByOthers() && !awaitsTakeOver();
   }
 
   UUID topicId() {

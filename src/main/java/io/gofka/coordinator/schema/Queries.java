@@ -127,7 +127,7 @@ final class Queries {
                   refusal(
                       NO_MODE_OF_SUBJECT, "Subject '%s' has no mode of its own.", subject.get()));
     }
-    if (topic.isWrittenByOthers()) {
+    if (topic.isReadOnly()) {
       return Mode.READONLY;
     }
     Mode global = subjects.mode(Optional.empty()).orElse(Mode.READWRITE);

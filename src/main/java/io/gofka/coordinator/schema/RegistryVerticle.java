@@ -14,6 +14,7 @@ import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.node.InternalTopicShell;
@@ -68,6 +69,9 @@ public final class RegistryVerticle extends VerticleBase {
   private volatile Optional<LoadedTopic> loaded = Optional.empty();
   private long numRequests;
 
+  /** Tried once for each promoted topic; if that fails, the next change takes it over. */
+  private UUID takenOver = LoadedTopic.NO_TOPIC;
+
   /** The number of the latest request that has read the topic to its end. */
   private long lastComplete;
 
@@ -111,8 +115,27 @@ public final class RegistryVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    return handlers.serve(
-        SchemaAddresses.SCHEMAS_KNOWN_IDS, id -> Future.succeededFuture(known.tell(id)));
+    return Future.all(
+        bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image())),
+        handlers.serve(
+            SchemaAddresses.SCHEMAS_KNOWN_IDS, id -> Future.succeededFuture(known.tell(id))));
+  }
+
+  private void onImage(ClusterImage image) {
+    TopicImage topic = image.topic(TopicImage.SCHEMAS).orElse(null);
+    if (topic == null || image.mirrors().topic(topic.id()).isEmpty()) {
+      return;
+    }
+    // The ids of a topic that was here before mean other schemas at the source.
+    loaded = loaded.filter(old -> old.topicId().equals(topic.id()));
+    if (!image.mirrors().isReadOnly(topic.id())
+        && topic.partitions().get(0).leader() == brokerId
+        && !topic.id().equals(takenOver)) {
+      takenOver = topic.id();
+      Promise<Void> done = Promise.promise();
+      done.future().onFailure(cause -> LOG.warn("The promoted _schemas: {}", cause.getMessage()));
+      submit(promoted -> new Changes(promoted).maybeTakeOver(), done);
+    }
   }
 
   @Override
@@ -205,15 +228,18 @@ public final class RegistryVerticle extends VerticleBase {
 
   private <T> Future<?> step(Call<T> call, ClusterImage image) {
     UUID topicId = image.topic(TopicImage.SCHEMAS).map(TopicImage::id).orElse(LoadedTopic.NO_TOPIC);
+    Optional<MirroredTopicImage> mirrored = image.mirrors().topic(topicId);
     if (loaded.filter(topic -> topic.topicId().equals(topicId)).isEmpty()) {
       long maxBytes = HeapShare.SCHEMAS.of(HeapShare.HEAP_BYTES);
       loaded = Optional.of(new LoadedTopic(topicId, known, maxBytes, LOG::warn));
-      if (!topicId.equals(LoadedTopic.NO_TOPIC) && !InternalTopics.hasOwnSchemasTopic(image)) {
+      if (mirrored.isPresent()
+          || (!topicId.equals(LoadedTopic.NO_TOPIC) && !InternalTopics.hasOwnSchemasTopic(image))) {
         loaded.get().onCreatedByOthers();
       }
       lastComplete = 0;
     }
     LoadedTopic topic = loaded.orElseThrow();
+    mirrored.ifPresent(topic::onMirrored);
     if (call.tries > 0 && call.proposal.orElseThrow().topic != topic) {
       // The change may be in the log. Decided again, "the latest version" would be another one.
       throw unknownOutcome("the topic was compacted or replaced meanwhile");

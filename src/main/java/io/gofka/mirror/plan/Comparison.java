@@ -163,7 +163,7 @@ final class Comparison {
   }
 
   private MirroredSettings settings(String topic, SourceView.Settings source) {
-    MirroredSettings settings = MirroredSettings.of(topic, source, local.config());
+    MirroredSettings settings = MirroredSettings.of(source, local.config());
     if (!settings.omitted().isEmpty()) {
       String message =
           "Topic %s is copied without settings that Gofka doesn't accept: %s."
@@ -189,6 +189,10 @@ final class Comparison {
       String message =
           "Topic %s is not copied, because topic %s exists here. Delete that, or exclude the name."
               .formatted(name, taken.get());
+      if (name.equals(TopicImage.SCHEMAS)) {
+        message +=
+            " This cluster's schemas are in it; the source's ids are unknown here, or mean other schemas.";
+      }
       problems.add(new Problem(Kind.NAME_TAKEN, name, message));
     } else {
       readOfTopic(listed, name, "Topic").ifPresent(there -> create(name, there));

@@ -1,7 +1,6 @@
 package io.gofka.mirror.plan;
 
 import io.gofka.metadata.decision.MirrorOwnership;
-import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigError;
 import io.gofka.platform.config.TopicConfigs;
@@ -46,14 +45,14 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
   private static final Map<String, String> KEEP_EVERYTHING =
       Map.of("cleanup.policy", "", "retention.ms", "-1", "retention.bytes", "-1");
 
-  static MirroredSettings of(String topic, SourceView.Settings source, BrokerConfig config) {
+  static MirroredSettings of(SourceView.Settings source, BrokerConfig config) {
     Map<String, String> values = new HashMap<>(source.effective());
     String difference = values.remove(TIMESTAMP_DIFFERENCE);
     if (difference != null) {
       TIMESTAMP_LIMITS.forEach(
           name -> values.merge(name, difference, (own, old) -> own.equals(NO_LIMIT) ? old : own));
     }
-    values.keySet().removeIf(name -> !isCopied(topic, name, source));
+    values.keySet().removeIf(name -> !isCopied(name, source));
     var settings = new MirroredSettings(new TreeMap<>(values), new TreeSet<>());
     // Conflicts are reported only when each value by itself is allowed.
     settings.omit(TopicConfigs.KEYS.validate(settings.overrides));
@@ -62,10 +61,7 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
     return settings;
   }
 
-  private static boolean isCopied(String topic, String name, SourceView.Settings source) {
-    if (topic.equals(TopicImage.SCHEMAS) && name.equals("compression.type")) {
-      return false; // It is one of the settings by which the registry recognises its own topic.
-    }
+  private static boolean isCopied(String name, SourceView.Settings source) {
     if (name.startsWith("remote.log.") || name.startsWith("local.retention.")) {
       return false; // They need remote.storage.enable, which is named among the omitted ones.
     }

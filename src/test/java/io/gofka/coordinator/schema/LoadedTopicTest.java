@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.coordinator.schema.SchemaAddresses.Excerpt;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.schema.Compatibility;
 import io.gofka.schema.Config;
 import io.gofka.schema.Mode;
@@ -17,8 +19,11 @@ import io.gofka.schema.Version;
 import io.netty.buffer.Unpooled;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The records of {@code _schemas}, also of other registries and after compaction. */
 class LoadedTopicTest {
@@ -166,6 +171,51 @@ class LoadedTopicTest {
 
     assertEquals("x", topic.queries().schema(1).text());
     refused(NOT_PERMITTED, () -> topic.register("b", "y"));
+  }
+
+  private void mirrorIs(State state) {
+    UUID source = new UUID(2, 2);
+    topic.loaded.onMirrored(
+        MirroredTopicImage.copying(topic.id, "old", source, 0).with(state, Set.of()));
+    topic.read();
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"COPYING", "STOPPED", "ENDING"})
+  void mirroredTopicCannotBeHandedOverBeforeItsPromotion(State state) {
+    othersAppend("a", 7, "x");
+    mirrorIs(state);
+
+    assertEquals(7, topic.register("a", "x").id());
+    assertTrue(refused(NOT_PERMITTED, () -> topic.register("b", "z")).contains("promote old"));
+    refused(NOT_PERMITTED, () -> topic.setMode(Mode.READWRITE, true));
+    assertEquals(List.of(), topic.changes().maybeTakeOver().records());
+    mirrorIs(State.PROMOTED);
+    assertEquals(8, topic.register("b", "z").id());
+  }
+
+  @Test
+  void registryThatWritesAfterThePromotionKeepsTheTopic() {
+    othersAppend("a", 7, "x");
+    mirrorIs(State.PROMOTED);
+    topic.commit(topic.changes().maybeTakeOver());
+    othersAppend("b", 8, "y");
+    topic.compact();
+    topic.restart();
+    mirrorIs(State.PROMOTED);
+
+    assertEquals(List.of(), topic.changes().maybeTakeOver().records());
+    assertTrue(refused(NOT_PERMITTED, () -> topic.register("c", "z")).contains("take-over"));
+  }
+
+  @Test
+  void promotionDeletesNoSecondSchemaOfAnId() {
+    othersAppend("a", 7, "x");
+    othersAppend("b", 7, "y");
+    mirrorIs(State.PROMOTED);
+
+    assertEquals(List.of(), topic.changes().maybeTakeOver().records());
+    assertTrue(refused(NOT_PERMITTED, () -> topic.register("c", "z")).contains("take-over"));
   }
 
   @Test

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Uuids;
-import io.gofka.metadata.decision.InternalTopics;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
@@ -138,19 +137,6 @@ class MirrorPlanTest {
     assertEquals("7", both.overrides("v3").get("message.timestamp.before.max.ms"));
     assertEquals("500", both.overrides("v3").get("message.timestamp.after.max.ms"));
     assertEquals(List.of(), problems());
-  }
-
-  @Test
-  void schemasOfAnotherGofkaDontPassAsThisRegistrysOwn() {
-    both.mirrored(
-        "_schemas",
-        1,
-        "cleanup.policy=compact",
-        "compression.type=producer",
-        "unclean.leader.election.enable=false");
-    both.setHere("_schemas", "unclean.leader.election.enable", Optional.of("false"));
-    assertEquals("compact", both.overrides("_schemas").get("cleanup.policy"));
-    assertFalse(InternalTopics.hasOwnSchemasTopic(both.image));
   }
 
   @Test

@@ -49,8 +49,8 @@ final class LocalProgress {
     this.image = broker.image().get();
   }
 
-  void add(MirrorImage mirror, Optional<MirrorFetcher> fetcher, Optional<LastRound> round) {
-    Map<TopicIdPartition, CopyLag> lags = fetcher.map(MirrorFetcher::lags).orElse(Map.of());
+  void add(MirrorImage mirror, MirrorFetcher fetcher, Optional<LastRound> round) {
+    Map<TopicIdPartition, CopyLag> lags = fetcher.lags();
     mirrors.add(
         new DescribedMirror()
             .name(mirror.name())
@@ -70,11 +70,7 @@ final class LocalProgress {
             .topics(
                 image.mirrors().topicsOf(mirror.name()).stream()
                     .map(topic -> describe(topic, lags))
-                    .map(
-                        topic ->
-                            fetcher
-                                .map(it -> topic.aborted(it.aborted(topic.topicId())))
-                                .orElse(topic))
+                    .map(topic -> topic.aborted(fetcher.aborted(topic.topicId())))
                     .sorted(Comparator.comparing(topic -> topic.name()))
                     .toList()));
   }
@@ -137,7 +133,7 @@ final class LocalProgress {
     return atMs.isPresent() ? nowMs - atMs.getAsLong() : UNKNOWN;
   }
 
-  private static String cut(String text) {
+  static String cut(String text) {
     return text.length() > MAX_PROBLEM_CHARS ? text.substring(0, MAX_PROBLEM_CHARS) + "…" : text;
   }
 

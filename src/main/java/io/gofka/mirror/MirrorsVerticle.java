@@ -4,6 +4,8 @@ import io.gofka.broker.api.BrokerContext;
 import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.cluster.rpc.RpcSettings;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.log.message.LogShards;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.EffectiveConfigs;
@@ -12,6 +14,8 @@ import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.Optional;
@@ -61,11 +65,22 @@ public final class MirrorsVerticle extends VerticleBase {
                 bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
         .onSuccess(this::onImage)
         .compose(current -> bus.serve(MirrorAddresses.MIRROR_PROGRESS, this::progress))
+        .compose(served -> bus.serve(MirrorAddresses.CHECK_PROMOTION, this::check))
         .compose(
             served ->
                 bus.serve(
                     MirrorAddresses.MIRROR_SOURCE_ID,
                     request -> sources().clusterId(request, new ClientLoop(vertx, context))));
+  }
+
+  private Future<PromoteMirrorResponse> check(PromoteMirrorRequest request) {
+    return Optional.ofNullable(running)
+        .flatMap(all -> all.checks(request.name()))
+        .orElseThrow(
+            () ->
+                new ApiException(
+                    ErrorCode.RESOURCE_NOT_FOUND, "there is no mirror '" + request.name() + "'"))
+        .answer(request);
   }
 
   private SourceClients sources() {

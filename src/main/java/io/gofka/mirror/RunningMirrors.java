@@ -3,7 +3,10 @@ package io.gofka.mirror;
 import io.gofka.broker.api.BrokerContext;
 import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.ClientSecurity;
 import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.Relay;
+import io.gofka.client.facade.ClientBuilder;
 import io.gofka.cluster.rpc.RpcSettings;
 import io.gofka.cluster.rpc.report.ReportLinks;
 import io.gofka.common.Loggers;
@@ -26,27 +29,14 @@ import org.slf4j.Logger;
 final class RunningMirrors {
   private static final Logger LOG = Loggers.of(RunningMirrors.class);
 
-  private record Parts(
+  private record Running(
+      MirrorImage startedWith,
       Cluster source,
       Cluster own,
       MirrorRound round,
       MirrorFetcher fetcher,
-      MirrorManager manager) {
-    Future<Void> close() {
-      manager.close();
-      return fetcher
-          .close()
-          .eventually(round.source()::close)
-          .eventually(source::close)
-          .eventually(round.own()::close)
-          .eventually(own::close);
-    }
-  }
-
-  /**
-   * @param parts empty if the client refuses the mirror's properties
-   */
-  private record Running(MirrorImage startedWith, Optional<Parts> parts) {
+      MirrorManager manager,
+      PromotionChecks checks) {
     boolean fits(MirrorImage mirror) {
       return mirror.source().equals(startedWith.source())
           && mirror.sourceClusterId().equals(startedWith.sourceClusterId())
@@ -54,9 +44,13 @@ final class RunningMirrors {
     }
 
     Future<Void> close() {
-      return parts
-          .map(Parts::close)
-          .orElse(Future.succeededFuture())
+      manager.close();
+      return fetcher
+          .close()
+          .eventually(round.source()::close)
+          .eventually(source::close)
+          .eventually(round.own()::close)
+          .eventually(own::close)
           .onFailure(
               cause -> LOG.warn("Mirror {} did not stop cleanly", startedWith.name(), cause));
     }
@@ -92,14 +86,9 @@ final class RunningMirrors {
       }
     }
     for (MirrorImage mirror : image.mirrors().byName().values()) {
-      byName
-          .computeIfAbsent(mirror.name(), name -> new Running(mirror, start(mirror)))
-          .parts()
-          .ifPresent(
-              parts -> {
-                parts.fetcher.onImage(image);
-                parts.manager.onImage(image);
-              });
+      Running running = byName.computeIfAbsent(mirror.name(), name -> start(mirror));
+      running.fetcher.onImage(image);
+      running.manager.onImage(image);
     }
   }
 
@@ -107,41 +96,44 @@ final class RunningMirrors {
     LocalProgress progress = new LocalProgress(broker);
     for (MirrorImage mirror : broker.image().get().mirrors().byName().values()) {
       if (request.name() == null || request.name().equals(mirror.name())) {
-        Optional<Parts> parts = byName.get(mirror.name()).parts();
-        progress.add(
-            mirror, parts.map(Parts::fetcher), parts.flatMap(it -> it.manager.lastRound()));
+        Running running = byName.get(mirror.name());
+        progress.add(mirror, running.fetcher, running.manager.lastRound());
       }
     }
     return progress.answer();
   }
 
-  /** Empty if there is no such mirror, or its client properties are refused. */
-  Optional<MirrorRound> round(String name) {
-    return Optional.ofNullable(byName.get(name)).flatMap(Running::parts).map(Parts::round);
+  Optional<PromotionChecks> checks(String name) {
+    return Optional.ofNullable(byName.get(name)).map(Running::checks);
   }
 
-  private Optional<Parts> start(MirrorImage mirror) {
-    Cluster source;
-    try {
-      source =
-          sources.builder(mirror.name(), mirror.source(), mirror.clientProperties()).cluster(loop);
-    } catch (RuntimeException refused) {
-      LOG.error(
-          "Mirror {} copies nothing until its client properties are corrected: {}",
-          mirror.name(),
-          refused.getMessage());
-      return Optional.empty();
-    }
+  private Running start(MirrorImage mirror) {
+    Cluster source = connect(mirror);
     Cluster own = ownCluster.connect(mirror.name());
     MirrorRound round =
         new MirrorRound(mirror.name(), broker, loop, new ClientAdmin(source), new ClientAdmin(own));
-    return Optional.of(
-        new Parts(
-            source,
-            own,
-            round,
-            new MirrorFetcher(mirror.name(), broker, source),
-            new MirrorManager(round)));
+    MirrorFetcher fetcher = new MirrorFetcher(mirror.name(), broker, source);
+    return new Running(
+        mirror, source, own, round, fetcher, new MirrorManager(round), new PromotionChecks(round));
+  }
+
+  /**
+   * If the client refuses the properties, every request fails with the cause. So the status shows
+   * it, and the topics can still be promoted by force.
+   */
+  private Cluster connect(MirrorImage mirror) {
+    try {
+      return sources
+          .builder(mirror.name(), mirror.source(), mirror.clientProperties())
+          .cluster(loop);
+    } catch (RuntimeException refused) {
+      String cause = "correct --source-config: " + refused.getMessage();
+      LOG.error("Mirror {} copies nothing; {}", mirror.name(), cause);
+      Relay nowhere = (to, request) -> Future.failedFuture(cause);
+      return new ClientBuilder(mirror.source())
+          .security(ClientSecurity.through(Optional.of(nowhere)))
+          .cluster(loop);
+    }
   }
 
   Future<?> close() {

@@ -11,5 +11,6 @@
  * {@code RunningMirrors}, which keeps a client, a fetcher and a {@code MirrorManager} for each. The
  * manager works only on the active broker with the lowest id. In each {@code MirrorRound}, it reads
  * both clusters, and {@code PlanSteps} carries out the plan, with a client from {@code OwnCluster}.
+ * {@code PromotionChecks} runs further rounds while a user waits to promote topics.
  */
 package io.gofka.mirror;

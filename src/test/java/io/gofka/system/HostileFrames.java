@@ -1,5 +1,14 @@
 package io.gofka.system;
 
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.WireWriter;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.DescribeMirrorsRequest;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.ByteArrayOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -8,7 +17,9 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.UUID;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.types.ArrayOf;
@@ -78,7 +89,8 @@ final class HostileFrames {
 
   /** The next frame, with its size in front: valid, mutilated or noise. */
   byte[] next() {
-    byte[] frame = request(apis.get(random.nextInt(apis.size())));
+    byte[] frame =
+        random.nextInt(30) == 0 ? ownRequest() : request(apis.get(random.nextInt(apis.size())));
     switch (random.nextInt(8)) {
       case 0, 1 -> {
         return sized(frame, frame.length); // As the schema wants it, only its content is odd.
@@ -108,6 +120,32 @@ final class HostileFrames {
         return sized(noise, noise.length);
       }
     }
+  }
+
+  /** Kafka has no schemas for Gofka's own keys. None names a source, which would be contacted. */
+  private byte[] ownRequest() {
+    String name = NAMES.get(random.nextInt(NAMES.size()));
+    byte step = (byte) (random.nextInt(8) - 1);
+    var ids = List.of(new UUID(step, step));
+    var requests =
+        List.of(
+            Map.entry(
+                ApiKey.ALTER_MIRROR, new AlterMirrorRequest().name(name).action(step).topics(name)),
+            Map.entry(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsRequest().name(name)),
+            Map.entry(
+                ApiKey.PROMOTE_MIRROR,
+                new PromoteMirrorRequest().name(name).step(step).topicIds(ids)));
+    var request = requests.get(random.nextInt(requests.size()));
+    ByteBuf frame = Unpooled.buffer().writeShort(request.getKey().id()).writeShort(0);
+    frame.writeInt(random.nextInt()).writeShort(-1).writeByte(0);
+    lengthsAt = List.of(frame.writerIndex());
+    WireWriter body =
+        WireWriter.allocate(UnpooledByteBufAllocator.DEFAULT, request.getValue().size((short) 0));
+    request.getValue().write(body, (short) 0);
+    ByteBuf written = body.toByteBuf();
+    frame.writeBytes(written);
+    written.release();
+    return ByteBufUtil.getBytes(frame);
   }
 
   /** A request of a random version as the schema wants it, without its size. */

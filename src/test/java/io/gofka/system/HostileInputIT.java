@@ -162,7 +162,7 @@ class HostileInputIT {
       assertEquals(0, in.readShort());
       for (int count = in.readInt(); count > 0; count--) {
         short key = in.readShort();
-        if (ApiKeys.hasId(key)) { // The frames are made from Kafka's schemas.
+        if (ApiKeys.hasId(key)) { // HostileFrames adds Gofka's own keys.
           apis.add(ApiKeys.forId(key));
         }
         in.readInt();

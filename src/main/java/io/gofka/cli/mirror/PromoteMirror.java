@@ -11,15 +11,20 @@ import io.gofka.common.Clock;
 import io.gofka.metadata.command.PromotionStep;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.NamePattern;
+import io.gofka.mirror.plan.PlannedPromotion;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
+import io.gofka.protocol.message.PromoteMirrorResponse.CheckedTopic;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -31,11 +36,12 @@ import picocli.CommandLine.Parameters;
 /** {@code gofka mirror promote}. Run again after an interruption, it waits for the same topics. */
 @Command(
     name = "promote",
-    description = "End the copy, so that the topics accept writes.",
+    description =
+        "Wait until the source is quiet and all is here, then let the topics accept writes.",
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")
 final class PromoteMirror implements Callable<Integer> {
-  private static final long CONFIRM_PAUSE_MS = 50;
+  private static final long PAUSE_MS = 50;
 
   /** A reason to wait is shown when it has lasted this long. */
   private static final long SHOW_AFTER_MS = 2_000;
@@ -54,9 +60,8 @@ final class PromoteMirror implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      required = true,
-      description = "Don't ask the source. What isn't copied yet is lost, so this asks you.")
-  boolean force;
+      description = "Don't wait for the source. What isn't copied is lost, so it asks first.")
+  private boolean force;
 
   private ClientAdmin admin;
   private final JsonObject json = new JsonObject();
@@ -77,16 +82,50 @@ final class PromoteMirror implements Callable<Integer> {
       return connection.fail(
           new CommandError("REFUSED", "Mirror '%s' has no topics%s.".formatted(name, which)));
     }
-    if (topics.stream().anyMatch(it -> !hasEnded(it))) {
-      topics = topics.stream().filter(it -> it.state() != State.PROMOTED.code()).toList();
-      List<DescribedMirrorTopic> open = topics.stream().filter(it -> !hasEnded(it)).toList();
-      if (!options.confirms(connection, out -> printLoss(open, out))) {
-        connection.print(PlanOptions.UNCHANGED, json);
-        return 0;
-      }
-      take(PromotionStep.END_BY_FORCE, about(open));
+    if (topics.stream().allMatch(PromoteMirror::hasEnded)) {
+      return options.isDryRun() ? unchanged() : finish(namesOf(topics), List.of());
     }
-    return finish(topics);
+    var open = topics.stream().filter(it -> !hasEnded(it)).toList();
+    var ending = namesOf(topics.stream().filter(it -> it.state() == State.ENDING.code()).toList());
+    if (!force) {
+      return promoteWithoutLoss(ending);
+    }
+    if (!options.confirms(connection, out -> printLoss(open, out))) {
+      return unchanged();
+    }
+    take(PromotionStep.END_BY_FORCE, about(namesOf(open).keySet()));
+    ending.putAll(namesOf(open));
+    return finish(ending, List.of());
+  }
+
+  private int promoteWithoutLoss(Map<UUID, String> ending) throws InterruptedException {
+    var ready = repeat(PromotionStep.CHECK, about(Set.of()).topics(pattern));
+    if (!ready.waiting().isEmpty()) {
+      return timedOut(
+          PlanOptions.UNCHANGED + " Try again, with a longer --timeout, or with --force.",
+          ready.waiting());
+    }
+    json.put("groups", ready.groupCount());
+    say(
+        "The source has been quiet for %s s. All records are here, and the offsets of %s."
+            .formatted(PlannedPromotion.QUIET_MS / 1_000, Counts.of(ready.groupCount(), "group")));
+    if (options.isDryRun()) {
+      return unchanged();
+    }
+    ready.topics().forEach(topic -> ending.put(topic.topicId(), topic.name()));
+    take(PromotionStep.END, about(ending.keySet()));
+    return finish(ending, ready.topics());
+  }
+
+  private int unchanged() {
+    connection.print(PlanOptions.UNCHANGED, json);
+    return 0;
+  }
+
+  private static Map<UUID, String> namesOf(List<DescribedMirrorTopic> topics) {
+    Map<UUID, String> names = new HashMap<>();
+    topics.forEach(topic -> names.put(topic.topicId(), topic.name()));
+    return names;
   }
 
   private List<DescribedMirrorTopic> topics() {
@@ -123,17 +162,62 @@ final class PromoteMirror implements Callable<Integer> {
     out.printf("Promote %s: %s.%n", Counts.of(names.size(), "topic"), String.join(", ", names));
   }
 
-  /** Waits until every broker knows the topics as promoted. */
-  private int finish(List<DescribedMirrorTopic> topics) throws InterruptedException {
-    List<String> waiting = repeat(PromotionStep.CONFIRM, about(topics), CONFIRM_PAUSE_MS).waiting();
+  /**
+   * Waits until every broker knows the topics as promoted.
+   *
+   * @param checked where they ended at the source; none if it wasn't asked
+   */
+  private int finish(Map<UUID, String> topics, List<CheckedTopic> checked)
+      throws InterruptedException {
+    List<String> waiting = repeat(PromotionStep.CONFIRM, about(topics.keySet())).waiting();
     if (!waiting.isEmpty()) {
       return timedOut("The promotion goes on; run this command again to wait for it.", waiting);
     }
-    printAborted(Set.copyOf(about(topics).topicIds()));
-    json.put("promoted", true).put("topics", topics.stream().map(it -> it.name()).toList());
-    String accept = topics.size() == 1 ? " accepts writes." : " accept writes.";
-    connection.print(Counts.of(topics.size(), "topic") + accept, json);
-    return 0;
+    printAborted(topics.keySet());
+    json.put("promoted", true).put("topics", topics.values().stream().sorted().toList());
+    String accept =
+        Counts.of(topics.size(), "topic")
+            + (topics.size() == 1 ? " accepts writes." : " accept writes.");
+    Optional<CommandError> late = checked.isEmpty() ? Optional.empty() : lateRecords(checked);
+    boolean isQuiet = !checked.isEmpty() && late.isEmpty();
+    connection.print(accept + (isQuiet ? " The source has had no new records since." : ""), json);
+    connection.out().flush();
+    return late.map(connection::fail).orElse(0);
+  }
+
+  private Optional<CommandError> lateRecords(List<CheckedTopic> checked)
+      throws InterruptedException {
+    Map<UUID, Long> before = new HashMap<>();
+    checked.forEach(topic -> before.put(topic.topicId(), topic.sourceEnd()));
+    var after = repeat(PromotionStep.RECHECK, about(before.keySet()));
+    if (!after.waiting().isEmpty()) {
+      String unknown = "It isn't known whether the source has had new records since the check: ";
+      return Optional.of(
+          new CommandError("TIMED_OUT", Printable.of(unknown + after.waiting().get(0))));
+    }
+    List<String> grown = new ArrayList<>();
+    for (CheckedTopic topic : after.topics()) {
+      long more = topic.sourceEnd() - before.get(topic.topicId());
+      if (more != 0) {
+        grown.add(
+            topic.name()
+                + " has "
+                + Counts.of(Math.abs(more), more > 0 ? "more record" : "fewer record"));
+      }
+    }
+    String message =
+        "THE SOURCE HAS CHANGED since the check, and records may be missing here: %s. Stop its producers, and send these records again.";
+    return grown.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            new CommandError("SOURCE_CHANGED", message.formatted(String.join(", ", grown))));
+  }
+
+  private void say(String sentence) {
+    if (!connection.json()) {
+      connection.out().println(sentence);
+      connection.out().flush();
+    }
   }
 
   private void printAborted(Set<UUID> ids) {
@@ -162,18 +246,16 @@ final class PromoteMirror implements Callable<Integer> {
       }
     }
     json.put("aborted", aborted);
-    if (!places.isEmpty() && !connection.json()) {
-      connection
-          .out()
-          .printf(
-              "Aborted %s: %s.%n",
-              Counts.of(places.size(), "open transaction"), String.join("; ", places));
+    if (!places.isEmpty()) {
+      say(
+          "Aborted %s: %s."
+              .formatted(Counts.of(places.size(), "open transaction"), String.join("; ", places)));
     }
   }
 
   /** Until the step is done, or {@code --timeout} has passed. */
-  private PromoteMirrorResponse repeat(
-      PromotionStep step, PromoteMirrorRequest request, long pauseMs) throws InterruptedException {
+  private PromoteMirrorResponse repeat(PromotionStep step, PromoteMirrorRequest request)
+      throws InterruptedException {
     long startMs = Clock.SYSTEM.nowMs();
     long showAtMs = startMs + SHOW_AFTER_MS;
     List<String> shown = List.of();
@@ -193,7 +275,7 @@ final class PromoteMirror implements Callable<Integer> {
         shown = answer.waiting();
         showAtMs = nowMs + SHOW_AFTER_MS;
       }
-      Thread.sleep(pauseMs);
+      Thread.sleep(PAUSE_MS);
     }
   }
 
@@ -204,10 +286,8 @@ final class PromoteMirror implements Callable<Integer> {
     return connection.fail(new CommandError("TIMED_OUT", Printable.of(message)));
   }
 
-  private PromoteMirrorRequest about(List<DescribedMirrorTopic> topics) {
-    return new PromoteMirrorRequest()
-        .name(name)
-        .topicIds(topics.stream().map(it -> it.topicId()).toList());
+  private PromoteMirrorRequest about(Set<UUID> topicIds) {
+    return new PromoteMirrorRequest().name(name).topicIds(List.copyOf(topicIds));
   }
 
   private PromoteMirrorResponse take(PromotionStep step, PromoteMirrorRequest request) {

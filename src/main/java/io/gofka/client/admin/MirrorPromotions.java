@@ -22,7 +22,8 @@ final class MirrorPromotions {
     var call = new Call<>(ApiKey.PROMOTE_MIRROR, version -> request, PromoteMirrorResponse.class);
     Future<PromoteMirrorResponse> asked =
         switch (step) {
-          case CHECK -> askBrokers(1, call); // The manager has the lowest id.
+          // Always the same broker, which remembers since when the source is quiet.
+          case CHECK, RECHECK -> askBrokers(1, call);
           case CONFIRM -> askBrokers(Integer.MAX_VALUE, call);
           case END, END_BY_FORCE, VERIFIED -> calls.cluster().ask(call);
         };

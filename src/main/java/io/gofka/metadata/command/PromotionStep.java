@@ -8,7 +8,7 @@ import java.util.Optional;
  * promotion that the user has given up.
  */
 public enum PromotionStep {
-  /** The mirror's manager compares both clusters, and says what a promotion has to wait for. */
+  /** Compares both clusters, copies group offsets, and says what a promotion has to wait for. */
   CHECK(0),
   /** Ends the copy of all topics, or of none if one is stopped or unsure. */
   END(1),
@@ -16,7 +16,9 @@ public enum PromotionStep {
   /** Asks whether the broker knows the topics as promoted. */
   CONFIRM(3),
   /** A comparison has shown that unsure topics missed no deletion. */
-  VERIFIED(4);
+  VERIFIED(4),
+  /** Reads where the promoted topics end at the source. */
+  RECHECK(5);
 
   private final byte code;
 

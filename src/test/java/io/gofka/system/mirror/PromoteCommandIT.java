@@ -1,6 +1,7 @@
 package io.gofka.system.mirror;
 
 import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,49 +11,116 @@ import io.gofka.system.process.GofkaProcess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
-/** {@code gofka mirror promote} between two single nodes. */
+/** {@code gofka mirror promote} between two single nodes. The last test kills the source. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PromoteCommandIT {
-  @Test
-  void topicsArePromotedByForceWhenTheSourceIsGone() throws Exception {
-    try (var both =
+  private static final TopicPartition ORDERS = new TopicPartition("orders", 1);
+  private static final TopicPartition VIEWS = new TopicPartition("views", 0);
+
+  private static MirrorFixture both;
+  private static Producer<String, String> unfinished;
+
+  @BeforeAll
+  static void start() throws Exception {
+    both =
         new MirrorFixture(
             new Side(new GofkaProcess(MirrorFixture.SOURCE.withQuickCompilerOnly())),
-            new Side(new GofkaProcess(MirrorFixture.TARGET.withQuickCompilerOnly())))) {
-      both.source.createTopic("orders", 2, Map.of());
-      var producer = both.source.producer(Map.of("transactional.id", "shop"));
-      try {
-        producer.initTransactions();
-        producer.beginTransaction();
-        producer.send(new ProducerRecord<>("orders", 1, "k", "open")).get();
-        both.create("old");
-        Await.until(
-            "the copy", LIMIT, () -> both.target.read("orders", "read_uncommitted").size() == 1);
-        both.source.nodes().get(0).kill();
-      } finally {
-        producer.close(Duration.ZERO);
-      }
+            new Side(new GofkaProcess(MirrorFixture.TARGET.withQuickCompilerOnly())));
+    both.source.createTopic("orders", 2, Map.of());
+    both.source.createTopic("views", 1, Map.of());
+    unfinished =
+        both.source.producer(
+            Map.of("transactional.id", "shop", "transaction.timeout.ms", "600000"));
+    unfinished.initTransactions();
+    unfinished.beginTransaction();
+    unfinished.send(new ProducerRecord<>("orders", 1, "k", "open")).get();
+    assertEquals(0, write(both.source, VIEWS));
+    commit("ahead", ORDERS, 500);
+    both.create("old");
+    Await.until(
+        "the copy", LIMIT, () -> both.target.read("orders", "read_uncommitted").size() == 1);
+  }
 
-      assertFails(
-          both.run("promote", "old", "--force", "--topics", "order"), "no topics that match");
-      String printed = both.mirror("promote", "old", "--force", "--yes");
-      assertEquals(
-          """
-          The source last answered N ago; 0 records were missing then. Later ones are lost as well.
-          Promote 1 topic: orders.
-          Aborted 1 open transaction: producer 0, in orders-1 from offset 0.
-          1 topic accepts writes.
-          """,
-          printed.replaceFirst("answered .* ago", "answered N ago"));
-      try (var local = both.target.producer(Map.of())) {
-        assertEquals(2, local.send(new ProducerRecord<>("orders", 1, "k", "new")).get().offset());
-      }
-      var committed = both.target.read("orders", "read_committed");
-      assertEquals(List.of("new"), committed.stream().map(Side.Seen::value).toList());
-      assertTrue(printed.endsWith(both.mirror("promote", "old", "--force")));
+  @AfterAll
+  static void stop() {
+    try {
+      unfinished.close(Duration.ZERO);
+    } finally {
+      both.close();
     }
+  }
+
+  @Test
+  @Order(1)
+  void onlyQuietTopicsArePromotedAndHaveTheLatestOffsets() throws Exception {
+    assertFails(both.run("promote", "old", "--topics", "view"), "no topics that match 'view'");
+    assertFails(both.run("promote", "old", "--timeout", "1"), "Nothing has been changed.");
+    commit("counter", VIEWS, 1);
+
+    String printed = both.mirror("promote", "old", "--topics", "view.*", "--timeout", "120");
+
+    assertEquals(
+        """
+        The source has been quiet for 10 s. All records are here, and the offsets of 2 groups.
+        1 topic accepts writes. The source has had no new records since.
+        """,
+        printed);
+    assertEquals(1, write(both.target, VIEWS));
+    assertEquals(1, committed("counter", VIEWS));
+  }
+
+  @Test
+  @Order(2)
+  void topicsArePromotedByForceWhenTheSourceIsGone() throws Exception {
+    Await.until("the group", LIMIT, () -> committed("ahead", ORDERS) > 0);
+    both.source.nodes().get(0).kill();
+
+    String printed = both.mirror("promote", "old", "--topics", "orders", "--force", "--yes");
+
+    assertEquals(
+        """
+        The source last answered N ago; 0 records were missing then. Later ones are lost as well.
+        Promote 1 topic: orders.
+        Aborted 1 open transaction: producer 0, in orders-1 from offset 0.
+        1 topic accepts writes.
+        """,
+        printed.replaceFirst("answered .* ago", "answered N ago"));
+    assertEquals(2, write(both.target, ORDERS));
+    var read = both.target.read("orders", "read_committed");
+    assertEquals(List.of(2L), read.stream().map(Side.Seen::offset).toList());
+    assertEquals(1, committed("ahead", ORDERS));
+    assertTrue(printed.endsWith(both.mirror("promote", "old", "--topics", "orders", "--force")));
+  }
+
+  private static long write(Side side, TopicPartition to) throws Exception {
+    try (var producer = side.producer(Map.of())) {
+      return producer
+          .send(new ProducerRecord<>(to.topic(), to.partition(), "k", "v"))
+          .get()
+          .offset();
+    }
+  }
+
+  private static void commit(String group, TopicPartition partition, long offset) throws Exception {
+    var offsets = Map.of(partition, new OffsetAndMetadata(offset));
+    get(both.source.admin().alterConsumerGroupOffsets(group, offsets).all());
+  }
+
+  private static long committed(String group, TopicPartition partition) throws Exception {
+    var all =
+        get(both.target.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+    return all.containsKey(partition) ? all.get(partition).offset() : -1;
   }
 
   private static void assertFails(ForkedProcess.Result result, String part) {

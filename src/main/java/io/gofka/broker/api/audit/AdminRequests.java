@@ -221,7 +221,12 @@ final class AdminRequests {
   /** Null for the steps that clients repeat while they wait. */
   private static String promotion(PromoteMirrorRequest request) {
     return PromotionStep.of(request.step())
-        .filter(step -> step != PromotionStep.CHECK && step != PromotionStep.CONFIRM)
+        .filter(
+            step ->
+                switch (step) {
+                  case END, END_BY_FORCE, VERIFIED -> true;
+                  case CHECK, CONFIRM, RECHECK -> false;
+                })
         .map(step -> with(request.name(), step + " " + list(request.topicIds(), Uuids::toBase64)))
         .orElse(null);
   }

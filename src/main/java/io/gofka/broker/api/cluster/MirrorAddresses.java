@@ -4,6 +4,8 @@ import io.gofka.platform.bus.Address;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
+import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.PromoteMirrorResponse;
 
 /** What a broker asks about its mirrors. */
 public final class MirrorAddresses {
@@ -21,6 +23,14 @@ public final class MirrorAddresses {
    */
   public static final Address<AlterMirrorRequest, String> MIRROR_SOURCE_ID =
       new Address<>("mirror.source-id");
+
+  /**
+   * The steps CHECK and RECHECK of a promotion. Answered by MirrorsVerticle on every broker, within
+   * seconds. Errors: RESOURCE_NOT_FOUND, INVALID_REGULAR_EXPRESSION; POLICY_VIOLATION if waiting
+   * doesn't help.
+   */
+  public static final Address<PromoteMirrorRequest, PromoteMirrorResponse> CHECK_PROMOTION =
+      new Address<>("mirror.check-promotion");
 
   private MirrorAddresses() {}
 }

@@ -61,8 +61,7 @@ public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorReque
     List<UUID> ids = request.topicIds().stream().distinct().toList();
     Future<PromoteMirrorResponse> answer =
         switch (step) {
-          case CHECK ->
-              throw new ApiException(ErrorCode.INVALID_REQUEST, "only --force is supported");
+          case CHECK, RECHECK -> broker.bus().request(MirrorAddresses.CHECK_PROMOTION, request);
           case END -> update(command.endings(ids), context);
           case END_BY_FORCE -> update(command.endings(ids).force(true), context);
           case CONFIRM -> broker.imageDelivered().map(confirmation(image, ids));

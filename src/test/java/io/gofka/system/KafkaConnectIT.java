@@ -1,6 +1,9 @@
 package io.gofka.system;
 
-import static java.nio.file.StandardOpenOption.APPEND;
+import static io.gofka.system.ConnectFiles.LINES;
+import static io.gofka.system.ConnectFiles.NEVER;
+import static io.gofka.system.ConnectFiles.OFTEN;
+import static io.gofka.system.ConnectFiles.TOPIC;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.InLongRuns;
@@ -8,21 +11,7 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.FrameworkProcess;
-import io.gofka.system.process.Ports;
-import io.gofka.system.process.TestFolders;
-import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -36,37 +25,22 @@ class KafkaConnectIT {
       new BrokerFixture(
           BrokerSettings.named("connect-broker").with("transaction.state.log.num.partitions", "2"));
 
-  private static final String TOPIC = "lines";
-  private static final int LINES = 100;
-  private static final Duration OFTEN = Duration.ofMillis(200);
-
-  /** Longer than the test, and the longest transaction timeout that a broker allows. */
-  private static final Duration NEVER = Duration.ofMinutes(15);
-
-  private final FrameworkProcess worker =
-      new FrameworkProcess("connect", "org.apache.kafka.connect.cli.ConnectDistributed");
-  private final int restPort = Ports.free();
-  private final HttpClient http = HttpClient.newHttpClient();
-  private final Path folder = TestFolders.create("connect-files");
-  private final Path sourceFile = folder.resolve("source");
-  private final Path sinkFile = folder.resolve("sink");
-  private final List<String> lines = new ArrayList<>();
+  private final ConnectFiles files = new ConnectFiles();
+  private final FrameworkProcess worker = files.worker();
+  private final List<String> lines = files.lines();
 
   @AfterEach
   void killWorker() {
-    worker.close();
+    files.close();
   }
 
   @Test
   void eachLineIsCopiedOnceThroughRestartsOfWorkerAndBroker() throws Exception {
     String bootstrap = FIXTURE.bootstrap();
-    Files.createFile(sourceFile);
-    Files.createFile(sinkFile);
-    worker.launch(workerSettings(OFTEN));
-    createConnector("source", sourceSettings());
-    createConnector("sink", sinkSettings());
-    appendLines("first ");
-    awaitLinesInSinkFile();
+    files.launch(bootstrap, OFTEN);
+    files.createConnectors();
+    files.appendLines("first ");
+    files.awaitLinesInSinkFile();
     worker.stop();
     assertEquals(List.of(), worker.errors());
 
@@ -75,17 +49,17 @@ class KafkaConnectIT {
     broker.kill();
     broker.start();
 
-    worker.launch(workerSettings(NEVER));
-    appendLines("second ");
+    files.launch(bootstrap, NEVER);
+    files.appendLines("second ");
     try (var written = TopicReader.uncommitted(bootstrap, TOPIC, 1)) {
       worker.await("a transaction has the new lines", () -> written.poll().size() >= lines.size());
     }
     worker.kill();
 
     // The open transaction would outlast the test: the new worker has to fence its producer.
-    worker.launch(workerSettings(OFTEN));
-    appendLines("third ");
-    awaitLinesInSinkFile();
+    files.launch(bootstrap, OFTEN);
+    files.appendLines("third ");
+    files.awaitLinesInSinkFile();
     worker.stop();
 
     try (Admin admin = KafkaClients.admin(bootstrap);
@@ -95,80 +69,6 @@ class KafkaConnectIT {
       assertEquals(lines, KafkaClients.valuesOf(committed.readToEnd()));
       assertEquals(lines.size() + LINES, written.readToEnd().size(), "with the aborted lines");
     }
-    assertEquals(lines, Files.readAllLines(sinkFile));
-  }
-
-  private void appendLines(String prefix) throws IOException {
-    List<String> more = KafkaClients.values(prefix, LINES);
-    Files.write(sourceFile, more, APPEND);
-    lines.addAll(more);
-  }
-
-  private void awaitLinesInSinkFile() {
-    String last = lines.get(lines.size() - 1);
-    worker.await("the sink has " + last, () -> Files.readAllLines(sinkFile).contains(last));
-  }
-
-  /** Asks again while the worker starts or rebalances. */
-  private void createConnector(String name, JsonObject settings) {
-    var uri = URI.create("http://127.0.0.1:" + restPort + "/connectors/" + name + "/config");
-    var request =
-        HttpRequest.newBuilder(uri)
-            .header("Content-Type", "application/json")
-            .timeout(KafkaClients.LIMIT)
-            .PUT(HttpRequest.BodyPublishers.ofString(settings.encode()))
-            .build();
-    worker.await(
-        "the connector " + name + " is created",
-        () -> {
-          var response = http.send(request, HttpResponse.BodyHandlers.ofString());
-          if (response.statusCode() / 100 != 2) {
-            throw new IOException(response.statusCode() + " " + response.body());
-          }
-          return true;
-        });
-  }
-
-  private JsonObject sourceSettings() {
-    return new JsonObject()
-        .put("connector.class", "FileStreamSource")
-        .put("file", sourceFile.toString())
-        .put("topic", TOPIC)
-        .put("exactly.once.support", "required")
-        .put("transaction.boundary", "interval")
-        .put("producer.override.transaction.timeout.ms", Long.toString(NEVER.toMillis()))
-        .put("topic.creation.default.partitions", "1")
-        .put("topic.creation.default.replication.factor", "1");
-  }
-
-  private JsonObject sinkSettings() {
-    return new JsonObject()
-        .put("connector.class", "FileStreamSink")
-        .put("file", sinkFile.toString())
-        .put("topics", TOPIC)
-        .put("consumer.override.isolation.level", "read_committed")
-        // The next worker's task takes its place without waiting for the end of the session.
-        .put("consumer.override.group.instance.id", "only");
-  }
-
-  /**
-   * @param commitInterval how long the source keeps a transaction open
-   */
-  private Map<String, String> workerSettings(Duration commitInterval) {
-    var settings = new HashMap<String, String>();
-    settings.put("bootstrap.servers", FIXTURE.bootstrap());
-    settings.put("group.id", "workers");
-    settings.put("listeners", "http://127.0.0.1:" + restPort);
-    settings.put("plugin.discovery", "service_load"); // Otherwise it reads all classes of all jars.
-    settings.put("exactly.once.source.support", "enabled");
-    settings.put("offset.flush.interval.ms", Long.toString(commitInterval.toMillis()));
-    settings.put("scheduled.rebalance.max.delay.ms", "0");
-    settings.put("key.converter", "org.apache.kafka.connect.storage.StringConverter");
-    settings.put("value.converter", "org.apache.kafka.connect.storage.StringConverter");
-    for (String store : List.of("config", "offset", "status")) {
-      settings.put(store + ".storage.topic", "connect-" + store);
-      settings.put(store + ".storage.replication.factor", "1");
-    }
-    return settings;
+    assertEquals(lines, files.linesInSinkFile());
   }
 }

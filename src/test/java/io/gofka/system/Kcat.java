@@ -8,24 +8,24 @@ import java.util.List;
 import java.util.Map;
 
 /** The program kcat: librdkafka on the command line. */
-final class Kcat {
+public final class Kcat {
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private Kcat() {}
 
   /** Whether the machine has kcat; says so on standard error when it has not. */
-  static boolean isInstalled() {
+  public static boolean isInstalled() {
     return Programs.isInstalled("kcat", "kcat");
   }
 
-  static ForkedProcess start(String bootstrap, Path in, String... args) {
+  public static ForkedProcess start(String bootstrap, Path in, String... args) {
     var command = new ArrayList<>(List.of("kcat", "-b", bootstrap));
     command.addAll(List.of(args));
     return ForkedProcess.start(command, Map.of(), in);
   }
 
   /** Runs kcat with a file as its standard input, and asks for a good end. */
-  static String run(String bootstrap, Path in, String... args) {
+  public static String run(String bootstrap, Path in, String... args) {
     try (var kcat = start(bootstrap, in, args)) {
       var result = kcat.await(LIMIT);
       if (result.exitCode() != 0) {

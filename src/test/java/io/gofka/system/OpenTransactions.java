@@ -13,7 +13,7 @@ import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.common.TopicPartition;
 
 /** Looks for transactions that have not ended, at the coordinators and in all partitions. */
-final class OpenTransactions {
+public final class OpenTransactions {
   private static final Set<TransactionState> ENDED =
       Set.of(
           TransactionState.EMPTY,
@@ -22,7 +22,7 @@ final class OpenTransactions {
 
   private OpenTransactions() {}
 
-  static void awaitNone(Admin admin) {
+  public static void awaitNone(Admin admin) {
     var open = new AtomicReference<List<String>>();
     Await.until(
         () -> "no transaction is open: " + open,

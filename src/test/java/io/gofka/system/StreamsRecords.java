@@ -19,25 +19,25 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
 /** The input of {@link StreamsApplication}, in steps, and the results that follow from it. */
-final class StreamsRecords {
-  static final int PARTITIONS = 2;
-  static final int FEW_STEPS = 20;
+public final class StreamsRecords {
+  public static final int PARTITIONS = 2;
+  public static final int FEW_STEPS = 20;
 
   /** The step whose line has {@link #RARE_WORD}. */
-  static final int RARE_STEP = 2 * FEW_STEPS;
+  public static final int RARE_STEP = 2 * FEW_STEPS;
 
-  static final String RARE_WORD = "rare";
+  public static final String RARE_WORD = "rare";
 
   private StreamsRecords() {}
 
-  static void createTopics(Admin admin, int replicas) throws Exception {
+  public static void createTopics(Admin admin, int replicas) throws Exception {
     var topics =
         Stream.of(LINES, COUNTS, ORDERS, PAYMENTS, PAID_ORDERS)
             .map(name -> new NewTopic(name, PARTITIONS, (short) replicas));
     get(admin.createTopics(topics.toList()).all());
   }
 
-  static void send(String bootstrap, int fromStep, int endStep) throws Exception {
+  public static void send(String bootstrap, int fromStep, int endStep) throws Exception {
     try (var producer = KafkaClients.producer(bootstrap, Map.of())) {
       var records = IntStream.range(fromStep, endStep).boxed().flatMap(s -> recordsOf(s).stream());
       for (var sent : records.map(producer::send).toList()) {
@@ -46,7 +46,7 @@ final class StreamsRecords {
     }
   }
 
-  static List<ProducerRecord<String, String>> recordsOf(int step) {
+  public static List<ProducerRecord<String, String>> recordsOf(int step) {
     String key = Integer.toString(step);
     return List.of(
         new ProducerRecord<>(LINES, key, String.join(" ", wordsOf(step))),
@@ -59,7 +59,7 @@ final class StreamsRecords {
   }
 
   /** For each word: 1, 2, 3 and so on, up to the number of times that it occurs. */
-  static Map<String, List<String>> expectedCounts(int steps) {
+  public static Map<String, List<String>> expectedCounts(int steps) {
     var expected = new TreeMap<String, List<String>>();
     for (int step = 0; step < steps; step++) {
       for (String word : wordsOf(step)) {
@@ -70,7 +70,7 @@ final class StreamsRecords {
     return expected;
   }
 
-  static Map<String, List<String>> expectedPaidOrders(int steps) {
+  public static Map<String, List<String>> expectedPaidOrders(int steps) {
     var expected = new TreeMap<String, List<String>>();
     for (int step = 0; step < steps; step++) {
       expected.put(Integer.toString(step), List.of("order" + step + "+payment" + step));

@@ -12,7 +12,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.TopicPartition;
 
 /** Follows a topic from its start, and keeps every record that it has seen. */
-final class TopicReader implements AutoCloseable {
+public final class TopicReader implements AutoCloseable {
   private static final Duration POLL = Duration.ofMillis(100);
 
   private final Consumer<String, String> consumer;
@@ -26,11 +26,11 @@ final class TopicReader implements AutoCloseable {
     consumer.assign(partitionsOf(topic, partitions));
   }
 
-  static TopicReader committed(String bootstrap, String topic, int partitions) {
+  public static TopicReader committed(String bootstrap, String topic, int partitions) {
     return new TopicReader(bootstrap, topic, partitions, "read_committed");
   }
 
-  static TopicReader uncommitted(String bootstrap, String topic, int partitions) {
+  public static TopicReader uncommitted(String bootstrap, String topic, int partitions) {
     return new TopicReader(bootstrap, topic, partitions, "read_uncommitted");
   }
 
@@ -39,7 +39,7 @@ final class TopicReader implements AutoCloseable {
   }
 
   /** Polls once, and returns all records so far. */
-  List<ConsumerRecord<String, String>> poll() {
+  public List<ConsumerRecord<String, String>> poll() {
     consumer.poll(POLL).forEach(seen::add);
     return seen;
   }
@@ -58,7 +58,7 @@ final class TopicReader implements AutoCloseable {
   }
 
   /** Reads to the end, and returns the values of each key in their order. */
-  Map<String, List<String>> valuesByKey() {
+  public Map<String, List<String>> valuesByKey() {
     var values = new TreeMap<String, List<String>>();
     for (var record : readToEnd()) {
       values.computeIfAbsent(record.key(), key -> new ArrayList<>()).add(record.value());

@@ -60,10 +60,21 @@ public final class StreamsApplication {
   /** The application, not yet started. */
   public static KafkaStreams create(Properties settings) {
     String hangAfter = (String) settings.remove(HANG_AFTER);
+    return createWatched(
+        settings,
+        word -> {
+          while (word.equals(hangAfter)) {
+            LockSupport.park();
+          }
+        });
+  }
+
+  /** The same; its thread hands over each word after it has sent the count. */
+  public static KafkaStreams createWatched(Properties settings, Consumer<String> afterCount) {
     return create(
         settings,
         builder -> {
-          countWords(builder, hangAfter);
+          countWords(builder, afterCount);
           joinOrdersWithPayments(builder);
         });
   }
@@ -78,7 +89,7 @@ public final class StreamsApplication {
     return new KafkaStreams(builder.build(settings), settings);
   }
 
-  private static void countWords(StreamsBuilder builder, String hangAfter) {
+  private static void countWords(StreamsBuilder builder, Consumer<String> afterCount) {
     KStream<String, String> counts =
         builder.<String, String>stream(LINES)
             .flatMapValues(line -> List.of(line.split(" ")))
@@ -87,12 +98,7 @@ public final class StreamsApplication {
             .toStream()
             .mapValues(count -> Long.toString(count));
     counts.to(COUNTS);
-    counts.foreach(
-        (word, count) -> {
-          while (word.equals(hangAfter)) {
-            LockSupport.park();
-          }
-        });
+    counts.foreach((word, count) -> afterCount.accept(word));
   }
 
   private static void joinOrdersWithPayments(StreamsBuilder builder) {

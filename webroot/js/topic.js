@@ -1,6 +1,6 @@
 // What the pages about topics share.
 import { html, nothing } from '/lib/lit-html/lit-html.js';
-import { NB, plural, span } from './format.js';
+import { ago, NB, plural, short, span } from './format.js';
 
 export const addressOf = (topic, rest = '') => `/topics/${encodeURIComponent(topic)}${rest}`;
 
@@ -20,6 +20,12 @@ export function withQuery(path, values) {
   const query = new URLSearchParams(Object.entries(values).filter(([, value]) => value !== undefined && value !== ''));
   return `${path}${query.size ? '?' : ''}${query}`;
 }
+
+/** The button that opens the form, unless only the cluster or a mirror writes to the topic. */
+export const sendButton = (name, { internal, mirror }, kind = '') => (internal || mirror ? nothing : html`<a class="btn ${kind}" href=${withQuery('#send', { topic: name })}>Send message</a>`);
+
+/** How far a mirrored topic is behind its source: 1.2 M records, 48 s behind. Empty when that isn't known. */
+export const mirrorLag = ({ records, seconds }) => [records === undefined ? '' : records < 10_000 ? plural(records, 'record') : `${short(records)}${NB}records`, seconds === undefined ? '' : ago(seconds)].filter(Boolean).join(', ').replace(/.$/, '$& behind');
 
 /** What is wrong with a topic, in two parts like the sentence of a page; `undefined` when it is well. */
 export function trouble(name, { level, words }) {

@@ -62,6 +62,7 @@ export function open(query) {
     if (running) return '';
     if (!name) return 'The record was not written. Choose a topic.';
     if (topic === null) return `The record was not written. There is no topic ${name}.`;
+    if (topic?.mirror) return `The record was not written. ${name} is mirrored, and read-only until it is promoted.`;
     if (format === 'json' && !read(value.replaceAll('{n}', '1'))) return 'The record was not written. The value is no JSON.';
     if (format === 'hex' && !/^(0x)?([\da-f]{2}\s*)*$/i.test(value.trim())) return 'The record was not written. Hex has two digits for each byte.';
     if (often === 'again' && !(rate >= 1 && rate <= MOST_A_SECOND)) return `Nothing was written. This form sends 1 to ${count(MOST_A_SECOND)} records a second.`;

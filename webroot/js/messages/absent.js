@@ -4,7 +4,7 @@ import { now } from '../feed.js';
 import { ago, count, plural } from '../format.js';
 import { empty, note } from '../parts.js';
 import { bootstrap } from '../shell.js';
-import { withQuery } from '../topic.js';
+import { sendButton } from '../topic.js';
 import { addressOfTransaction } from '../transaction.js';
 import { isFiltered, isTail, looks, messagesAt } from './query.js';
 
@@ -22,7 +22,7 @@ export const leftOut = ({ offline = [], held }) => `${offline.length ? `${withou
 
 const uncommitted = (name, query) => html`<a class="btn" href=${messagesAt(name, { ...query, at: '', isolation: 'read_uncommitted' })}>Show uncommitted records</a>`;
 
-const holder = one => html`<a href=${addressOfTransaction(one.id === undefined ? `producer:${one.producer}` : `id:${one.id}`)}>${one.id ?? `Producer ${one.producer}`}</a>
+const holder = one => html`${one.mirrored ? `A transaction of the source` : html`<a href=${addressOfTransaction(one.id === undefined ? `producer:${one.producer}` : `id:${one.id}`)}>${one.id ?? `Producer ${one.producer}`}</a>`}
   has been open for ${ago((now() - one.began) / 1000)}, from offset ${count(one.offset)} of partition ${one.partition}. `;
 
 const holders = ({ transactions = [] }) => (transactions.length ? transactions.map(holder) : 'It began a moment ago, or has ended since. Search again to see.');
@@ -43,7 +43,7 @@ export function gaps(name, query, found, isEmpty) {
 export function whyEmpty(name, topic, query, found) {
   const { total, records, held, deleted, offline = [] } = found;
   const all = html`<a class="btn" href=${messagesAt(name, looks(query))}>Show all records</a>`;
-  const send = (title, sentence) => empty(title, sentence, `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, topic.internal ? nothing : html`<a class="btn" href=${withQuery('#send', { topic: name })}>Send message</a>`);
+  const send = (title, sentence) => (topic.mirror ? empty(isTail(query) ? title : 'No record is here.', `Only the mirror ${topic.mirror.name} writes to this topic.`) : empty(title, sentence, `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, sendButton(name, topic)));
   if (isTail(query)) return send('Waiting for new records.', 'Send one from here, or from a terminal:');
   if (isFiltered(query) && records) {
     const wanted = [query.q && `contains “${query.q}”`, query.key && `has the key “${query.key}”`, query.filter && `matches ${query.filter}`].filter(Boolean).join(' and ');

@@ -137,8 +137,8 @@ export function open(main, place) {
     const own = clients.order.filter(id => rights.commands && clients.of[id].state), stops = own.some(id => running(clients.of[id]));
     return html`<div class="side ${kind}"><h2>${name} ${own.length ? html`<button class="btn bare tiny" type="button" aria-label=${`${stops ? 'Stop' : 'Start'} all ${what}s`} @click=${() => command(`traffic.${what}.${stops ? 'stopAll' : 'startAll'}`)}>${stops ? 'Stop all' : 'Start all'}</button>` : nothing}</h2>
       <ul>${repeat(clients.order, id => id, id => html`<li class="end ${clients.of[id].state === 'stopped' ? 'off' : ''}" data-from=${kind === 'from' ? id : nothing} data-to=${kind === 'to' ? id : nothing}>${show(id, clients.of[id])}${toggle(what, id, clients.of[id])}</li>`)}
-        ${clients.more ? html`<li class="small quiet">${count(clients.more)} more</li>` : nothing}${clients.order.length ? nothing : html`<li class="small quiet">${kind === 'from' ? 'Nobody writes now.' : 'Nobody reads.'}</li>`}</ul>
-      ${rights.commands ? html`<a class="btn tiny" href=${`#${what}?topic=${encodeURIComponent(scene.topic)}`}>Add ${what}</a>` : nothing}</div>`;
+        ${clients.more ? html`<li class="small quiet">${count(clients.more)} more</li>` : nothing}${clients.order.length ? nothing : html`<li class="small quiet">${kind === 'from' ? (scene.mirrored ? 'Only its mirror may write.' : 'Nobody writes now.') : 'Nobody reads.'}</li>`}</ul>
+      ${rights.commands && !(kind === 'from' && scene.mirrored) ? html`<a class="btn tiny" href=${`#${what}?topic=${encodeURIComponent(scene.topic)}`}>Add ${what}</a>` : nothing}</div>`;
   }
 
   const toggle = (what, id, client) => (rights.commands && client.state ? html`<button class="btn bare tiny onoff" type="button" aria-label=${`${running(client) ? 'Stop' : 'Start'} ${id}`} @click=${() => command(`traffic.${what}.${running(client) ? 'stop' : 'start'}`, { id })}>${icon(running(client) ? 'pause' : 'play')}</button>` : nothing);

@@ -11,7 +11,7 @@ import { formAt, isFiltered, isOldestFirst, isTail, messagesAt, queryIn, searchF
 import { css, health, listedTime, loading, note, partition, sentences } from '../parts.js';
 import { marked, RecordPanel } from '../record.js';
 import { isHeld, SteadyRows } from '../steady.js';
-import { kept, tabs, trouble, withQuery } from '../topic.js';
+import { kept, sendButton, tabs, trouble, withQuery } from '../topic.js';
 
 export const title = 'Messages';
 
@@ -105,8 +105,8 @@ export function open(main, place) {
       return;
     }
     render(html`
-      <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, kept for ${kept(topic)}.`])}
-        <div class="bar actions"><a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>${topic.internal ? nothing : html`<a class="btn main" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a>`}</div></section>
+      <section class="hero">${health(topic.level === 'ok' ? undefined : topic.level, ...trouble(name, topic) ?? [name, `${topic.rate ? `${plural(topic.rate, 'record')} a second in ` : ''}${plural(topic.partitions, 'partition')}, kept for ${kept(topic)}.${topic.mirror ? ' It is mirrored, and read-only.' : ''}`])}
+        <div class="bar actions"><a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>${sendButton(name, topic, 'main')}</div></section>
       ${tabs(name, 'Messages')}
       ${searchForm(query, where, topic.partitions, { search: move, where(choice) { where = choice; draw(); } })}
       ${failure ? note('bad', ...sentences(failure)) : nothing}

@@ -45,13 +45,13 @@ export function open(main, { query }) {
 
   function draw() {
     if (!view) return;
-    const { level, said, rest, group } = view.health;
+    const { level, said, rest, group, topic } = view.health;
     // Rows stay where they are while somebody points at them.
     const groups = steadyGroups.arrange(Object.values(view.groups), group => group.group, isHeld(main.querySelector('#behind')));
     const events = steadyEvents.arrange(view.events, event => `${event.at} ${event.text}`, isHeld(main.querySelector('#events')));
     render(html`
       <section class="hero">
-        ${health(level, linked(said, { group }), linked(rest, { group }))}
+        ${health(level, linked(said, { group, topic }), linked(rest, { group, topic }))}
         <div class="bar actions"><a class="btn" href="#create">Create topic</a><a class="btn" href="#send">Send message</a>${chaos.allowed ? html`<a class="btn break" href="/chaos">Break something</a>` : nothing}</div>
       </section>
       ${traffic(view.traffic)}

@@ -6,7 +6,7 @@ import { Moves, planning } from '../moves.js';
 import { css, empty, health, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { Settings } from '../settings.js';
 import { bootstrap } from '../shell.js';
-import { addressOf, kept, tabs, trouble, withQuery } from '../topic.js';
+import { addressOf, kept, mirrorLag, sendButton, tabs, trouble, withQuery } from '../topic.js';
 
 export const title = 'Topic';
 
@@ -28,7 +28,11 @@ export function open(main, place) {
     }
     query = next;
     failure = '';
-    stop = watch('topic', { topic: name, sort: query.sort, page: query.page }, now => { state = now; draw(); }, cause => { failure = cause.message; draw(); });
+    stop = watch('topic', { topic: name, sort: query.sort, page: query.page }, now => {
+      if (state?.name === name && state.mirror?.state !== now.mirror?.state) settings.load();
+      state = now;
+      draw();
+    }, cause => { failure = cause.message; draw(); });
   }
 
   const address = change => withQuery(addressOf(name), { ...query, page: '', ...change });
@@ -40,25 +44,32 @@ export function open(main, place) {
   }
 
   const page = () => html`
-    <section class="hero">${sentence()}<div class="bar actions"><a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>${state.internal ? nothing : html`<a class="btn main" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a>`}</div></section>
+    <section class="hero">${sentence()}<div class="bar actions"><a class="btn" href=${withQuery('/flow', { topic: name })}>Watch the flow</a>${sendButton(name, state, 'main')}</div></section>
     ${tabs(name, 'Overview')}
     ${moves.panel()}
-    ${state.records === 0 && !state.internal ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`)}</section>` : nothing}
+    ${state.mirror ? mirror(state.mirror) : nothing}
+    ${state.records === 0 && !state.internal && !state.mirror ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`)}</section>` : nothing}
     ${partitions()}
     <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
 
   function sentence() {
     const wrong = trouble(name, state);
     if (wrong) return health(state.level, ...wrong);
+    if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${state.mirror.state.split(':')[0]}.`);
     const rest = state.records === 0 ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
       : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : plural(state.records, 'record')}, kept for ${kept(state)}. Nobody writes now.`;
     return health(undefined, name, rest);
   }
 
+  const mirror = one => html`<section class="panel"><header><h2>Mirror</h2>${stateWord(one.level, one.state)}</header><div class="pad mirror"><dl class="facts">
+    ${[['Copied by', one.name], ['Source', one.source], ['Lag', mirrorLag(one)]].map(([term, text]) => (text ? html`<dt>${term}</dt><dd>${text}</dd>` : nothing))}</dl>
+    ${(one.notes ?? (one.level === 'info' ? [] : ['Users who may describe the cluster see the cause and what to do.'])).map(text => html`<p class="note ${one.level}"><span>${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part))}</span></p>`)}
+    <p class="quiet">Until <code>gofka mirror promote</code>, nobody can send or delete records here, or add partitions. While the topic is copied, most settings follow the source.</p></div></section>`;
+
   function partitions() {
     const mean = (state.rate ?? 0) / state.partitions;
     const top = Math.max(mean * 1.5, ...state.order.map(p => state.rows[p].rate ?? 0)) * 1.08 || 1;
-    return html`<section class="panel" id="parts"><header><h2>Partitions</h2><span class="quiet small">${state.busiest ? `partition ${state.busiest.partition} is a busy one` : ''}</span><button class="btn tiny push" type="button" @click=${() => ask('more')}>Add partitions</button>
+    return html`<section class="panel" id="parts"><header><h2>Partitions</h2><span class="quiet small">${state.busiest ? `partition ${state.busiest.partition} is a busy one` : ''}</span>${state.mirror ? html`<span class="push"></span>` : html`<button class="btn tiny push" type="button" @click=${() => ask('more')}>Add partitions</button>`}
       ${state.nodes ? html`<a class="btn tiny" href=${planning('replicas', { topic: name, replicas: state.replicas })}>Change replicas</a><a class="btn tiny" href=${planning('leaders', { topic: name })}>Elect leaders</a>` : nothing}</header>
       ${asking === 'more' ? more() : nothing}
       <div class="scroll"><table class="glist dense"><thead><tr>${columns.map(([key, text, kind]) => html`<th class=${kind} aria-sort=${key !== undefined && (query.sort ?? '') === key ? (key ? 'descending' : 'ascending') : nothing}>${key === undefined ? text : html`<a href=${address({ sort: key })}>${text}</a>`}</th>`)}</tr></thead>
@@ -79,7 +90,7 @@ export function open(main, place) {
       ${Object.entries(state.writers).sort((a, b) => b[1] - a[1]).map(([client, rate]) => html`<li><a class="use" href=${withQuery('/flow', { topic: name })}><b class="clip" title=${client}>${client}</b> writes <span>${count(rate)} a second</span></a></li>`)}
       ${Object.entries(state.readers).sort((a, b) => b[1].seconds - a[1].seconds).map(([group, { seconds, records }]) => html`<li><a class="use" href=${`/groups/${encodeURIComponent(group)}`}><b class="clip" title=${group}>${group}</b> reads <span title=${plural(records, 'record')}>${records ? `${span(seconds)} behind` : 'all read'}</span></a></li>`)}
       ${Object.keys(state.writers).length + Object.keys(state.readers).length ? nothing : html`<li class="pad quiet">Nobody now.</li>`}</ul>
-    ${state.internal ? nothing : html`<div class="pad foot">${asking === 'empty' ? emptying() : html`<div class="bar"><button class="btn tiny" type="button" @click=${() => ask('empty')}><span class="clip">Empty ${name} …</span></button><a class="btn tiny" href=${`#delete?topic=${encodeURIComponent(name)}`}><span class="clip">Delete ${name} …</span></a></div>`}</div>`}</section>`;
+    ${state.internal ? nothing : html`<div class="pad foot">${asking === 'empty' ? emptying() : html`<div class="bar">${state.mirror ? nothing : html`<button class="btn tiny" type="button" @click=${() => ask('empty')}><span class="clip">Empty ${name} …</span></button>`}<a class="btn tiny" href=${`#delete?topic=${encodeURIComponent(name)}`}><span class="clip">Delete ${name} …</span></a></div>`}</div>`}</section>`;
 
   function ask(what) {
     asking = asking === what ? undefined : what;

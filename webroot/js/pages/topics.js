@@ -8,7 +8,7 @@ import { Moves } from '../moves.js';
 import { css, empty, health, state as stateWord } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { isHeld, SteadyRows } from '../steady.js';
-import { addressOf, kept, withQuery } from '../topic.js';
+import { addressOf, kept, mirrorLag, withQuery } from '../topic.js';
 
 export const title = 'Topics';
 
@@ -69,11 +69,13 @@ export function open(main, { query: asked }) {
     return html`<th class=${kind} aria-sort=${sort === key ? 'ascending' : sort === `-${key}` ? 'descending' : nothing}><a href=${address({ sort: sort === key ? `-${key}` : key })}>${name}</a></th>`;
   }
 
-  const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.name}</a></td><td>${stateWord(topic.level, topic.words)}</td>
+  const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.name}</a></td><td>${topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}</td>
     <td class="num wide">${count(topic.partitions)}</td><td class="num wide">${topic.replicas}${topic.mostReplicas > topic.replicas ? ` to ${topic.mostReplicas}` : ''}</td>
     <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
     <td class="num t wide">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
     <td class="wider">${kept(topic)}</td><td class="wider readby clip">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
+
+  const mirrored = ({ level, words, mirror }) => html`<div class="mirrored">${level === 'bad' || level === 'warn' ? stateWord(level, words) : nothing}${stateWord(mirror.level, mirror.state === 'copying' ? 'mirrored' : `mirror ${mirror.state}`)}<span class="small quiet">${mirrorLag(mirror)}</span></div>`;
 
   /** A sum lacks the partitions whose leader has not reported. */
   const sum = ({ partial }, value, text) => (value === undefined || (partial && !value) ? '–' : partial ? html`<span title="Some partitions have not reported">≥${NB}${text(value)}</span>` : text(value));

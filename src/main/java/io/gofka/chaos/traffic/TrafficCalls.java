@@ -119,7 +119,7 @@ final class TrafficCalls {
     return shell.on(() -> step.apply(shell, asked));
   }
 
-  /** A misspelt name would wait for its topic for ever. */
+  /** A misspelt name would wait for its topic for ever, and a mirrored topic refuses records. */
   private void checkTopics(Arguments asked) {
     Stream.concat(
             asked.optionalText("topic").stream(),
@@ -130,6 +130,9 @@ final class TrafficCalls {
             missing -> {
               throw new Refused("There is no topic " + missing + ". Create it first.");
             });
+    if (asked.optionalText("topic").flatMap(cluster.image()::mirrored).isPresent()) {
+      throw new Refused(asked.text("topic") + " is mirrored, and read-only until it is promoted.");
+    }
   }
 
   /** The node that runs a client, as far as this one knows. */

@@ -44,6 +44,8 @@ public record ClusterEvent(
     TOPIC_CHANGED,
     TOPIC_DELETED,
     SETTINGS_CHANGED,
+    /** A mirror was created or removed, or a topic of it was stopped or promoted. */
+    MIRROR_CHANGED,
     GROUP_CHANGED,
     TRANSACTION_HANGS,
     FAULT_BEGUN,

@@ -1,9 +1,14 @@
 package io.gofka.dashboard.cluster;
 
+import static io.gofka.dashboard.cluster.ClusterEvent.Type.MIRROR_CHANGED;
+
 import io.gofka.dashboard.cluster.ClusterEvent.Level;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.vertx.core.json.JsonObject;
@@ -13,8 +18,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Function;
 
 /** Turns changes of the metadata into events with sentences for people. */
@@ -45,8 +52,12 @@ final class MetadataEvents {
     change.changedBrokers().stream()
         .sorted()
         .forEach(id -> broker(id, before.brokers().get(id), change.image(), atMs));
+    for (String name : change.changedMirrors()) {
+      mirror(name, before.mirrors().mirror(name), change.image().mirrors().mirror(name), atMs);
+    }
     topics(before, change, atMs);
     moves.onChange(before, change, atMs);
+    mirroredTopics(before, change, atMs);
     for (ConfigResource resource : change.changedConfigs()) {
       settings(before, change, resource, atMs);
     }
@@ -135,18 +146,49 @@ final class MetadataEvents {
     several(
         created,
         ClusterEvent.Type.TOPIC_CREATED,
+        Level.INFO,
         "created",
         topic ->
             topic.partitions().size() == 1
                 ? " with one partition"
                 : String.format(Locale.ROOT, " with %,d partitions", topic.partitions().size()),
         atMs);
-    several(change.deletedTopics(), ClusterEvent.Type.TOPIC_DELETED, "deleted", topic -> "", atMs);
+    several(
+        change.deletedTopics(),
+        ClusterEvent.Type.TOPIC_DELETED,
+        Level.INFO,
+        "deleted",
+        topic -> "",
+        atMs);
+  }
+
+  private void mirror(String name, Optional<MirrorImage> was, Optional<MirrorImage> is, long atMs) {
+    if (was.isPresent() != is.isPresent()) {
+      String done = is.map(it -> "created. It copies from " + it.source()).orElse("removed");
+      String text = "Mirror " + name + " was " + done + ".";
+      log.add(atMs, MIRROR_CHANGED, Level.INFO, text, new JsonObject().put("mirror", name));
+    }
+  }
+
+  private void mirroredTopics(ClusterImage before, ImageChange change, long atMs) {
+    ClusterImage after = change.image();
+    List<TopicImage> stopped = new ArrayList<>();
+    List<TopicImage> promoted = new ArrayList<>();
+    for (UUID id : change.changedMirroredTopics()) {
+      State was = before.mirrors().topic(id).map(MirroredTopicImage::state).orElse(null);
+      State is = after.mirrors().topic(id).map(MirroredTopicImage::state).orElse(was);
+      if (is != was && (is == State.STOPPED || is == State.PROMOTED)) {
+        (is == State.STOPPED ? stopped : promoted).add(after.topicsById().get(id));
+      }
+    }
+    several(stopped, MIRROR_CHANGED, Level.BAD, "stopped by the mirror", topic -> "", atMs);
+    several(promoted, MIRROR_CHANGED, Level.OK, "promoted", topic -> " and accepts writes", atMs);
   }
 
   private void several(
       List<TopicImage> topics,
       ClusterEvent.Type type,
+      Level level,
       String done,
       Function<TopicImage, String> detail,
       long atMs) {
@@ -154,7 +196,7 @@ final class MetadataEvents {
       log.add(
           atMs,
           type,
-          Level.INFO,
+          level,
           String.format(Locale.ROOT, "%,d topics were %s.", topics.size(), done),
           new JsonObject().put("topics", topics.size()));
       return;
@@ -163,7 +205,7 @@ final class MetadataEvents {
       log.add(
           atMs,
           type,
-          Level.INFO,
+          level,
           topic.name() + " was " + done + detail.apply(topic) + ".",
           new JsonObject().put("topic", topic.name()));
     }

@@ -20,6 +20,9 @@ final class AppendWatch {
   /** It looks no closer when nobody has asked for this time. */
   static final long PATIENCE_MS = 10_000;
 
+  /** In the place of a client id. */
+  private static final String MIRROR = "the mirror";
+
   private final Clock clock;
   private long records;
 
@@ -42,11 +45,11 @@ final class AppendWatch {
    * @param timestampMs wall clock time of the append
    */
   void onAppended(QueuedAppend queued, long timestampMs) {
-    if (!queued.isFromClient()) {
+    if (!queued.isFromClient() && !queued.isMirrored()) {
       return;
     }
     long count = queued.lastBatch().nextOffset() - queued.firstBatch().baseOffset();
-    records += count;
+    records += queued.isFromClient() ? count : 0;
     if (producers != null || samples != null) {
       try {
         look(queued, count, timestampMs);
@@ -60,12 +63,12 @@ final class AppendWatch {
 
   private void look(QueuedAppend queued, long count, long timestampMs) {
     long nowMs = clock.nowMs();
-    String client = ClientName.shown(queued.clientId());
+    String client = queued.isMirrored() ? MIRROR : ClientName.shown(queued.clientId());
     if (producers != null) {
       if (nowMs - producersAskedAtMs > PATIENCE_MS) {
         producers = null;
       } else {
-        producers.add(queued.id(), client, count);
+        producers.add(queued.id(), client, queued.isMirrored() ? recordsOf(queued) : count);
       }
     }
     if (samples != null) {
@@ -75,6 +78,11 @@ final class AppendWatch {
         samples.add(queued.id(), client, queued.batches(), timestampMs, nowMs);
       }
     }
+  }
+
+  /** Mirrored batches can be markers and fillers, and have gaps between them. */
+  private static long recordsOf(QueuedAppend queued) {
+    return queued.batches().stream().mapToLong(it -> it.isControl() ? 0 : it.recordsCount()).sum();
   }
 
   Appended count() {

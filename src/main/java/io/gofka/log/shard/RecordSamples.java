@@ -82,7 +82,10 @@ final class RecordSamples {
       int wanted) {
     int added = 0;
     try (RecordReader records = new RecordReader(batch)) {
-      while (added < wanted && records.hasNextWithin(MAX_BYTES) && records.next()) {
+      while (!batch.isControl()
+          && added < wanted
+          && records.hasNextWithin(MAX_BYTES)
+          && records.next()) {
         taken.add(
             new Sample(
                 partition.topic(),

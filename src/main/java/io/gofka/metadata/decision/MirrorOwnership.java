@@ -33,9 +33,14 @@ public final class MirrorOwnership {
     return LOCAL_SETTINGS.contains(setting);
   }
 
+  /** Whether a setting of a topic follows the source at present. */
+  public static boolean isCopied(ClusterImage image, String topic, String setting) {
+    return !isLocal(setting)
+        && image.mirrored(topic).filter(it -> it.state() == State.COPYING).isPresent();
+  }
+
   static void checkPartitions(ClusterImage image, String topic) {
-    Optional<MirroredTopicImage> owned =
-        mirrored(image, topic).filter(MirroredTopicImage::isReadOnly);
+    Optional<MirroredTopicImage> owned = image.mirrored(topic);
     if (owned.isPresent()) {
       throw refused(topic, owned.get(), "its partitions");
     }
@@ -46,17 +51,12 @@ public final class MirrorOwnership {
     if (resource.type() != ConfigResource.Type.TOPIC) {
       return;
     }
-    Optional<MirroredTopicImage> owned =
-        mirrored(image, resource.name()).filter(topic -> topic.state() == State.COPYING);
+    String topic = resource.name();
     List<String> copied =
-        changes.stream().map(ConfigRecord::key).filter(key -> !isLocal(key)).toList();
-    if (owned.isPresent() && !copied.isEmpty()) {
-      throw refused(resource.name(), owned.get(), String.join(", ", copied));
+        changes.stream().map(ConfigRecord::key).filter(key -> isCopied(image, topic, key)).toList();
+    if (!copied.isEmpty()) {
+      throw refused(topic, image.mirrored(topic).orElseThrow(), String.join(", ", copied));
     }
-  }
-
-  private static Optional<MirroredTopicImage> mirrored(ClusterImage image, String name) {
-    return image.topic(name).flatMap(topic -> image.mirrors().topic(topic.id()));
   }
 
   private static ApiException refused(String name, MirroredTopicImage topic, String what) {

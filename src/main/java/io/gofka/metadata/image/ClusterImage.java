@@ -102,6 +102,11 @@ public record ClusterImage(
     return Optional.ofNullable(topicsByName.get(name));
   }
 
+  /** The state of a topic that a mirror has created, until it is promoted. */
+  public Optional<MirroredTopicImage> mirrored(String name) {
+    return topic(name).flatMap(it -> mirrors.topic(it.id())).filter(MirroredTopicImage::isReadOnly);
+  }
+
   public Optional<TopicImage> topic(UUID id) {
     return Optional.ofNullable(topicsById.get(id));
   }

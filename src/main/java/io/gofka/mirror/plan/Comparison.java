@@ -123,14 +123,14 @@ final class Comparison {
     TopicImage here = image.topic(mirrored.topicId()).orElseThrow();
     String name = here.name();
     if (!source.topics().containsKey(name)) {
-      steps.add(new Step.StopTopic(name, here.id(), "it was deleted at the source"));
+      steps.add(new Step.StopTopic(name, here.id(), "It was deleted at the source"));
       return false;
     }
     Optional<SourceView.Topic> there = readOfTopic(source.topics().get(name), name, "Topic");
     Optional<String> recreation =
         there.flatMap(it -> it.recreation(mirrored.sourceTopicId(), here.partitions().size()));
     if (recreation.isPresent()) {
-      String detail = "it was created again at the source: " + recreation.get();
+      String detail = "It was created again at the source: " + recreation.get();
       steps.add(new Step.StopTopic(name, here.id(), detail));
       return false;
     }

@@ -1,5 +1,8 @@
 package io.gofka.mirror.status;
 
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+
 /** The state that is shown for a topic of a mirror. */
 public enum TopicState {
   COPYING("copying", ""),
@@ -27,6 +30,15 @@ public enum TopicState {
   TopicState(String label, String remedy) {
     this.label = label;
     this.remedy = remedy;
+  }
+
+  public static TopicState of(State state, StopReason reason, boolean isUnsure, boolean isPaused) {
+    return switch (state) {
+      case COPYING -> isUnsure ? UNSURE : isPaused ? PAUSED : COPYING;
+      case STOPPED -> valueOf(reason.name());
+      case ENDING -> PROMOTING;
+      case PROMOTED -> PROMOTED;
+    };
   }
 
   public String label() {

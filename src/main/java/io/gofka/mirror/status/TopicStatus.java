@@ -45,7 +45,12 @@ public record TopicStatus(
             .filter(problem -> isCopied && !problem.isEmpty())
             .findFirst()
             .orElse("");
-    TopicState state = state(topic, isMirrorPaused || !failure.isEmpty());
+    TopicState state =
+        TopicState.of(
+            State.of(topic.state()),
+            StopReason.of(topic.stopReason()),
+            topic.unsure(),
+            isMirrorPaused || !failure.isEmpty());
     Stream<String> notes =
         Stream.of(
             state.isStopped() ? sentence(topic.detail()) + " " + state.remedy() : state.remedy(),
@@ -69,16 +74,6 @@ public record TopicStatus(
   static TopicStatus notCreated(String name, TopicState state, List<String> problems) {
     OptionalLong none = OptionalLong.empty();
     return new TopicStatus(name, 0, state, none, none, none, 0, problems);
-  }
-
-  private static TopicState state(DescribedMirrorTopic topic, boolean isPaused) {
-    return switch (State.of(topic.state())) {
-      case COPYING ->
-          topic.unsure() ? TopicState.UNSURE : isPaused ? TopicState.PAUSED : TopicState.COPYING;
-      case STOPPED -> TopicState.valueOf(StopReason.of(topic.stopReason()).name());
-      case ENDING -> TopicState.PROMOTING;
-      case PROMOTED -> TopicState.PROMOTED;
-    };
   }
 
   /** Of the partitions that are listed; empty until the source has answered for each. */

@@ -7,6 +7,9 @@ import io.gofka.dashboard.cluster.ClusterEvent.Level;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageDifference;
+import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.MirroredTopicImage.StopReason;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
@@ -77,6 +80,23 @@ class ClusterMemoryTest {
 
   private List<String> told() {
     return memory.events().stream().map(ClusterEvent::text).toList();
+  }
+
+  @Test
+  void mirrorsAndTheirStoppedAndPromotedTopicsAreEvents() {
+    become(Images.mirrored(image, "orders", topic -> topic), START_MS);
+    become(Images.mirrored(image, "orders", it -> it.withCompleteness(9, false)), START_MS);
+    become(Images.mirrored(image, "orders", it -> it.stopped(StopReason.DELETED, "")), START_MS);
+    become(Images.mirrored(image, "orders", State.ENDING), START_MS);
+    become(Images.mirrored(image, "orders", State.PROMOTED), START_MS);
+    become(Images.withMirrors(image, image.mirrors().withoutMirror("old"), 99), START_MS);
+    assertEquals(
+        List.of(
+            "Mirror old was created. It copies from kafka-1:9092.",
+            "orders was stopped by the mirror.",
+            "orders was promoted and accepts writes.",
+            "Mirror old was removed."),
+        told());
   }
 
   @Test

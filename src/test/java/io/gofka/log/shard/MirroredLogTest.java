@@ -24,6 +24,8 @@ import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ReadResult.AbortedTransaction;
+import io.gofka.log.message.SampleRecords;
+import io.gofka.log.message.WatchProducers;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.PartitionLog;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -230,6 +233,20 @@ class MirroredLogTest {
   }
 
   // ---- batches
+
+  @Test
+  void mirrorIsSeenAsTheWriterOfItsRecordsButNotOfMarkersAndGaps() {
+    AppendWatch watch = leader().shard().appends().watch();
+    watch.producers(new WatchProducers(Set.of("t")));
+    watch.samples(new SampleRecords(Set.of("t")));
+    copy(0, marker(0, 7, EndTxnMarker.Type.COMMIT), plain(50, "a"));
+    var written = watch.producers(new WatchProducers(Set.of())).written();
+    assertEquals(1, written.stream().mapToLong(WatchProducers.Written::records).sum());
+    var samples = watch.samples(new SampleRecords(Set.of())).records();
+    assertEquals(
+        List.of("the mirror 50"),
+        samples.stream().map(it -> it.clientId() + " " + it.offset()).toList());
+  }
 
   @Test
   void batchesKeepOffsetsAndChecksumsAcrossGapsSegmentsRestartsAndLeaders() throws IOException {

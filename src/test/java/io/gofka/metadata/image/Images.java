@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
 import org.pcollections.PSortedMap;
@@ -68,7 +69,19 @@ public final class Images {
     return withMirrors(image, image.mirrors().with(mirrored), image.metadataOffset() + 1);
   }
 
-  private static ClusterImage withMirrors(
+  /** The mirror "old", which has a password, has created the topic; then its state has changed. */
+  public static ClusterImage mirrored(
+      ClusterImage image, String topic, UnaryOperator<MirroredTopicImage> change) {
+    UUID id = image.topic(topic).orElseThrow().id();
+    var login = Map.of("sasl.jaas.config", "secret");
+    var mirror =
+        new MirrorImage("old", "kafka-1:9092", "c", ".*", "", "", Set.of(), login, false, 0, 1);
+    var mirrored = change.apply(MirroredTopicImage.copying(id, "old", id, 0));
+    return withMirrors(
+        image, image.mirrors().with(mirror).with(mirrored), image.metadataOffset() + 1);
+  }
+
+  public static ClusterImage withMirrors(
       ClusterImage image, MirrorsImage mirrors, long metadataOffset) {
     return new ClusterImage(
         image.clusterId(),

@@ -158,7 +158,7 @@ class MirrorPlanTest {
     both.sourceGroups.put("g", group(1, "orders", 5, ""));
     both.topics.clear();
     assertEquals(
-        List.of(new Step.StopTopic("orders", both.id("orders"), "it was deleted at the source")),
+        List.of(new Step.StopTopic("orders", both.id("orders"), "It was deleted at the source")),
         steps());
     both.atSource("orders", 4, "retention.ms=1");
     assertEquals(List.of(Step.StopTopic.class), steps().stream().map(Step::getClass).toList());
@@ -181,7 +181,7 @@ class MirrorPlanTest {
             new Step.StopTopic(
                 "t",
                 both.id("t"),
-                "it was created again at the source: it has 2 of its 3 partitions")),
+                "It was created again at the source: it has 2 of its 3 partitions")),
         steps());
   }
 

@@ -156,7 +156,7 @@ class PlannedPromotionTest {
     var stopped =
         new Refused(
             List.of(
-                "Topic orders is stopped (it was deleted at the source). Promote it with --force, or delete it here."));
+                "Topic orders is stopped (It was deleted at the source). Promote it with --force, or delete it here."));
     assertEquals(stopped, after(0));
     both.carryOut(both.plan());
     assertEquals(stopped, after(0));

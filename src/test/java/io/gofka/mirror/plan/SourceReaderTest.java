@@ -146,7 +146,7 @@ class SourceReaderTest {
 
     assertEquals(
         List.of(
-            new Step.StopTopic("app-brief", both.id("app-brief"), "it was deleted at the source")),
+            new Step.StopTopic("app-brief", both.id("app-brief"), "It was deleted at the source")),
         plan.steps());
     assertEquals(
         List.of(

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.system.RegistryCalls;
 import io.gofka.system.browser.Browser.Kind;
+import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import java.io.IOException;
@@ -184,9 +185,41 @@ class TopicPagesIT {
     assertTrue(schemas(0, "register copy " + file + " --id 70 --json").contains("\"id\" : 70"));
   }
 
+  @Test
+  void mirroredTopicIsMarkedAndReadOnlyAndInTheHeadlineWhenStopped() {
+    String page = Browser.pageOf(NODE.broker());
+    try (Broker source = Broker.create(BrokerSettings.named("topic-pages-source"))) {
+      source.start();
+      gofka(0, "topics create clicks -b " + source.bootstrap());
+      gofka(
+          0,
+          "mirror create old --topics clicks --source %s -b %s"
+              .formatted(source.bootstrap(), NODE.bootstrap()));
+      BROWSER.open(page + "/topics");
+      BROWSER.see("0 records, ");
+      BROWSER.click(Kind.LINK, "clicks");
+      BROWSER.see(source.bootstrap());
+      BROWSER.see("set by the mirror");
+      BROWSER.seeNot("Send message");
+      BROWSER.seeNot("Add partitions");
+
+      gofka(0, "topics delete clicks --yes -b " + source.bootstrap());
+      gofka(0, "mirror set old --throttle 9 -b " + NODE.bootstrap()); // Begins a round at once.
+      BROWSER.see("delete the topic here to copy it again");
+      BROWSER.seeNot("set by the mirror");
+      BROWSER.click(Kind.LINK, "Now");
+      BROWSER.see("The mirror of clicks is stopped.");
+      gofka(0, "mirror remove old --delete-topics --yes -b " + NODE.bootstrap());
+      BROWSER.see("Mirror old was removed.");
+    }
+  }
+
   private static String schemas(int exitCode, String words) {
+    return gofka(exitCode, "schemas " + words + " -b " + NODE.bootstrap());
+  }
+
+  private static String gofka(int exitCode, String line) {
     CommandLineCalls calls = new CommandLineCalls();
-    String line = "schemas " + words + " -b " + NODE.bootstrap();
     assertEquals(exitCode, calls.run(List.of(line.split(" ", -1))), calls.err::toString);
     return calls.out.toString();
   }

@@ -73,7 +73,8 @@ final class EventView implements View {
       case FAULT_BEGUN, FAULT_ENDED -> "faults";
       case LEADERS_MOVED, LEADERS_LOST, COPIES_BEHIND, COPIES_IN_SYNC -> "partitions";
       case GROUP_CHANGED, TRANSACTION_HANGS -> "clients";
-      case TOPIC_CREATED, TOPIC_CHANGED, TOPIC_DELETED, SETTINGS_CHANGED -> "settings";
+      case TOPIC_CREATED, TOPIC_CHANGED, TOPIC_DELETED, SETTINGS_CHANGED, MIRROR_CHANGED ->
+          "settings";
       default -> "nodes";
     };
   }

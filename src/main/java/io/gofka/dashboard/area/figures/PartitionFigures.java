@@ -34,7 +34,7 @@ final class PartitionFigures {
 
   private static final class Partition {
     private final Rate bytes = new Rate();
-    private final Rate records = new Rate();
+    private Rate records = new Rate();
     private Measured last;
     private double bytesPerSecond;
     private double recordsPerSecond;
@@ -95,6 +95,9 @@ final class PartitionFigures {
       partition = new Partition();
       topic.partitions.put(now.partition().partition(), partition);
       count++;
+    }
+    if (partition.last != null && now.logStartOffset() > partition.last.logEndOffset()) {
+      partition.records = new Rate(); // A mirror skips the offsets that its source has deleted.
     }
     double bytesPerSecond = partition.bytes.next(now.appendedBytes(), nowMs);
     double recordsPerSecond = partition.records.next(now.logEndOffset(), nowMs);

@@ -26,7 +26,7 @@ import java.util.TreeSet;
 /**
  * One topic: who writes, its partitions on their brokers, and who reads.
  *
- * <p>{@code {topic, topics: [name], partitions, rate, perMark, order: [partition], lanes:
+ * <p>{@code {topic, mirrored, topics: [name], partitions, rate, perMark, order: [partition], lanes:
  * {partition: {leader, copies: {broker: ms}, start, end, hw, committedMs, rate, groups: {group:
  * {offset, at, behind}}}}, brokers: {id: {level, words}}, writers, readers, samples}}. The last
  * three are those of {@link FlowClients} and {@link FlowSamples}. Without {@code partitions} there
@@ -77,6 +77,7 @@ final class FlowView implements View {
     followed.ifPresent(
         current -> {
           shown.put("topic", current.topic);
+          cluster.image().mirrored(current.topic).ifPresent(it -> shown.put("mirrored", true));
           cluster.image().topic(current.topic).ifPresent(topic -> show(topic, leaders, shown));
         });
     return shown;

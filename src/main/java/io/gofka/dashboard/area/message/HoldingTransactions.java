@@ -19,8 +19,9 @@ final class HoldingTransactions {
   private HoldingTransactions() {}
 
   /**
-   * The oldest ones: {@code [{partition, offset, producer, began, id}]}. The transactional id is
-   * missing when no coordinator has reported it, or the caller may not describe it.
+   * The oldest ones: {@code [{partition, offset, producer, began, id, mirrored}]}. The
+   * transactional id is missing when no coordinator has reported it, or the caller may not describe
+   * it.
    */
   static JsonArray shown(Cluster cluster, Selection selection, Caller caller) {
     List<ReportedTransactions> reports =
@@ -43,7 +44,9 @@ final class HoldingTransactions {
                       .put("offset", part.firstOffset())
                       .put("producer", part.producerId())
                       .put("began", part.beganMs());
+              cluster.image().mirrored(part.topic()).ifPresent(it -> one.put("mirrored", true));
               transactionalId(reports, part.producerId())
+                  .filter(id -> !one.containsKey("mirrored"))
                   .filter(id -> caller.may(Operation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id))
                   .ifPresent(id -> one.put("id", id));
               shown.add(one);

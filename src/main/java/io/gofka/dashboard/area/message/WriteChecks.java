@@ -38,6 +38,9 @@ final class WriteChecks {
     if (topic.isEmpty()) {
       return Optional.of("There is no topic " + name + ".");
     }
+    if (cluster.image().mirrored(name).isPresent()) {
+      return Optional.of(name + " is mirrored, and read-only until it is promoted.");
+    }
     return topic
         .filter(TopicImage::internal)
         .map(own -> "Only the cluster writes to " + name + ".");

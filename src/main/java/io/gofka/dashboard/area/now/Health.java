@@ -4,6 +4,7 @@ import io.gofka.dashboard.area.group.GroupLag;
 import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
+import io.gofka.dashboard.area.topic.MirroredTopic;
 import io.gofka.metadata.image.PartitionCount;
 import java.util.List;
 import java.util.Locale;
@@ -17,6 +18,9 @@ import java.util.Optional;
  * @param group named in one of them; empty for none
  */
 record Health(Level level, String said, String rest, Optional<String> group) {
+  /** A longer cause is only on the page of its topic. */
+  private static final int MAX_CAUSE_CHARS = 160;
+
   /** How the cluster is. */
   enum Level {
     OK,
@@ -114,6 +118,34 @@ record Health(Level level, String said, String rest, Optional<String> group) {
             ? number(worst.records()) + (worst.records() == 1 ? " record waits" : " records wait")
             : capital(trouble.detail());
     return new Health(Level.WARN, first, detail + "." + others + " " + said, named);
+  }
+
+  /**
+   * A mirrored topic that needs somebody comes first, unless there is other trouble.
+   *
+   * @param more how many others need somebody
+   */
+  Health with(MirroredTopic worst, int more) {
+    boolean isStopped = worst.state().isStopped();
+    String state = isStopped ? "stopped" : worst.state().label();
+    String first = "The mirror of " + worst.topic().name() + " is " + state + ".";
+    String others =
+        more == 0
+            ? ""
+            : number(more)
+                + (more == 1
+                    ? " more mirrored topic needs you. "
+                    : " more mirrored topics need you. ");
+    if (level != Level.OK) {
+      return new Health(level, said, (rest + " " + first + " " + others).strip(), group);
+    }
+    String cause =
+        worst.notes().stream()
+            .findFirst()
+            .map(note -> note.split("(?<=\\.) ", 2)[0] + " ")
+            .filter(sentence -> sentence.length() <= MAX_CAUSE_CHARS)
+            .orElse("");
+    return new Health(isStopped ? Level.BAD : Level.WARN, first, cause + others + said);
   }
 
   private Health(Level level, String said, String rest) {

@@ -12,6 +12,7 @@ import io.gofka.dashboard.area.node.Placement;
 import io.gofka.dashboard.area.node.Placement.Copies;
 import io.gofka.dashboard.area.node.Quorum;
 import io.gofka.dashboard.area.now.Health.Situation;
+import io.gofka.dashboard.area.topic.MirroredTopic;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
@@ -20,6 +21,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -77,16 +79,15 @@ final class NowView implements View {
     BehindGroups behind = BehindGroups.of(all);
     Health health =
         Health.of(
-                new Situation(
-                    placement,
-                    members.brokers().size(),
-                    !quorum.known() || quorum.leader().isPresent(),
-                    members.troubles(),
-                    members.recovering(),
-                    behind.first()))
-            .with(all);
+            new Situation(
+                placement,
+                members.brokers().size(),
+                !quorum.known() || quorum.leader().isPresent(),
+                members.troubles(),
+                members.recovering(),
+                behind.first()));
     return new JsonObject()
-        .put("health", show(health))
+        .put("health", show(health, all))
         .put("detail", topology.detail().name().toLowerCase(Locale.ROOT))
         .put("topics", placement.topics())
         .put("moreTopics", topology.moreTopics())
@@ -173,6 +174,27 @@ final class NowView implements View {
         .findFirst()
         .map(endpoint -> endpoint.host().orElse("") + ":" + endpoint.port())
         .orElse("");
+  }
+
+  /** A stopped mirror weighs more than a group that leaves records unread; other mirrors less. */
+  private JsonObject show(Health own, List<GroupLag> groups) {
+    ClusterImage image = cluster.image();
+    List<MirroredTopic> needy =
+        image.mirrors().topics().keySet().stream()
+            .flatMap(id -> image.topic(id).flatMap(it -> MirroredTopic.of(cluster, it)).stream())
+            .filter(topic -> topic.weight() > 0)
+            .sorted(Comparator.comparingInt(topic -> -topic.weight()))
+            .toList();
+    if (needy.isEmpty()) {
+      return show(own.with(groups));
+    }
+    MirroredTopic worst = needy.get(0);
+    int more = needy.size() - 1;
+    Health health =
+        worst.state().isStopped()
+            ? own.with(worst, more).with(groups)
+            : own.with(groups).with(worst, more);
+    return show(health).put("topic", worst.topic().name());
   }
 
   private static JsonObject show(Health health) {

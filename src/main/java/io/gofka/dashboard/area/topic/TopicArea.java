@@ -5,6 +5,7 @@ import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Permission;
+import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.feed.Query;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.feed.ViewType;
@@ -77,11 +78,16 @@ public final class TopicArea implements Area {
   }
 
   @Override
+  public List<ReportSource<?>> sources() {
+    return List.of(new MirrorSource(context.bus(), context.cluster()));
+  }
+
+  @Override
   public List<Call> calls() {
     return Stream.of(
             new TopicQuestions(context.cluster(), context.lags(), index, standards).calls(),
             new TopicCommands(context.cluster(), client).calls(),
-            new TopicSettings(client, standards).calls())
+            new TopicSettings(context.cluster(), client, standards).calls())
         .flatMap(List::stream)
         .toList();
   }

@@ -152,6 +152,9 @@ final class TopicCommands {
 
   private Future<JsonObject> empty(Arguments wanted) {
     String name = known(wanted, "emptied");
+    if (cluster.image().mirrored(name).isPresent()) {
+      throw new Refused(name + " was not emptied. It is mirrored, and read-only until promoted.");
+    }
     return client
         .ask(
             wanted.caller(),

@@ -46,7 +46,7 @@ final class TopicIndex {
     List<TopicRow> next = new ArrayList<>(cluster.image().topicsByName().size());
     partitions = 0;
     for (TopicImage topic : cluster.image().topicsByName().values()) {
-      next.add(TopicRow.of(topic, reports));
+      next.add(TopicRow.of(cluster, topic, reports));
       partitions += topic.partitions().size();
     }
     rows = next;

@@ -27,6 +27,7 @@ record TopicOrder(String filter, boolean own, Comparator<TopicRow> order, int pa
           "name", BY_NAME,
           "state",
               Comparator.comparingInt((TopicRow row) -> -row.health().weight())
+                  .thenComparingInt(row -> -row.mirrored().map(MirroredTopic::weight).orElse(0))
                   .thenComparing(TopicRow::isEmpty),
           "rate", Comparator.comparingDouble(row -> -row.recordsPerSecond()),
           "size", Comparator.comparingLong(row -> -row.sizeBytes()),

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.topic;
 
+import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
 import io.gofka.metadata.image.TopicImage;
@@ -17,6 +18,7 @@ import java.util.Optional;
 record TopicRow(
     TopicImage topic,
     TopicHealth health,
+    Optional<MirroredTopic> mirrored,
     int known,
     long records,
     long sizeBytes,
@@ -29,7 +31,7 @@ record TopicRow(
   /** Below this rate, single records look like skew. */
   private static final double MEANINGFUL_RATE = 5;
 
-  static TopicRow of(TopicImage topic, LeaderReports reports) {
+  static TopicRow of(Cluster cluster, TopicImage topic, LeaderReports reports) {
     int known = 0;
     long records = 0;
     long sizeBytes = 0;
@@ -51,7 +53,15 @@ record TopicRow(
       }
     }
     return new TopicRow(
-        topic, TopicHealth.of(topic), known, records, sizeBytes, rate, busiest, most);
+        topic,
+        TopicHealth.of(topic),
+        MirroredTopic.of(cluster, topic),
+        known,
+        records,
+        sizeBytes,
+        rate,
+        busiest,
+        most);
   }
 
   String name() {

@@ -9,6 +9,8 @@ import io.gofka.dashboard.call.Call;
 import io.gofka.dashboard.call.ClientAnswers;
 import io.gofka.dashboard.call.Field;
 import io.gofka.dashboard.call.Permission;
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.metadata.decision.MirrorOwnership;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.platform.security.Operation;
 import io.smallrye.mutiny.Uni;
@@ -23,10 +25,12 @@ import java.util.Map;
 final class TopicSettings {
   private static final Field TOPIC = Field.required("topic", Field.Type.TEXT, "Name of the topic.");
 
+  private final Cluster cluster;
   private final ClientAnswers client;
   private final Standards standards;
 
-  TopicSettings(ClientAnswers client, Standards standards) {
+  TopicSettings(Cluster cluster, ClientAnswers client, Standards standards) {
+    this.cluster = cluster;
     this.client = client;
     this.standards = standards;
   }
@@ -72,12 +76,12 @@ final class TopicSettings {
         .map(
             settings -> {
               JsonArray all = new JsonArray();
-              settings.forEach((name, setting) -> all.add(described(name, setting)));
+              settings.forEach((name, setting) -> all.add(described(topic, name, setting)));
               return new JsonObject().put("settings", all);
             });
   }
 
-  private JsonObject described(String name, Setting setting) {
+  private JsonObject described(String topic, String name, Setting setting) {
     JsonObject shown =
         new JsonObject()
             .put("name", name)
@@ -85,6 +89,9 @@ final class TopicSettings {
             .put("source", setting.source().name())
             .put("about", setting.documentation())
             .put("standard", standards.value(name).orElse(""));
+    if (MirrorOwnership.isCopied(cluster.image(), topic, name)) {
+      shown.put("mirrored", true);
+    }
     TopicConfigs.KEYS
         .find(name)
         .ifPresent(

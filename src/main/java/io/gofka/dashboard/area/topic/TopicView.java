@@ -26,9 +26,9 @@ import java.util.TreeSet;
  * <p>{@code {name, internal, level, words, partitions, replicas, page, pages, records, size, rate,
  * busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id], order: [partition], rows:
  * {partition: {leader, replicas, inSync, moving, start, end, size, rate}}, writers: {client: rate},
- * readers: {group: {records, seconds}}}}. Figures that no leader has reported yet are missing.
- * {@code nodes} has the names of the brokers by id, if the caller may open their pages. Of a topic
- * that doesn't exist there is only its {@code name}.
+ * readers: {group: {records, seconds}}, mirror}}. Figures that no leader has reported yet are
+ * missing. {@code nodes} has the names of the brokers by id, if the caller may open their pages. Of
+ * a topic that doesn't exist there is only its {@code name}.
  */
 final class TopicView implements View {
   private static final int MAX_BROKER_COLUMNS = 6;
@@ -69,7 +69,7 @@ final class TopicView implements View {
 
   private void show(TopicImage topic, JsonObject state) {
     LeaderReports reports = new LeaderReports(cluster);
-    TopicRow sums = TopicRow.of(topic, reports);
+    TopicRow sums = TopicRow.of(cluster, topic, reports);
     TopicConfig config = standards.topic(cluster.image().overrides(ConfigResource.topic(name)));
     state
         .put("internal", topic.internal())
@@ -88,6 +88,7 @@ final class TopicView implements View {
           .put("byKey", config.compacts())
           .put("minInSync", config.get(TopicConfigs.MIN_INSYNC_REPLICAS));
     }
+    sums.mirrored().ifPresent(it -> state.put("mirror", it.shown(caller)));
     if (sums.known() > 0) {
       state
           .put("records", sums.records())

@@ -133,6 +133,7 @@ final class TopicsView implements View {
           .put("keptMs", config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1)
           .put("byKey", config.compacts());
     }
+    row.mirrored().ifPresent(it -> shown.put("mirror", it.brief()));
     if (row.known() > 0) {
       shown
           .put("rate", (double) Math.round(row.recordsPerSecond()))

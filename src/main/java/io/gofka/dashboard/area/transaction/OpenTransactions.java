@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
 /**
  * The open transactions of the whole cluster, from the reports of its brokers.
  *
+ * <p>Those in mirrored topics are the source's, which ends them; they are left out.
+ *
  * <p>Reports are read at different moments, so a partition may still report a transaction that its
  * coordinator has finished. It is shown as orphaned only when that has lasted {@link #CONFIRM_MS}.
  */
@@ -77,6 +79,7 @@ final class OpenTransactions {
     }
     Map<Long, List<Part>> unowned =
         parts.values().stream()
+            .filter(part -> cluster.image().mirrored(part.topic()).isEmpty())
             .sorted(Comparator.comparingLong(Part::beganMs).thenComparing(Part::topicPartition))
             .collect(Collectors.groupingBy(Part::producerId));
     Map<String, ShownTransaction> open = new HashMap<>();

@@ -32,6 +32,14 @@ class PartitionFiguresTest {
   }
 
   @Test
+  void offsetsThatAMirrorSkipsAreNoTraffic() {
+    var id = new TopicIdPartition(ORDERS, "orders", 0);
+    figures.measured(new Measured(id, 0, 0, 0, 0, 0, List.of()), 0);
+    figures.measured(new Measured(id, 9_000, 9_000, 9_000, 61, 61, List.of()), 1_000);
+    assertEquals(0, figures.section().get("orders").get(0).recordsPerSecond());
+  }
+
+  @Test
   void partitionShowsOffsetsSizesRatesAndKnownFollowers() {
     figures.measured(measured(ORDERS, "orders", 4, 100, 1_000), 0);
     figures.measured(measured(ORDERS, "orders", 4, 150, 6_000), 1_000);

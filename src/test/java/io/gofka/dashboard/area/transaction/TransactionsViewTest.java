@@ -15,6 +15,7 @@ import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.report.ReportedTransactions;
 import io.gofka.log.message.FindOpenTransactions.Found;
 import io.gofka.log.message.FindOpenTransactions.Open;
+import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.TopicImage;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -74,6 +75,13 @@ class TransactionsViewTest {
     view.show();
     world.pass(OpenTransactions.CONFIRM_MS);
     return rows();
+  }
+
+  @Test
+  void transactionInAMirroredTopicIsTheSourcesAndNotOrphaned() {
+    world.cluster.image = Images.mirrored(world.cluster.image, "orders", topic -> topic);
+    report(List.of(), written(1, A, 61_000));
+    assertEquals(List.of(), rowsWhenConfirmed());
   }
 
   @Test

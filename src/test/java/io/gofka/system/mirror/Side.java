@@ -2,24 +2,32 @@ package io.gofka.system.mirror;
 
 import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.producer.Producer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
 
 /** The source or the target of a mirror: its brokers, and Kafka's clients for them. */
 final class Side implements AutoCloseable {
@@ -85,11 +93,64 @@ final class Side implements AutoCloseable {
   void createTopic(String name, int partitions, Map<String, String> settings) throws Exception {
     var topic = new NewTopic(name, partitions, (short) nodes.size()).configs(settings);
     get(admin().createTopics(List.of(topic)).all());
-    var ends = new HashMap<TopicPartition, OffsetSpec>();
-    for (int partition = 0; partition < partitions; partition++) {
-      ends.put(new TopicPartition(name, partition), OffsetSpec.latest());
+    Await.until(name + " is led", LIMIT, () -> ends(name).size() == partitions);
+  }
+
+  private List<TopicPartitionInfo> partitions(String topic) throws Exception {
+    return get(admin().describeTopics(List.of(topic)).allTopicNames()).get(topic).partitions();
+  }
+
+  /** High watermarks by partition. */
+  Map<Integer, Long> ends(String topic) throws Exception {
+    var asked = new HashMap<TopicPartition, OffsetSpec>();
+    partitions(topic)
+        .forEach(p -> asked.put(new TopicPartition(topic, p.partition()), OffsetSpec.latest()));
+    var ends = new HashMap<Integer, Long>();
+    get(admin().listOffsets(asked).all())
+        .forEach((p, end) -> ends.put(p.partition(), end.offset()));
+    return ends;
+  }
+
+  /** Of partition 0. */
+  Broker leader(String topic) throws Exception {
+    return nodes.get(partitions(topic).get(0).leader().id() - 1);
+  }
+
+  boolean isInSync(String topic) throws Exception {
+    return partitions(topic).stream().allMatch(p -> p.isr().size() == p.replicas().size());
+  }
+
+  /** In partition 0. */
+  void deleteBefore(String topic, long offset) throws Exception {
+    var records = Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset));
+    get(admin().deleteRecords(records).all());
+  }
+
+  /** One batch for each partition, from a producer of its own. */
+  void send(Map<String, String> settings, String topic, int records) {
+    var lingering = new HashMap<>(settings);
+    lingering.put("linger.ms", "20000");
+    try (var producer = producer(lingering)) {
+      send(producer, topic, records);
     }
-    Await.until(name + " is led", LIMIT, () -> get(admin().listOffsets(ends).all()) != null);
+  }
+
+  /** Sends the keys k0, k1, … to each partition, and waits until they are acknowledged. */
+  static void send(Producer<String, String> producer, String topic, int records) {
+    var sent = new ArrayList<Future<RecordMetadata>>();
+    for (PartitionInfo partition : producer.partitionsFor(topic)) {
+      for (int i = 0; i < records; i++) {
+        var record = new ProducerRecord<>(topic, partition.partition(), "k" + i, "value-" + i);
+        record.headers().add("number", new byte[] {(byte) i}).add("empty", null);
+        sent.add(producer.send(record));
+      }
+    }
+    producer.flush();
+    sent.forEach(result -> assertDoesNotThrow(() -> result.get()));
+  }
+
+  static Path firstSegment(Broker broker, String partition) {
+    return broker.dataDir().resolve(partition).resolve("0".repeat(20) + ".log");
   }
 
   /** All records of a topic, by partition and offset; none if there is no such topic. */

@@ -16,9 +16,16 @@ import java.util.stream.Collectors;
 public final class ApacheKafkaProcess extends BrokerProcess {
   private final int controllerPort;
   private final Path config;
+  private final String classPath;
 
   public ApacheKafkaProcess(BrokerSettings settings) {
+    this(settings, Java.testClassPath());
+  }
+
+  /** Of another release. With {@code zookeeper.connect} among its settings, it is only a broker. */
+  ApacheKafkaProcess(BrokerSettings settings, String classPath) {
     super(settings);
+    this.classPath = classPath;
     this.controllerPort = settings.place().map(ClusterPlace::port).orElseGet(Ports::free);
     this.config = folder.resolve("server.properties");
   }
@@ -40,13 +47,16 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     try (var out = Files.newBufferedWriter(config)) {
       properties().store(out, null);
     }
+    if (usesZooKeeper()) {
+      return;
+    }
     var arguments = new ArrayList<>(List.of("format", "-t", CLUSTER_ID, "-c", config.toString()));
     if (settings.place().isEmpty()) {
       arguments.add("--standalone");
     }
     var format =
         ForkedProcess.run(
-            Java.onTestClassPath("256m", "kafka.tools.StorageTool", arguments),
+            Java.onClassPath(classPath, "256m", "kafka.tools.StorageTool", arguments),
             Duration.ofSeconds(60));
     if (format.exitCode() != 0) {
       throw new IllegalStateException("Kafka's data folder was not formatted: " + format.all());
@@ -62,7 +72,7 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     Files.writeString(logging, LOGGING);
     var options = new ArrayList<String>(settings.jvmOptions());
     options.add("-Dlogback.configurationFile=" + logging);
-    options.addAll(List.of("-cp", Java.testClassPath(), "kafka.Kafka", config.toString()));
+    options.addAll(List.of("-cp", classPath, "kafka.Kafka", config.toString()));
     return Java.command(settings.heap(), options);
   }
 
@@ -78,7 +88,17 @@ public final class ApacheKafkaProcess extends BrokerProcess {
 
   @Override
   String readyText() {
-    return "Kafka Server started";
+    return usesZooKeeper()
+        ? "KafkaServer [KafkaServer id=" + id() + "] started"
+        : "Kafka Server started";
+  }
+
+  private boolean usesZooKeeper() {
+    return settings.kafka().containsKey("zookeeper.connect");
+  }
+
+  private int id() {
+    return settings.place().map(ClusterPlace::id).orElse(1);
   }
 
   /** Kafka's log is Kafka's affair: only its data goes. */
@@ -92,10 +112,15 @@ public final class ApacheKafkaProcess extends BrokerProcess {
 
   private Properties properties() {
     var properties = new Properties();
-    settings
-        .place()
-        .ifPresentOrElse(place -> putPlace(properties, place), () -> putAlone(properties));
-    putListeners(properties);
+    if (usesZooKeeper()) {
+      properties.put("broker.id", Integer.toString(id()));
+      properties.put("listeners", "PLAINTEXT://" + bootstrap());
+    } else {
+      settings
+          .place()
+          .ifPresentOrElse(place -> putPlace(properties, place), () -> putAlone(properties));
+      putListeners(properties);
+    }
     properties.put("log.dirs", dataDir().toString());
     properties.putAll(settings.kafka());
     return properties;

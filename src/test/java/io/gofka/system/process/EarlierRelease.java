@@ -101,7 +101,7 @@ public final class EarlierRelease {
     return sources.resolve("target/gofka.jar");
   }
 
-  private static void run(List<String> command, Duration limit) {
+  static void run(List<String> command, Duration limit) {
     try (var process = ForkedProcess.start(command, Map.of("MAVEN_OPTS", "-Xmx1g"), null)) {
       ForkedProcess.Result result = process.await(limit);
       if (result.exitCode() != 0) {

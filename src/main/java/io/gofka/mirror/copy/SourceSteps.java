@@ -58,6 +58,7 @@ final class SourceSteps {
   private final NodeConnections otherConnections;
   private final Runnable onAnswered;
   private final Map<Integer, Node> nodes = new HashMap<>();
+  private long throttleBytesPerSecond = MirrorImage.NO_THROTTLE;
   private double throttledUntilMs = Double.NEGATIVE_INFINITY;
 
   SourceSteps(Cluster source, Runnable onAnswered) {
@@ -159,20 +160,29 @@ final class SourceSteps {
    * appended. So it is sent without them only on a tick, and then waits only until the next.
    */
   void maybeFetch(MirrorImage mirror, boolean isTick) {
+    if (mirror.throttleBytesPerSecond() != throttleBytesPerSecond) {
+      throttleBytesPerSecond = mirror.throttleBytesPerSecond();
+      throttledUntilMs = Double.NEGATIVE_INFINITY;
+    }
     for (Node node : nodes.values()) {
       node.waiting.removeIf(pending -> !pending.rules().awaits(pending.step()));
       if (node.isFetching || node.waiting.isEmpty() || Clock.SYSTEM.nowMs() < throttledUntilMs) {
         continue;
       }
       if (node.answered.stream().noneMatch(MirroredPartition::isWriting)) {
-        fetch(node, LONG_WAIT_MS, mirror);
+        fetch(node, LONG_WAIT_MS);
       } else if (isTick) {
-        fetch(node, MirrorFetcher.TICK_MS, mirror);
+        fetch(node, MirrorFetcher.TICK_MS);
       }
     }
   }
 
-  private void fetch(Node node, int maxWaitMs, MirrorImage mirror) {
+  private void fetch(Node node, int maxWaitMs) {
+    // A larger answer than a second's worth would be followed by a long pause.
+    long maxBytes =
+        throttleBytesPerSecond == MirrorImage.NO_THROTTLE
+            ? MAX_FETCHED_BYTES
+            : Math.min(MAX_FETCHED_BYTES, throttleBytesPerSecond);
     List<PendingStep> steps = List.copyOf(node.waiting);
     node.waiting.clear();
     node.isFetching = true;
@@ -180,8 +190,8 @@ final class SourceSteps {
         .fetch(
             steps.stream().map(SourceSteps::from).toList(),
             maxWaitMs,
-            MAX_FETCHED_BYTES / nodes.size())
-        .onSuccess(answers -> onAnswers(node, steps, answers, mirror))
+            (int) Math.max(1, maxBytes / nodes.size()))
+        .onSuccess(answers -> onAnswers(node, steps, answers))
         .onFailure(cause -> steps.forEach(pending -> pending.fail(cause)))
         .onComplete(
             result -> {
@@ -197,10 +207,7 @@ final class SourceSteps {
   }
 
   private void onAnswers(
-      Node node,
-      List<PendingStep> steps,
-      Map<TopicPartition, PartitionData> answers,
-      MirrorImage mirror) {
+      Node node, List<PendingStep> steps, Map<TopicPartition, PartitionData> answers) {
     long nowMs = Clock.SYSTEM.nowMs();
     node.answered.removeIf(rules -> !rules.isWriting());
     steps.forEach(pending -> node.answered.add(pending.rules()));
@@ -221,10 +228,10 @@ final class SourceSteps {
         pending.fail("The source answers " + error + " for " + pending.atSource() + ".");
       }
     }
-    if (mirror.throttleBytesPerSecond() != MirrorImage.NO_THROTTLE) {
+    if (throttleBytesPerSecond != MirrorImage.NO_THROTTLE) {
       throttledUntilMs =
           Math.max(throttledUntilMs, (double) (nowMs - THROTTLE_CREDIT_MS))
-              + 1_000.0 * bytes / mirror.throttleBytesPerSecond();
+              + 1_000.0 * bytes / throttleBytesPerSecond;
     }
   }
 

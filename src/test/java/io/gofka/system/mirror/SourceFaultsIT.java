@@ -18,6 +18,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,8 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -63,7 +66,7 @@ class SourceFaultsIT {
   }
 
   private static String row(String topic, String state) {
-    return "(?m)^" + topic + " .* " + state + "( |$)";
+    return "(?m)^" + topic + " +[-\\d]+ +" + state + " ";
   }
 
   private List<Seen> here(String topic) {
@@ -208,7 +211,9 @@ class SourceFaultsIT {
     }
     kafka.kill();
     gofka.start();
-    Await.until("four minutes pass", Duration.ofMinutes(5), () -> gofka.log().contains("unsure"));
+    Instant due = Instant.now().plus(Duration.ofMinutes(4));
+    Await.until(
+        "the least retention is over", Duration.ofMinutes(5), () -> Instant.now().isAfter(due));
     kafka.start();
 
     both.awaitStatus("old", row("whole", "unsure +0"), row("missed", "unsure +0"));
@@ -250,11 +255,11 @@ class SourceFaultsIT {
     both.mirror("set", "old", login);
 
     assertEquals(2, both.awaitSame("orders").size());
-    both.awaitStatus("old", "^old: copying", "\\b10 records.* deleted");
+    both.awaitStatus("old", "^old: copying", "; 10 records skipped");
   }
 
   @Test
-  void aThrottleHoldsFromTheFirstFetchUntilItIsLifted() throws Exception {
+  void theThrottleHoldsFromTheFirstFetchAndAQuotaOfTheSourceOnlyDelays() throws Exception {
     var mutual = security.secure(SOURCE, "SSL").with("ssl.client.auth", "required");
     start(new ApacheKafkaProcess(mutual), security.certificate());
     source.createTopic("orders", 1, Map.of());
@@ -271,7 +276,11 @@ class SourceFaultsIT {
     long copied = both.target.ends("orders").get(0);
     long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
     assertTrue(copied <= 1.1 * seconds + 4, copied + " records in " + seconds + " s");
+    var client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "gofka-mirror-old"));
+    var quota = List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 300_000.0));
+    get(source.admin().alterClientQuotas(List.of(new ClientQuotaAlteration(client, quota))).all());
     both.mirror("set", "old", "--throttle", "0");
+    Await.until("all are here", LIMIT, () -> both.target.ends("orders").get(0) == 300);
     assertEquals(300, both.awaitSame("orders").size());
   }
 }

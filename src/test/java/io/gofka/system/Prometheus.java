@@ -65,7 +65,12 @@ final class Prometheus implements AutoCloseable {
 
   /** Runs {@code promtool check}, which must find nothing. */
   static void check(Path in, String... what) {
-    List<String> command = Stream.concat(Stream.of("promtool", "check"), Stream.of(what)).toList();
+    promtool(in, "check", what);
+  }
+
+  /** Runs a command of {@code promtool}, which must succeed. */
+  static void promtool(Path in, String name, String... what) {
+    List<String> command = Stream.concat(Stream.of("promtool", name), Stream.of(what)).toList();
     try (var promtool = ForkedProcess.start(command, Map.of(), in)) {
       var result = promtool.await(KafkaClients.LIMIT);
       assertEquals(0, result.exitCode(), result.all());

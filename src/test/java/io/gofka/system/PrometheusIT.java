@@ -98,6 +98,32 @@ class PrometheusIT {
     }
   }
 
+  @Test
+  void mirrorAlertsFireOnceForAllBrokersAndNotForAnElection() throws Exception {
+    assumeTrue(Prometheus.isInstalled());
+    String cases =
+        """
+        rule_files: ['%s']
+        tests:
+          - input_series:
+              - {series: 'gofka_mirror_stopped_topics{mirror="a",instance="1"}', values: 0 1x20}
+              - {series: 'gofka_mirror_stopped_topics{mirror="a",instance="2"}', values: 0 1x20}
+              - {series: 'gofka_mirror_stopped_topics{mirror="b",instance="1"}', values: 0x20}
+              - {series: 'gofka_mirror_lag_seconds{mirror="a",topic="t"}', values: 0x10 9000 0x9}
+              - {series: 'gofka_mirror_lag_seconds{mirror="b",topic="u"}', values: 0+60x20}
+              - {series: 'gofka_mirror_lag_seconds{mirror="b",topic="v"}', values: 0+60x20}
+            promql_expr_test:
+              - expr: count by (alertname, mirror) (ALERTS{alertstate="firing", mirror!=""})
+                eval_time: 11m
+                exp_samples:
+                  - {labels: '{alertname="GofkaMirrorStopped",mirror="a"}', value: 1}
+                  - {labels: '{alertname="GofkaMirrorBehind",mirror="b"}', value: 1}
+        """;
+    Path file = folder.resolve("cases.yaml");
+    Files.writeString(file, cases.formatted(RULES.toAbsolutePath()));
+    Prometheus.promtool(file, "test", "rules", file.toString());
+  }
+
   private void seriesOfATopicComeAndGoWithIt() throws Exception {
     KafkaClients.createTopic(admin, ARCHIVE.topic(), 1, Map.of("max.message.bytes", "1000"));
     long anHourAgoMs = System.currentTimeMillis() - 3_600_000;

@@ -12,6 +12,7 @@ import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeMirrorsResponse;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
+import io.gofka.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -28,48 +29,41 @@ final class MirrorAdmin {
     this.calls = calls;
   }
 
-  /** Fails only if no broker answers. */
+  /** Fails only if no broker answers without an error. */
   Future<List<DescribedMirror>> progress(DescribeMirrorsRequest request) {
     return calls.repeat(
-        ApiKey.DESCRIBE_MIRRORS,
-        () ->
-            calls
-                .brokers()
-                .compose(
-                    brokers ->
-                        gather(
-                            brokers.stream()
-                                .map(it -> checked(calls.send(it.nodeId(), call(request))))
-                                .toList())));
+        ApiKey.DESCRIBE_MIRRORS, () -> calls.brokers().compose(all -> ask(all, call(request))));
   }
 
-  private static Future<List<DescribedMirror>> gather(List<Future<DescribeMirrorsResponse>> asked) {
-    if (asked.isEmpty()) {
+  private Future<List<DescribedMirror>> ask(
+      List<MetadataResponseBroker> brokers, Call<DescribeMirrorsResponse> call) {
+    if (brokers.isEmpty()) {
       throw new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no broker is running");
     }
+    var asked = brokers.stream().map(broker -> calls.send(broker.nodeId(), call)).toList();
     return Future.any(asked)
         .compose(
             first -> Future.join(asked).timeout(MAX_STRAGGLE_MS, MILLISECONDS).otherwiseEmpty())
         .map(
-            all ->
-                MirrorParts.merge(
-                    asked.stream().filter(Future::succeeded).map(Future::result).toList()));
+            all -> {
+              var answers = asked.stream().filter(Future::succeeded).map(Future::result).toList();
+              var good =
+                  answers.stream().filter(it -> it.errorCode() == ErrorCode.NONE.code()).toList();
+              return good.isEmpty() ? checked(answers.get(0)) : MirrorParts.merge(good);
+            });
   }
 
   private static Call<DescribeMirrorsResponse> call(DescribeMirrorsRequest request) {
     return new Call<>(ApiKey.DESCRIBE_MIRRORS, version -> request, DescribeMirrorsResponse.class);
   }
 
-  private static Future<DescribeMirrorsResponse> checked(Future<DescribeMirrorsResponse> asked) {
-    return asked.map(
-        answer -> {
-          AdminCalls.check(answer.errorCode(), answer.errorMessage());
-          return answer;
-        });
+  private static List<DescribedMirror> checked(DescribeMirrorsResponse answer) {
+    AdminCalls.check(answer.errorCode(), answer.errorMessage());
+    return answer.mirrors();
   }
 
   Future<List<DescribedMirror>> describe(DescribeMirrorsRequest request) {
-    return checked(cluster.ask(call(request))).map(answer -> answer.mirrors());
+    return cluster.ask(call(request)).map(MirrorAdmin::checked);
   }
 
   /** Sent once: a second attempt would report a mirror that the first has created as a mistake. */

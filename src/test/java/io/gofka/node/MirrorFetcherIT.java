@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientSettings;
 import io.gofka.client.connection.Cluster;
@@ -51,6 +52,7 @@ import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -239,6 +241,20 @@ class MirrorFetcherIT {
     List<String> rest = read(source.bootstrap(), "logs", "read_uncommitted");
     until(() -> rest.equals(read(here(), "logs", "read_uncommitted")));
     assertEquals(Map.of(0, new MirroredTopicImage.Skip(5, 7)), state(topicId).skips());
+  }
+
+  @Test
+  void createCountsGroupsBeforeTheirTopicsAreHere() throws Exception {
+    create("counted", 2);
+    var offsets = Map.of(new TopicPartition("counted", 1), new OffsetAndMetadata(0));
+    admin.alterConsumerGroupOffsets("counting", offsets).all().get();
+    CommandLineCalls calls = new CommandLineCalls();
+    String line = "mirror create counts --topics counted -b %s --source %s";
+    assertEquals(0, calls.run(List.of(line.formatted(here(), source.bootstrap()).split(" "))));
+    assertEquals(
+        "Mirror 'counts' copies 1 topic (2 partitions) and the offsets of 1 group from %s."
+            .formatted(source.bootstrap()),
+        calls.out.toString().strip());
   }
 
   @Test

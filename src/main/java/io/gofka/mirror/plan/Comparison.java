@@ -62,6 +62,9 @@ final class Comparison {
   /** Those of them that have all of the source's partitions. */
   private final Set<String> withAllPartitions = new HashSet<>();
 
+  /** The topics that the steps create; the next round copies their offsets. */
+  private final Set<String> created = new HashSet<>();
+
   private OptionalInt copiedGroups = OptionalInt.empty();
 
   Comparison(MirrorImage mirror, LocalView local, long timestampMs, boolean renewsOffsets) {
@@ -206,7 +209,11 @@ final class Comparison {
     readOfTopic(there.settings(), name, "The settings of topic")
         .map(source -> settings(name, source).overrides())
         .map(set -> new Step.CreateTopic(name, there.id(), partitions, replicas, set))
-        .ifPresent(steps::add);
+        .ifPresent(
+            step -> {
+              steps.add(step);
+              created.add(name);
+            });
   }
 
   /**
@@ -283,7 +290,9 @@ final class Comparison {
         String sentences =
             "Group %s can't be read at the source: %s. Give the mirror's user Describe on it, or leave it out with --groups.";
         report(Kind.GROUPS_UNREADABLE, "", sentences, name, entry.getValue().failure());
-      } else if (copyOffsets(name, entry.getValue(), own)) {
+      } else if (copyOffsets(name, entry.getValue(), own)
+          || entry.getValue().offsets().keySet().stream()
+              .anyMatch(it -> created.contains(it.topic()))) {
         copied++;
       }
     }

@@ -9,8 +9,8 @@ import java.util.OptionalInt;
  *
  * @param version of the mirror for which the steps were decided
  * @param problems what is not copied, and why
- * @param copiedGroups how many groups have offsets of the source after the steps; empty if the
- *     groups can't be read
+ * @param copiedGroups how many groups have offsets of the source after the steps, or will get them
+ *     in a topic that these create; empty if the groups can't be read
  */
 public record MirrorPlan(
     long version, List<Step> steps, List<Problem> problems, OptionalInt copiedGroups) {

@@ -143,6 +143,15 @@ class MirroredPartitionTest {
   }
 
   @Test
+  void pauseBelowMinIsrIsNamedWhileItLasts() {
+    beginEmpty();
+    partition.onPaused(true);
+    assertTrue(partition.lag().problem().contains("min.insync.replicas"));
+    partition.onPaused(false);
+    assertEquals("", partition.lag().problem());
+  }
+
+  @Test
   void nothingIsSkippedWhenTheSourceTellsAnEarlierStart() {
     beginEmpty();
     outOfRange(0, 50, 60);

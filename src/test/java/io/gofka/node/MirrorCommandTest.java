@@ -163,7 +163,7 @@ class MirrorCommandTest {
     assertPrints(
         0,
         create("a") + " --topics x.* --acls",
-        "Mirror 'a' copies 0 topics (0 partitions) and the offsets of 0 groups from %s.\nThe source's ACLs can't be read"
+        "Mirror 'a' copies 0 topics (0 partitions) and the offsets of 0 groups from %s.\nACLs are not copied"
             .formatted(address(source)));
     assertPrints(0, "--names", "a\n");
     assertPrints(1, create("a"), "already exists");

@@ -105,7 +105,8 @@ class PrometheusIT {
         """
         rule_files: ['%s']
         tests:
-          - input_series:
+          - interval: 1m
+            input_series:
               - {series: 'gofka_mirror_stopped_topics{mirror="a",instance="1"}', values: 0 1x20}
               - {series: 'gofka_mirror_stopped_topics{mirror="a",instance="2"}', values: 0 1x20}
               - {series: 'gofka_mirror_stopped_topics{mirror="b",instance="1"}', values: 0x20}

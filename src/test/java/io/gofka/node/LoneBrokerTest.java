@@ -144,7 +144,10 @@ class LoneBrokerTest {
     update(new UpdateMirrorCommand().creations(List.of(creation)));
     UUID id = image().topic(name).orElseThrow().id();
     update(new UpdateMirrorCommand().endings(List.of(id)).force(true));
-    var end = new MirroredEnd().topicId(id).partitions(List.of(new MirroredPartitionEnd()));
+    var end =
+        new MirroredEnd()
+            .topicId(id)
+            .partitions(List.of(new MirroredPartitionEnd().leaderEpoch(1)));
     update(new UpdateMirrorCommand().ends(List.of(end)));
     assertFalse(image().mirrors().isReadOnly(id));
   }

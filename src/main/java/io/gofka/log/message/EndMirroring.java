@@ -7,8 +7,8 @@ import java.util.List;
 
 /**
  * Prepares partitions of ENDING topics for their promotion: aborts their open transactions, waits
- * until the whole log is committed, and syncs it. Answered with one {@link Ended} for each
- * partition, in the same order. May be repeated.
+ * until the whole log is committed, and synced on all replicas that can be elected. Answered with
+ * one {@link Ended} for each partition, in the same order. May be repeated.
  *
  * @param timeoutMs how long to wait for the in-sync replicas, in all steps together
  */

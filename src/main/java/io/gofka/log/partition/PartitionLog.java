@@ -413,6 +413,17 @@ public final class PartitionLog {
   }
 
   /**
+   * The same, but the batch in which the new start lies is synced first. Without that batch, a
+   * mirrored log would end inside one of its source's, where nothing can continue it.
+   */
+  public void syncAndDeleteBefore(long offset) throws IOException {
+    if (offset > Math.max(flushedOffset(), logStartOffset())) {
+      tasks.add(flush());
+    }
+    deleteBefore(offset);
+  }
+
+  /**
    * Deletes segments according to the topic's retention by time and size.
    *
    * @param timestampMs wall clock

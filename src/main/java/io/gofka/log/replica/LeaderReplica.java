@@ -363,6 +363,19 @@ public final class LeaderReplica {
         .anyMatch(each -> each.isLive() && isEligible(each) && each.endOffset() < offset);
   }
 
+  /**
+   * Whether the log is committed, and each of the {@link #successors} has confirmed in this leader
+   * epoch that it has all of it, as durable as the topic requires.
+   */
+  public boolean isConfirmedByAll() {
+    long endOffset = log.logEndOffset();
+    SortedSet<Integer> successors = successors();
+    return Math.min(log.highWatermark(), log.durableEndOffset()) >= endOffset
+        && followers.values().stream()
+            .allMatch(
+                each -> each.endOffset() >= endOffset || !successors.contains(each.brokerId()));
+  }
+
   /** The committed ISR. */
   public List<Integer> isr() {
     return agreement.agreed().isr();

@@ -263,8 +263,17 @@ final class ShardFollowing {
 
   private void deleteBefore(ShardPartition partition, long logStartOffset) {
     PartitionLog log = partition.log();
-    log.deleteBefore(Math.min(logStartOffset, log.highWatermark()));
-    shard.work().runDiskTasks(partition);
+    long offset = Math.min(logStartOffset, log.highWatermark());
+    try {
+      if (shard.image().mirrors().isReadOnly(partition.id().topicId())) {
+        log.syncAndDeleteBefore(offset);
+      } else {
+        log.deleteBefore(offset);
+      }
+      shard.work().runDiskTasks(partition);
+    } catch (IOException failure) {
+      shard.failures().onFailure(partition, failure);
+    }
   }
 
   private void send(FollowedPartition followed, FollowerMessage message) {

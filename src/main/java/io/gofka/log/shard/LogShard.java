@@ -308,6 +308,9 @@ public final class LogShard {
   }
 
   private void updateConfigs(ImageChange change) {
+    change.changedMirroredTopics().stream()
+        .sorted()
+        .forEach(id -> image.topic(id).ifPresent(this::updateConfigs));
     for (ConfigResource resource : change.changedConfigs()) {
       if (resource.type() != ConfigResource.Type.TOPIC) {
         partitions.values().forEach(this::updateConfig);

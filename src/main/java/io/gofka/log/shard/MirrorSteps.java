@@ -10,6 +10,7 @@ import io.gofka.log.message.AppendResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * One partition's part of a mirror's request, as a chain of steps that wait for the disk or for
@@ -19,7 +20,7 @@ import java.util.function.Consumer;
 final class MirrorSteps {
   private static final short ACKS_ALL = -1;
 
-  /** Pause between two looks at the high watermark. */
+  /** Pause between two looks at the replicas. */
   private static final long COMMIT_CHECK_MS = 20;
 
   /** May throw an {@link ApiException}. */
@@ -83,14 +84,19 @@ final class MirrorSteps {
 
   /** Runs the step when the records below {@code endOffset} are committed. */
   void afterCommit(long endOffset, Step next) {
+    once(partition -> partition.log().highWatermark() >= endOffset, next);
+  }
+
+  /** Runs the step when the replicas have made the condition true. */
+  void once(Predicate<ShardPartition> condition, Step next) {
     run(
         partition -> {
-          if (partition.log().highWatermark() >= endOffset) {
+          if (condition.test(partition)) {
             next.run(partition);
           } else if (host.nowMs() >= deadlineMs) {
             failed.accept(ErrorCode.REQUEST_TIMED_OUT);
           } else {
-            host.after(COMMIT_CHECK_MS, () -> afterCommit(endOffset, next));
+            host.after(COMMIT_CHECK_MS, () -> once(condition, next));
           }
         });
   }

@@ -232,7 +232,7 @@ final class ShardMirrors {
         partition -> {
           MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.MIRROR);
           shard.checkDeletable(partition);
-          partition.log().deleteBefore(offset);
+          partition.log().syncAndDeleteBefore(offset);
           shard.replication().leading().onLogStartMoved(partition);
           steps.afterDiskTasks(partition, next);
         });
@@ -271,7 +271,8 @@ final class ShardMirrors {
             .toList();
     long end = partition.log().logEndOffset();
     if (open.isEmpty() && partition.log().batchesEndOffset() == end) {
-      steps.afterCommit(end, committed -> sync(steps, committed, next));
+      // After a power failure, any of them may lead. They sync by themselves while it is ENDING.
+      steps.once(it -> it.led().filter(led -> led.replica().isConfirmedByAll()).isPresent(), next);
       return;
     }
     List<PartitionAppend> markers =
@@ -309,14 +310,5 @@ final class ShardMirrors {
             open.producerId(),
             open.producerEpoch(),
             host.timestampMs());
-  }
-
-  private void sync(MirrorSteps steps, ShardPartition partition, MirrorSteps.Step next)
-      throws IOException {
-    shard.checkWritable(partition);
-    shard
-        .work()
-        .doInOrder(
-            partition, partition.log().flush(), () -> steps.run(next), steps::failForStorage);
   }
 }

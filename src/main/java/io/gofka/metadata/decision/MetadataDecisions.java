@@ -149,7 +149,7 @@ public final class MetadataDecisions {
     if (asked instanceof UpdateMirrorCommand update) {
       return atOnce(
           (image, command) ->
-              new MirrorUpdate(topics, partitions, configs, image, command).decide(),
+              new MirrorUpdate(topics, partitions, configs, topicRules, image, command).decide(),
           update);
     }
     throw new IllegalArgumentException("no decision for a " + asked.getClass().getSimpleName());

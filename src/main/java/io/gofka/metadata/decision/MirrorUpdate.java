@@ -9,6 +9,7 @@ import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
@@ -54,6 +55,7 @@ final class MirrorUpdate {
   private final TopicDecisions topics;
   private final PartitionDecisions partitions;
   private final ConfigDecisions configs;
+  private final TopicRules topicRules;
   private final UpdateMirrorCommand command;
   private final List<MetadataRecord> records = new ArrayList<>();
   private final List<MirroredRefusal> refusals = new ArrayList<>();
@@ -63,11 +65,13 @@ final class MirrorUpdate {
       TopicDecisions topics,
       PartitionDecisions partitions,
       ConfigDecisions configs,
+      TopicRules topicRules,
       ClusterImage image,
       UpdateMirrorCommand command) {
     this.topics = topics;
     this.partitions = partitions;
     this.configs = configs;
+    this.topicRules = topicRules;
     this.image = image;
     this.command = command;
   }
@@ -253,9 +257,18 @@ final class MirrorUpdate {
     }
   }
 
+  /** A follower of the new leader epoch knows the state, so what it confirms is synced. */
   private void becomeEnding(MirroredTopicImage topic) {
     if (topic.state() == State.COPYING || topic.state() == State.STOPPED) {
       put(topic.with(State.ENDING, Set.of()));
+      ElectionRules rules = topicRules.of(image, local(topic).name());
+      List<PartitionImage> states = local(topic).partitions();
+      List<MetadataRecord> epochs = new ArrayList<>();
+      for (int i = 0; i < states.size(); i++) {
+        var next = new PartitionChange(states.get(i), rules).withNewLeaderEpoch().result();
+        epochs.add(ToRecord.partitionChange(topic.topicId(), i, next.orElseThrow()));
+      }
+      add(epochs);
     }
   }
 

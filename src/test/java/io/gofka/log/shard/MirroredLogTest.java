@@ -487,6 +487,16 @@ class MirroredLogTest {
   }
 
   @Test
+  void batchInWhichTheStartLiesIsSyncedOnBothReplicas() {
+    copy(0, plain(0, "a", "b", "c"));
+
+    assertEquals(ErrorCode.NONE, await(moveStart(3, 1)).error());
+
+    assertEquals(3, cluster.broker(1).log(partition).flushedOffset());
+    assertEquals(3, cluster.broker(2).log(partition).flushedOffset());
+  }
+
+  @Test
   void skipCanBeRepeatedAfterAPowerFailureAtAnyStep() throws IOException {
     for (int seed = 0; seed < 24; seed++) {
       long end = findEnd().logEndOffset();
@@ -632,6 +642,7 @@ class MirroredLogTest {
     var aborted = List.of(new Aborted(7, (short) 3, 1), new Aborted(8, (short) 3, 2));
     assertEquals(new Ended(partition, ErrorCode.NONE, 5, aborted), ended);
     assertEquals(5, leader().log(partition).flushedOffset());
+    assertEquals(5, cluster.broker(2).log(partition).flushedOffset());
     losePower(new Random(1));
     assertOnBoth(0, 5, 5);
     assertEquals(List.of(new AbortedTransaction(7, 1), new AbortedTransaction(8, 2)), abortedOn(2));

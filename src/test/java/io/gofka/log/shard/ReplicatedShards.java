@@ -13,6 +13,7 @@ import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.LogShards;
+import io.gofka.log.partition.InternalDurability;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
@@ -234,7 +235,7 @@ public final class ReplicatedShards {
 
   private static LogConfig configOf(ClusterImage image, String topic) {
     return LogConfig.of(
-        TopicConfig.of(BrokerConfig.DEFAULTS, image.overrides(ConfigResource.topic(topic))),
+        TopicConfig.of(BrokerConfig.DEFAULTS, InternalDurability.overrides(image, topic)),
         Long.MAX_VALUE);
   }
 
@@ -283,8 +284,11 @@ public final class ReplicatedShards {
   /** All brokers hear that the partition's topic is mirrored, and in this state. */
   void mirror(TopicIdPartition partition, MirroredTopicImage.State state) {
     image = Images.mirrored(image, partition.topic(), state);
+    Set<UUID> changed = Set.of(partition.topicId());
     for (Broker broker : brokers.values()) {
-      broker.shard.onChange(new ImageChange(image, List.of(), List.of(), Set.of()));
+      broker.shard.onChange(
+          new ImageChange(
+              image, List.of(), List.of(), Set.of(), Set.of(), Set.of(), Set.of(), changed));
     }
   }
 

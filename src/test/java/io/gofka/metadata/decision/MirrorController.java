@@ -113,7 +113,7 @@ final class MirrorController {
 
   UUID promoted(String name) {
     UUID id = copying(name);
-    done(update().endings(List.of(id)).ends(List.of(end(id, 0, 0, 1))));
+    done(update().endings(List.of(id)).ends(List.of(end(id, 1, 0, 1))));
     return id;
   }
 

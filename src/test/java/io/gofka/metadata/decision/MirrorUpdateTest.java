@@ -172,7 +172,7 @@ class MirrorUpdateTest {
     assertEquals(POLICY_VIOLATION, clientAddsPartition());
     controller.done(update().endings(List.of(id)));
     assertEquals(POLICY_VIOLATION, clientAddsPartition());
-    controller.done(update().ends(List.of(end(id, 0, 0, 1))));
+    controller.done(update().ends(List.of(end(id, 1, 0, 1))));
     assertEquals(ErrorCode.NONE, clientAddsPartition());
   }
 
@@ -199,7 +199,7 @@ class MirrorUpdateTest {
     controller.done(skip(0, 10, 60));
     controller.done(skip(0, 10, 50));
     controller.done(skip(0, 100, 107));
-    controller.done(update().endings(List.of(id)).ends(List.of(end(id, 0, 0, 1))));
+    controller.done(update().endings(List.of(id)).ends(List.of(end(id, 1, 0, 1))));
     assertEquals(State.PROMOTED, controller.topic(id).state());
     assertEquals(Map.of(0, new MirroredTopicImage.Skip(57, 107)), controller.topic(id).skips());
   }
@@ -239,15 +239,15 @@ class MirrorUpdateTest {
         Images.apply(
             controller.image,
             ToRecord.partitionChange(
-                id, 1, new PartitionImage(List.of(1, 2), List.of(2), 2, 1, 1)));
+                id, 1, new PartitionImage(List.of(1, 2), List.of(2), 2, 2, 2)));
     assertEquals(
         List.of(ErrorCode.FENCED_LEADER_EPOCH, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION),
-        controller.errors(update().ends(List.of(end(id, 0, 0, 0, 1, 2)))));
+        controller.errors(update().ends(List.of(end(id, 1, 0, 0, 1, 2)))));
     controller.done(update().endings(List.of(id)));
     assertEquals(Set.of(0), controller.topic(id).endedPartitions());
     assertTrue(controller.image.mirrors().isReadOnly(id));
 
-    UpdateMirrorCommand last = update().ends(List.of(end(id, 1, 1)));
+    UpdateMirrorCommand last = update().ends(List.of(end(id, 2, 1)));
     controller.done(last);
     controller.done(last.endings(List.of(id)));
     assertEquals(State.PROMOTED, controller.topic(id).state());

@@ -113,7 +113,8 @@ final class MetadataHistory {
   }
 
   private void onMark(long index, ConfigRecord set) {
-    if (!set.key().equals(MARK) && !set.key().equals(CLUSTER_MARK)) {
+    // Mirrored topics get an unlimited retention.
+    if ((!set.key().equals(MARK) && !set.key().equals(CLUSTER_MARK)) || set.value().equals("-1")) {
       return;
     }
     String number = set.value();

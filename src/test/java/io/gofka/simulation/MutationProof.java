@@ -17,7 +17,12 @@ public final class MutationProof {
   private static final Set<String> CONTROLLERS = Set.of("io.gofka.metadata", "io.gofka.simulation");
 
   private static final Set<String> CLUSTERS =
-      Set.of("io.gofka.metadata", "io.gofka.log", "io.gofka.coordinator", "io.gofka.simulation");
+      Set.of(
+          "io.gofka.metadata",
+          "io.gofka.log",
+          "io.gofka.coordinator",
+          "io.gofka.mirror",
+          "io.gofka.simulation");
 
   private MutationProof() {}
 
@@ -50,6 +55,7 @@ public final class MutationProof {
             ReplicationMutants.all(),
             CompactionMutants.all(),
             SchemaMutants.all(),
+            MirrorMutants.all(),
             GroupMutants.all(),
             TransactionMutants.all(),
             AllGroupsMutants.all())
@@ -98,6 +104,9 @@ public final class MutationProof {
     if (SchemaMutants.all().contains(mutant)) {
       return "SchemaSimulation";
     }
+    if (MirrorMutants.all().contains(mutant)) {
+      return "MirrorSimulation";
+    }
     if (AllGroupsMutants.all().contains(mutant)) {
       return "AllGroupsSimulation";
     }
@@ -115,6 +124,7 @@ public final class MutationProof {
             "replication", ReplicationMutants.all(),
             "compaction", CompactionMutants.all(),
             "schemas", SchemaMutants.all(),
+            "mirrors", MirrorMutants.all(),
             "groups", GroupMutants.all(),
             "all-groups", AllGroupsMutants.all(),
             "transactions", TransactionMutants.all(),

@@ -113,6 +113,10 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
         bus,
         LogAddresses.LOG_LIST_EPOCHS,
         (request, reply) -> reply.accept(shard.listEpochs(request)));
+    serve(bus, LogAddresses.LOG_APPEND_MIRRORED, shard::appendMirrored);
+    serve(bus, LogAddresses.LOG_FIND_MIRRORED_ENDS, shard::findMirroredEnds);
+    serve(bus, LogAddresses.LOG_MOVE_MIRRORED_STARTS, shard::moveMirroredStarts);
+    serve(bus, LogAddresses.LOG_END_MIRRORING, shard::endMirroring);
     serve(bus, LogAddresses.LOG_READ, shard::read);
     serve(bus, LogAddresses.LOG_FIND_OFFSETS, shard::findOffsets);
     serve(

@@ -12,7 +12,9 @@
  * for Vert.x.
  *
  * <p>{@link io.gofka.simulation.AllGroupsSimulation} is such a cluster with a consumer, a streams
- * and a share group, whose clients and invariants are in {@link io.gofka.simulation.group}.
+ * and a share group, whose clients and invariants are in {@link io.gofka.simulation.group}. {@link
+ * io.gofka.simulation.MirrorSimulation} is one that mirrors a {@link
+ * io.gofka.simulation.MirrorSource}, checked by {@link io.gofka.simulation.MirrorHistory}.
  *
  * <p>{@link io.gofka.simulation.World} is time and randomness, {@link io.gofka.simulation.Network},
  * {@link io.gofka.simulation.SimulatedStorage} and {@link io.gofka.simulation.NodeClock} what a

@@ -6,16 +6,20 @@ import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.disk.WriteBack;
+import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.CleanLog;
 import io.gofka.log.message.DeleteRecordsBefore;
+import io.gofka.log.message.EndMirroring;
 import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindEpochEnds;
+import io.gofka.log.message.FindMirroredEnds;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
+import io.gofka.log.message.MoveMirroredStarts;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadResult;
@@ -37,6 +41,7 @@ import io.gofka.log.segment.Segment;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
@@ -154,9 +159,10 @@ public final class SimulatedShard {
   }
 
   private static LogConfig configOf(ClusterImage image, String topic) {
-    return LogConfig.of(
-        TopicConfig.of(BrokerConfig.DEFAULTS, InternalDurability.overrides(image, topic)),
-        Long.MAX_VALUE);
+    Map<String, String> settings = new HashMap<>(image.overrides(ConfigResource.ALL_BROKERS));
+    settings.keySet().retainAll(Set.of("min.insync.replicas", "gofka.durability"));
+    settings.putAll(InternalDurability.overrides(image, topic));
+    return LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, settings), Long.MAX_VALUE);
   }
 
   public void start(ClusterImage image, Runnable started) {
@@ -214,6 +220,27 @@ public final class SimulatedShard {
   public void deleteRecords(
       DeleteRecordsBefore request, Consumer<List<DeleteRecordsBefore.Deleted>> reply) {
     shard.queries().deleteRecords(request, reply);
+    around.touched();
+  }
+
+  public void appendMirrored(AppendMirrored request, Consumer<List<AppendResult>> reply) {
+    shard.mirrors().append(request, reply);
+    around.touched();
+  }
+
+  public void findMirroredEnds(
+      FindMirroredEnds request, Consumer<List<FindMirroredEnds.End>> reply) {
+    shard.mirrors().findEnds(request, reply);
+  }
+
+  public void moveMirroredStarts(
+      MoveMirroredStarts request, Consumer<List<MoveMirroredStarts.Moved>> reply) {
+    shard.mirrors().moveStarts(request, reply);
+    around.touched();
+  }
+
+  public void endMirroring(EndMirroring request, Consumer<List<EndMirroring.Ended>> reply) {
+    shard.mirrors().end(request, reply);
     around.touched();
   }
 

@@ -76,7 +76,7 @@ class MirroredPartitionModelTest {
 
     Run(Random random) {
       this.random = random;
-      this.source = new SimulatedSource(random);
+      this.source = new SimulatedSource(random, new UUID(1, 1));
       this.topicId = source.leader().topicId();
       this.isCompacted = random.nextBoolean();
       this.losesRecords = random.nextBoolean();
@@ -122,7 +122,7 @@ class MirroredPartitionModelTest {
       } else if (dice < 14) {
         source.deleteRecords();
       } else if (dice < 20 && isCompacted) {
-        source.compact();
+        source.compact(nowMs, 0);
       } else if (dice == 20 && losesRecords) {
         source.truncate();
       } else if (dice == 21 && random.nextInt(10) == 0) {

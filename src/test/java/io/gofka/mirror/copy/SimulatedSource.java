@@ -1,9 +1,13 @@
 package io.gofka.mirror.copy;
 
 import io.gofka.common.ErrorCode;
+import io.gofka.log.Batches;
+import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.protocol.record.BatchThinning;
+import io.gofka.protocol.record.BatchThinning.Horizon;
 import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RawRecords;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
@@ -12,12 +16,16 @@ import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.Predicate;
 
 /**
  * One partition of a mirror's source, with real batches, as consumers see it. It has no clock and
@@ -40,38 +48,83 @@ public final class SimulatedSource {
   private final List<RecordBatch> written = new ArrayList<>();
   private final Set<ByteBuf> everStored = new HashSet<>();
   private final Set<Long> lost = new HashSet<>();
+  private final Map<Long, Integer> epochs = new HashMap<>();
+  private final Map<Long, Integer> sequences = new HashMap<>();
   private SourceLeader leader;
   private long start;
   private long highWatermark;
   private long end;
   private int serial;
 
-  public SimulatedSource(Random random) {
+  public SimulatedSource(Random random, UUID topicId) {
     this.random = random;
-    this.leader = new SourceLeader(0, 0, new UUID(1, random.nextLong()));
+    this.leader = new SourceLeader(0, 0, topicId);
   }
 
-  /** Commits a plain batch, an idempotent one, a transactional one, or a marker. */
+  /**
+   * Commits a plain batch, an idempotent one, a transactional one, or a marker. Idempotent
+   * producers have the ids that the brokers of any new cluster give first. Each key is in use for a
+   * while.
+   */
   public void produce(boolean needsProducerId) {
-    int kind = random.nextInt(needsProducerId ? 1 : 0, 4);
-    serial++;
-    if (kind == 3) {
-      EndTxnMarker.Type type =
-          random.nextBoolean() ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT;
-      add(new EndTxnMarker(type, 0).batch(HEAP, 2, (short) serial, serial));
+    int kind = random.nextInt(needsProducerId ? 1 : 0, 5);
+    long id = kind == 1 ? ProducerIdBlock.SIZE * random.nextLong(4) : 1 + random.nextLong(2);
+    if (kind == 4 && openTransactions().containsKey(id)) {
+      endTransaction(id);
       return;
     }
+    serial++;
+    int count = 1 + random.nextInt(3);
     RecordBatchBuilder builder = new RecordBatchBuilder(HEAP, 128);
     if (kind > 0) {
-      builder.producer(kind, (short) serial, 0);
+      builder.producer(id, epoch(id), sequences.merge(id, count, Integer::sum) - count);
     }
-    if (kind == 2) {
+    if (kind > 1) {
       builder.transactional();
     }
-    for (int i = random.nextInt(4); i >= 0; i--) {
-      builder.add(serial, new byte[] {(byte) random.nextInt(8)}, new byte[random.nextInt(20)]);
+    for (int i = 0; i < count; i++) {
+      builder.add(
+          serial,
+          Optional.of(Batches.utf8("k" + (serial / 3 + random.nextInt(5)))),
+          random.nextInt(4) == 0 ? Optional.empty() : Optional.of(Batches.utf8("v" + serial)));
     }
     add(builder.build());
+  }
+
+  private short epoch(long producerId) {
+    return epochs.getOrDefault(producerId, 0).shortValue();
+  }
+
+  /** Each marker begins a producer epoch (KIP-890). */
+  private void endTransaction(long id) {
+    epochs.merge(id, 1, Integer::sum);
+    sequences.remove(id);
+    EndTxnMarker.Type type =
+        random.nextBoolean() ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT;
+    add(new EndTxnMarker(type, 0).batch(HEAP, id, epoch(id), ++serial));
+  }
+
+  public void endTransactions() {
+    openTransactions().keySet().forEach(this::endTransaction);
+  }
+
+  /** Their first offsets, by producer id. */
+  private Map<Long, Long> openTransactions() {
+    Map<Long, Long> open = new TreeMap<>();
+    for (RecordBatch batch : written) {
+      if (batch.isControl()) {
+        open.remove(batch.producerId());
+      } else if (batch.isTransactional()) {
+        open.putIfAbsent(batch.producerId(), batch.baseOffset());
+      }
+    }
+    return open;
+  }
+
+  /** As if so many records had been written, and compaction had removed them. */
+  public void leap(long offsets) {
+    end += offsets;
+    produce(true);
   }
 
   private void add(ByteBuf bytes) {
@@ -106,29 +159,71 @@ public final class SimulatedSource {
       }
     }
     written.stream().filter(b -> b.nextOffset() > end).forEach(b -> lost.add(b.maxTimestamp()));
+    written.removeIf(batch -> batch.nextOffset() > end);
     settle();
     elect();
   }
 
-  /** Removes batches, or all their records; as Kafka's cleaner, it keeps the last one. */
-  public void compact() {
-    BatchThinning thinning = new BatchThinning(Unpooled.buffer(), Unpooled.buffer());
-    for (int i = log.size() - 2; i >= 0; i--) {
-      int fate = random.nextInt(4);
-      if (fate == 0) {
-        log.remove(i);
-      } else if (fate == 1) {
-        ByteBuf empty = Unpooled.buffer();
-        thinning.writeEmpty(log.get(i), empty);
-        log.set(i, new RecordBatch(empty, 0));
-        everStored.add(withoutEpoch(log.get(i)));
+  /**
+   * As Kafka's cleaner: removes aborted and replaced records before the first open transaction and
+   * the last batch. Tombstones, and markers without records, stay for {@code retentionMs} more.
+   */
+  public void compact(long timestampMs, long retentionMs) {
+    long limit = Math.min(lastStableOffset(), end - 1);
+    List<RecordBatch> dirty = log.stream().filter(batch -> batch.nextOffset() <= limit).toList();
+    Map<Long, EndTxnMarker.Type> outcomes = new HashMap<>();
+    Map<ByteBuf, Long> newest = new HashMap<>();
+    for (int i = log.size() - 1; i >= 0; i--) {
+      RecordBatch batch = log.get(i);
+      if (batch.isControl()) {
+        outcomes.put(batch.producerId(), EndTxnMarker.in(batch).orElseThrow().type());
+      } else if (i < dirty.size() && outcomes.get(batch.producerId()) != EndTxnMarker.Type.ABORT) {
+        try (RawRecords records = new RawRecords(batch)) {
+          while (records.next()) {
+            newest.merge(key(records), records.offset(), Math::max);
+          }
+        }
       }
     }
+    BatchThinning thinning = new BatchThinning(Unpooled.buffer(), Unpooled.buffer());
+    Set<Long> withRecords = new HashSet<>();
+    List<RecordBatch> kept = new ArrayList<>();
+    for (RecordBatch batch : dirty) {
+      boolean expires = batch.hasDeleteHorizon() && batch.deleteHorizonMs() <= timestampMs;
+      Predicate<RawRecords> keeps =
+          it -> newest.getOrDefault(key(it), -1L) == it.offset() && (it.hasValue() || !expires);
+      Horizon horizon = Horizon.WITH_TOMBSTONES;
+      if (batch.isControl()) {
+        keeps = marker -> !expires;
+        horizon = withRecords.remove(batch.producerId()) ? Horizon.NEVER : Horizon.ALWAYS;
+      } else {
+        withRecords.add(batch.producerId());
+      }
+      ByteBuf rest = Unpooled.buffer();
+      thinning.thin(batch, keeps, horizon, timestampMs + retentionMs, rest);
+      if (!rest.isReadable() && !batch.isControl() && random.nextInt(4) == 0) {
+        thinning.writeEmpty(batch, rest); // As the last batch of a producer.
+      }
+      if (rest.isReadable()) {
+        kept.add(new RecordBatch(rest, 0));
+        everStored.add(withoutEpoch(new RecordBatch(rest, 0)));
+      }
+    }
+    log.subList(0, dirty.size()).clear();
+    log.addAll(0, kept);
+  }
+
+  private static ByteBuf key(RawRecords records) {
+    return Unpooled.copiedBuffer(records.bytes(), records.keyAt(), records.keyLength());
   }
 
   /** Moves the start to any offset up to the high watermark, also into a batch. */
   public void deleteRecords() {
-    start = random.nextLong(start, highWatermark + 1);
+    deleteBefore(random.nextLong(start, highWatermark + 1));
+  }
+
+  public void deleteBefore(long offset) {
+    start = offset;
     log.removeIf(batch -> batch.nextOffset() <= start);
   }
 
@@ -152,6 +247,10 @@ public final class SimulatedSource {
 
   public long logEndOffset() {
     return end;
+  }
+
+  public long lastStableOffset() {
+    return Math.max(start, openTransactions().values().stream().reduce(highWatermark, Math::min));
   }
 
   /** The error for a request that names {@code known}. */
@@ -197,6 +296,10 @@ public final class SimulatedSource {
   /** Whether an unclean election has cut this batch off. */
   public boolean hasLost(RecordBatch copy) {
     return lost.contains(copy.maxTimestamp());
+  }
+
+  public boolean hasLostAny() {
+    return !lost.isEmpty();
   }
 
   /** Whether the log has passed this offset, and deletion or compaction has removed its batch. */

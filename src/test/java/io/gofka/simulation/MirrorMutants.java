@@ -1,0 +1,60 @@
+package io.gofka.simulation;
+
+import java.util.List;
+
+/** Bugs that one could make in mirrors: see {@link MirrorHistory}. */
+final class MirrorMutants {
+  private static final String SHARD = "log/shard/ShardMirrors.java";
+  private static final String COMPARISON = "mirror/plan/Comparison.java";
+
+  private MirrorMutants() {}
+
+  static List<Mutant> all() {
+    return List.of(
+        new Mutant(
+            "a promoted topic accepts low producer ids",
+            "metadata/image/MirroredWrites.java",
+            "producerId < ProducerIds.FIRST_HIGH_ID",
+            "producerId < 0"),
+        new Mutant(
+            "a mirror doesn't compare its last batch",
+            "mirror/copy/MirroredPartition.java",
+            "return overlap == Overlap.UNCHECKED && lastBatch.isPresent();",
+            "return false;"),
+        new Mutant(
+            "a topic is promoted before all partitions have ended",
+            "metadata/decision/MirrorUpdate.java",
+            "ended.size() == local(topic).partitions().size()",
+            "!ended.isEmpty()"),
+        new Mutant(
+            "a promotion doesn't sync",
+            "log/partition/InternalDurability.java",
+            "it.state() == State.ENDING",
+            "false"),
+        new Mutant(
+            "a promotion doesn't wait for the followers' syncs",
+            "log/replica/LeaderReplica.java",
+            "!successors.contains(each.brokerId())",
+            "true"),
+        new Mutant(
+            "copied offsets are not capped",
+            COMPARISON,
+            "Math.min(offset, highWatermark)",
+            "offset"),
+        new Mutant(
+            "a filler is appended before the deletion",
+            SHARD,
+            "deleteBefore(steps, batchesEnd, emptied -> fill(steps, start, done));",
+            "fill(steps, start, done);"),
+        new Mutant(
+            "a mirror's start is stored before the batch in which it lies",
+            "log/partition/PartitionLog.java",
+            "tasks.add(flush());",
+            ""),
+        new Mutant(
+            "no topic becomes unsure",
+            COMPARISON,
+            "steps.add(new Step.MarkUnsure(here.name(), here.id()));",
+            ""));
+  }
+}

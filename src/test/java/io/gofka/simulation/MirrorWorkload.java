@@ -1,0 +1,364 @@
+package io.gofka.simulation;
+
+import static io.gofka.metadata.image.TopicImage.CONSUMER_OFFSETS;
+import static io.gofka.simulation.MirrorSource.EVENTS;
+import static io.gofka.simulation.MirrorSource.TABLE;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
+import io.gofka.coordinator.group.message.FetchOffsets;
+import io.gofka.coordinator.group.message.GroupAddresses;
+import io.gofka.log.shard.SimulatedShard;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.MirrorsImage;
+import io.gofka.metadata.node.ProducerIdVerticle;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.mirror.plan.GroupView.Offset;
+import io.gofka.mirror.plan.LocalView.Progress;
+import io.gofka.platform.bus.Address;
+import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.support.Requests;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The brokers of {@link ReplicationWorkload} with a mirror of a {@link MirrorSource}, from its
+ * creation until producers write to the promoted topics. Besides the usual faults, brokers crash or
+ * lose their power between any two steps of a filler or a promotion, in some seeds all at once.
+ */
+final class MirrorWorkload extends ReplicationWorkload {
+  static final String MIRROR = "old";
+
+  /** What a run may get into. */
+  enum Situation {
+    LOW_ID_REFUSED,
+    FILLER,
+    GAP_BEYOND_A_SEGMENT,
+    FAULT_DURING_A_FILLER,
+    FAULT_DURING_THE_END,
+    ENDING_DURING_A_WRITE,
+    TRANSACTION_ABORTED,
+    BLACKOUT_AFTER_THE_END,
+    END_FALLS,
+    STOPPED_AS_DIVERGED,
+    STOPPED_AS_DELETED,
+    UNSURE,
+    DELETION_MISSED,
+    MARKER_MISSED,
+    ELECTED_WITH_UNCOMMITTED_BATCHES,
+    TWO_MANAGERS,
+    OFFSET_CAPPED,
+    LATE_COMMIT,
+    PLANNED_AND_COMPARED
+  }
+
+  /** What a leader tells the manager. */
+  record Report(TopicIdPartition id, int epoch, Progress progress) {}
+
+  private final World world;
+  private final int clockSpeed;
+  private final boolean syncs;
+  private final boolean hasBlackouts;
+  private final double stepFaultProbability;
+  private final MirrorSource source;
+  private final MirrorHistory history = new MirrorHistory(this);
+  private final MirrorOperator operator;
+  private final DataAdmin admin;
+  private final List<MirrorProducer> producers = new ArrayList<>();
+  private final Map<SimulatedBroker, SimulatedFetcher> fetchers = new HashMap<>();
+  private final Map<Situation, Integer> situations = new EnumMap<>(Situation.class);
+  private int blackouts;
+
+  /** The number of things that shards do until the next fault; 0 for none. */
+  private long stepsUntilFault;
+
+  private Situation faultSituation;
+
+  MirrorWorkload(Cluster cluster) {
+    super(cluster);
+    this.world = cluster.world();
+    this.clockSpeed = world.chance(0.5) ? 10 : 60;
+    this.syncs = world.chance(0.25);
+    this.hasBlackouts = world.chance(0.5);
+    this.stepFaultProbability = 0.25 * world.between(0, 2);
+    this.source = new MirrorSource(this);
+    this.admin = new DataAdmin(dataClients(), Set.of(EVENTS, TABLE));
+    this.operator = new MirrorOperator(this, admin);
+    watchOnly(Map.of(EVENTS, List.of(), TABLE, List.of(), CONSUMER_OFFSETS, List.of()));
+  }
+
+  MirrorSource source() {
+    return source;
+  }
+
+  MirrorHistory invariants() {
+    return history;
+  }
+
+  MirrorOperator operator() {
+    return operator;
+  }
+
+  List<MirrorProducer> producers() {
+    return producers;
+  }
+
+  Map<Situation, Integer> situations() {
+    return situations;
+  }
+
+  void count(Situation situation) {
+    situations.merge(situation, 1, Integer::sum);
+  }
+
+  /** The clock of the source and of all mirror code. It runs fast, so that minutes fit in a run. */
+  long mirrorMs() {
+    return 1 + world.nowMicros() * clockSpeed / World.MILLIS;
+  }
+
+  /** Settings for the whole cluster, since a mirror doesn't copy them. */
+  Map<String, String> defaults() {
+    return new TreeMap<>(
+        Map.of(
+            "min.insync.replicas",
+            String.valueOf(minInsyncReplicas()),
+            "gofka.durability",
+            syncs ? "fsync" : "os"));
+  }
+
+  /** As the controllers have agreed on them. */
+  List<MirroredTopicImage> mirrored() {
+    return agreed().image().mirrors().topicsOf(MIRROR);
+  }
+
+  @Override
+  void startClients() {
+    Map<String, String> configs = new TreeMap<>(topicConfigs());
+    configs.put("gofka.durability", "fsync");
+    dataClients().createTopic(Requests.topic(CONSUMER_OFFSETS, 1, 3, configs));
+    for (int i = 0; i < 4; i++) {
+      producers.add(
+          new MirrorProducer(
+              this,
+              i < 2
+                  ? new TopicPartition(EVENTS, i)
+                  : new TopicPartition(i == 2 ? TABLE : EVENTS, 0),
+              i));
+    }
+    producers.forEach(MirrorProducer::start);
+    source.start();
+    operator.start();
+    admin.start();
+    repeat(
+        100 * World.MILLIS,
+        () -> {
+          SimulatedBroker broker = anyBroker();
+          broker.afterwards(
+              0,
+              () ->
+                  replicas(broker)
+                      .ifPresent(
+                          here ->
+                              topic(TABLE).ifPresent(it -> here.shard().clean(it.partition(0)))));
+        });
+  }
+
+  @Override
+  void onLogsOpened(SimulatedBroker broker) {
+    broker.services().loop().start(new ProducerIdVerticle(broker.services().bus(), idOf(broker)));
+    fetchers.put(broker, new SimulatedFetcher(this, broker));
+    fetchers.get(broker).start();
+    new SimulatedManager(this, broker).start();
+  }
+
+  /** Until the clients stop. */
+  void repeat(long meanGapMicros, Runnable action) {
+    world.after(
+        world.about(meanGapMicros),
+        () -> {
+          if (!dataClients().isStopped()) {
+            action.run();
+            repeat(meanGapMicros, action);
+          }
+        });
+  }
+
+  // ---- requests
+
+  SimulatedBroker anyBroker() {
+    return brokers().get((int) world.between(0, brokers().size() - 1));
+  }
+
+  /** As some broker says. */
+  SimulatedBroker leaderOf(TopicPartition partition) {
+    return dataClients()
+        .ask(partition.topic(), partition.partition())
+        .flatMap(state -> broker(state.leader()))
+        .orElseGet(this::anyBroker);
+  }
+
+  SimulatedBroker coordinator() {
+    return leaderOf(new TopicPartition(CONSUMER_OFFSETS, 0));
+  }
+
+  <Q, R> Future<R> request(
+      SimulatedProcess from, SimulatedBroker to, Address<Q, R> address, Q message) {
+    return calls()
+        .ask(from, to, () -> to.services().bus().request(address, message), sessionTimeoutMs());
+  }
+
+  /** Fails if anything is refused. */
+  Future<Void> update(SimulatedBroker from, UpdateMirrorCommand command) {
+    return from.services()
+        .ask(Commands.UPDATE_MIRROR, command, patienceMs())
+        .compose(
+            result ->
+                result.reply().refusals().isEmpty()
+                    ? Future.succeededFuture()
+                    : Future.failedFuture(result.reply().toString()));
+  }
+
+  List<Report> reports(SimulatedBroker leader) {
+    List<Report> reports = new ArrayList<>();
+    replicas(leader)
+        .ifPresent(
+            here ->
+                fetchers
+                    .get(leader)
+                    .lags()
+                    .forEach(
+                        (id, lag) ->
+                            here.shard()
+                                .standing(id)
+                                .filter(it -> it.leadsInEpoch() >= 0)
+                                .ifPresent(
+                                    it ->
+                                        reports.add(
+                                            new Report(
+                                                id,
+                                                it.leadsInEpoch(),
+                                                new Progress(
+                                                    it.highWatermark(), lag.completeAtMs()))))));
+    return reports;
+  }
+
+  /** What the coordinator has of the source's group in the mirrored topics of an image. */
+  Future<Map<TopicPartition, Offset>> groupOffsets(SimulatedProcess from, ClusterImage image) {
+    var query =
+        new FetchOffsets(List.of(new FetchOffsets.Query(MirrorSource.GROUP, Optional.empty())));
+    return request(from, coordinator(), GroupAddresses.GROUP_FETCH_OFFSETS, query)
+        .compose(
+            results -> {
+              Map<TopicPartition, Offset> offsets = new TreeMap<>();
+              for (FetchOffsets.Fetched each : results.get(0).offsets()) {
+                TopicPartition name = each.partition();
+                history.onOffset(
+                    new TopicIdPartition(each.topicId(), name.topic(), name.partition()),
+                    each.offset());
+                if (image.topic(each.topicId()).isPresent()) {
+                  offsets.put(name, new Offset(each.offset(), each.metadata()));
+                }
+              }
+              ErrorCode error = results.get(0).error();
+              return error == ErrorCode.NONE
+                  ? Future.succeededFuture(offsets)
+                  : Future.failedFuture(error.name());
+            });
+  }
+
+  // ---- what goes wrong
+
+  int blackouts() {
+    return blackouts;
+  }
+
+  /** Whether a later power failure of all brokers may have taken committed records. */
+  boolean mayHaveLostSince(int earlierBlackouts) {
+    return !syncs && blackouts > earlierBlackouts;
+  }
+
+  /** Twice the usual time, so that promotions get through between the faults. */
+  @Override
+  long strikeGapMicros() {
+    return 2 * super.strikeGapMicros();
+  }
+
+  @Override
+  void strike() {
+    super.strike();
+    if (!isHealed() && world.chance(0.3)) {
+      anyBroker().stallMetadata(world.between(1, 2 * sessionTimeoutMs() * World.MILLIS));
+    }
+    if (!isHealed() && hasBlackouts && world.chance(0.1)) {
+      blackOut();
+    }
+  }
+
+  void maybeStrikeWithin(Situation situation) {
+    if (stepsUntilFault == 0 && world.chance(stepFaultProbability)) {
+      stepsUntilFault = world.between(1, 40);
+      faultSituation = situation;
+    }
+  }
+
+  private void strikeAtStep(SimulatedBroker broker) {
+    if (!isHealed()) {
+      count(faultSituation);
+      if (hasBlackouts && world.chance(0.4)) {
+        blackOut();
+      } else {
+        if (world.chance(0.7)) {
+          losePower(broker);
+        }
+        crash(broker);
+      }
+    }
+  }
+
+  private void blackOut() {
+    if (mirrored().stream().anyMatch(it -> !it.isReadOnly() || !it.endedPartitions().isEmpty())) {
+      count(Situation.BLACKOUT_AFTER_THE_END);
+    }
+    blackouts++;
+    losePowerEverywhere();
+  }
+
+  // ---- what must hold
+
+  @Override
+  public void onCommitted(LogEntry entry) {
+    MirrorsImage before = agreed().image().mirrors();
+    super.onCommitted(entry);
+    for (MirroredTopicImage topic : mirrored()) {
+      MirroredTopicImage old = before.topic(topic.topicId()).orElse(topic);
+      history.onChanged(old, topic);
+      if (old.isReadOnly() && !topic.isReadOnly() && hasBlackouts && world.chance(0.5)) {
+        world.after(
+            world.about(100 * World.MILLIS),
+            () -> {
+              if (!isHealed()) {
+                blackOut();
+              }
+            });
+      }
+    }
+  }
+
+  @Override
+  void checkLogs(SimulatedBroker broker, SimulatedShard shard) {
+    history.look(broker, shard);
+    if (stepsUntilFault > 0 && --stepsUntilFault == 0) {
+      broker.afterwards(0, () -> strikeAtStep(broker));
+    }
+  }
+}

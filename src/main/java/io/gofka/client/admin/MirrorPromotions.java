@@ -2,8 +2,8 @@ package io.gofka.client.admin;
 
 import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
-import io.gofka.metadata.command.PromotionStep;
 import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.vertx.core.Future;

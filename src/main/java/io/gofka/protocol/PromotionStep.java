@@ -1,4 +1,4 @@
-package io.gofka.metadata.command;
+package io.gofka.protocol;
 
 import java.util.Arrays;
 import java.util.Optional;

@@ -36,8 +36,10 @@ import picocli.CommandLine.Parameters;
 /** {@code gofka mirror promote}. Run again after an interruption, it waits for the same topics. */
 @Command(
     name = "promote",
-    description =
-        "Wait until the source is quiet and all is here, then let the topics accept writes.",
+    description = {
+      "Wait until the source is quiet and all is here, then let the topics accept writes.",
+      "Without --timeout, it waits for up to 90 seconds."
+    },
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")
 final class PromoteMirror implements Callable<Integer> {
@@ -45,6 +47,9 @@ final class PromoteMirror implements Callable<Integer> {
 
   /** A reason to wait is shown when it has lasted this long. */
   private static final long SHOW_AFTER_MS = 2_000;
+
+  /** Kafka Streams and static members stay in their groups when they stop, by default for 45 s. */
+  private static final Duration DEFAULT_LIMIT = Duration.ofSeconds(90);
 
   @Mixin private ClientConnection connection;
   @Mixin private PlanOptions options;
@@ -262,7 +267,7 @@ final class PromoteMirror implements Callable<Integer> {
     while (true) {
       PromoteMirrorResponse answer = take(step, request);
       long nowMs = Clock.SYSTEM.nowMs();
-      if (answer.waiting().isEmpty() || nowMs - startMs >= connection.timeout().toMillis()) {
+      if (answer.waiting().isEmpty() || nowMs - startMs >= limit().toMillis()) {
         return answer;
       }
       if (nowMs >= showAtMs && !connection.json()) {
@@ -279,10 +284,14 @@ final class PromoteMirror implements Callable<Integer> {
     }
   }
 
+  private Duration limit() {
+    return connection.option("--timeout").isPresent() ? connection.timeout() : DEFAULT_LIMIT;
+  }
+
   private int timedOut(String outcome, List<String> waiting) {
     String message =
         "Still waiting after %s s: %s %s"
-            .formatted(connection.timeout().toSeconds(), String.join(" ", waiting), outcome);
+            .formatted(limit().toSeconds(), String.join(" ", waiting), outcome);
     return connection.fail(new CommandError("TIMED_OUT", Printable.of(message)));
   }
 

@@ -75,7 +75,7 @@ export function open(main, { query: asked }) {
     <td class="num t wide">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
     <td class="wider">${kept(topic)}</td><td class="wider readby clip">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
 
-  const mirrored = ({ level, words, mirror }) => html`<div class="mirrored">${level === 'bad' || level === 'warn' ? stateWord(level, words) : nothing}${stateWord(mirror.level, mirror.state === 'copying' ? 'mirrored' : `mirror ${mirror.state}`)}<span class="small quiet">${mirrorLag(mirror)}</span></div>`;
+  const mirrored = ({ level, words, mirror }) => html`<div class="mirrored">${level === 'bad' || level === 'warn' ? stateWord(level, words) : nothing}${stateWord(mirror.level, mirror.state === 'copying' ? 'mirrored' : `mirror ${mirror.state.split(':')[0]}`)}<span class="small quiet">${mirrorLag(mirror)}</span></div>`;
 
   /** A sum lacks the partitions whose leader has not reported. */
   const sum = ({ partial }, value, text) => (value === undefined || (partial && !value) ? '–' : partial ? html`<span title="Some partitions have not reported">≥${NB}${text(value)}</span>` : text(value));

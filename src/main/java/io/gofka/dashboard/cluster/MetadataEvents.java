@@ -57,7 +57,9 @@ final class MetadataEvents {
     }
     topics(before, change, atMs);
     moves.onChange(before, change, atMs);
-    mirroredTopics(before, change, atMs);
+    if (!change.changedMirroredTopics().isEmpty()) {
+      mirroredTopics(before, change, atMs);
+    }
     for (ConfigResource resource : change.changedConfigs()) {
       settings(before, change, resource, atMs);
     }

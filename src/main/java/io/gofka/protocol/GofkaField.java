@@ -10,7 +10,8 @@ import java.util.Optional;
  * in the response. Other brokers ignore unknown tagged fields (KIP-482).
  *
  * <p>In DescribeGroups for one group, it has the last rebalances as a JSON object. In
- * DescribeCluster, it has the URL of the broker's schema registry.
+ * DescribeCluster, it has the URL of the broker's schema registry. In each partition of a mirror's
+ * OffsetCommit, it tells what the offset replaces, and is not answered.
  */
 public final class GofkaField {
   /** The first version of DescribeGroups with tagged fields. */

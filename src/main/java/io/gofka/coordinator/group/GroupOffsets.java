@@ -216,6 +216,18 @@ final class GroupOffsets implements GroupTable.Offsets {
         : ErrorCode.NONE;
   }
 
+  /**
+   * Whether the group still has what a mirror's offset replaces, and nothing else is on its way.
+   */
+  boolean isUnchanged(String groupId, CommitOffsets.Offset next) {
+    var asked = new FetchOffsets.Partition(next.partition(), next.topicId());
+    Fetched held = fetch(new FetchOffsets.Query(groupId, Optional.of(List.of(asked)))).get(0);
+    return !upcoming(groupId).contains(next.partition())
+        && next.replaces()
+            .orElseThrow()
+            .equals(CommitOffsets.fingerprint(held.offset(), held.metadata()));
+  }
+
   List<OffsetRecord> records(CommitOffsets commit, long timestampMs) {
     OptionalLong expireTimestampMs =
         commit.retentionMs().isPresent()

@@ -14,7 +14,9 @@ import io.gofka.coordinator.runtime.Step;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
+import io.gofka.metadata.image.MirroredTopicImage;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -40,6 +42,7 @@ final class OffsetCommits {
               ? groups.get(commit.groupId())
               : groups.existing(commit.groupId());
       group.onCommit(step, commit);
+      commit.offsets().forEach(offset -> checkMirrored(commit.groupId(), offset));
     } catch (ApiException refused) {
       step.answer(requestId, sameForAll(commit, refused.errorCode()));
       return;
@@ -140,6 +143,23 @@ final class OffsetCommits {
           }
           later.answerUnlessLate(requestId, written);
         });
+  }
+
+  /**
+   * A mirror's commit may be late. This node's image may be late, too, so the state of the topic
+   * doesn't suffice to protect a newer offset.
+   */
+  private void checkMirrored(String groupId, CommitOffsets.Offset offset) {
+    if (offset.replaces().isEmpty()) {
+      return;
+    }
+    var state = groups.image().mirrors().topic(offset.topicId()).map(MirroredTopicImage::state);
+    if (!state.equals(Optional.of(MirroredTopicImage.State.COPYING))
+        || !offsets.isUnchanged(groupId, offset)) {
+      throw new ApiException(
+          ErrorCode.INVALID_UPDATE_VERSION,
+          "the mirror's offset in " + offset.partition() + " is outdated");
+    }
   }
 
   private void checkRequest(Step<GroupRecord> step, CommitOffsets commit) {

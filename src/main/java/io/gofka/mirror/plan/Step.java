@@ -1,8 +1,11 @@
 package io.gofka.mirror.plan;
 
+import static io.gofka.coordinator.group.message.CommitOffsets.fingerprint;
+
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.platform.security.acl.Acl;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.OffsetCommitRequest;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -63,10 +66,16 @@ public sealed interface Step {
     }
 
     private OffsetCommitRequestPartition partition(TopicIdPartition at, GroupView.Offset offset) {
-      return new OffsetCommitRequestPartition()
-          .partitionIndex(at.partition())
-          .committedOffset(offset.offset())
-          .committedMetadata(offset.metadata());
+      var read =
+          replaced.getOrDefault(
+              new TopicPartition(at.topic(), at.partition()), new GroupView.Offset(-1, ""));
+      var partition =
+          new OffsetCommitRequestPartition()
+              .partitionIndex(at.partition())
+              .committedOffset(offset.offset())
+              .committedMetadata(offset.metadata());
+      partition.unknownTaggedFields(GofkaField.of(fingerprint(read.offset(), read.metadata())));
+      return partition;
     }
   }
 

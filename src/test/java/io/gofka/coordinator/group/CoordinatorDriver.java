@@ -203,16 +203,21 @@ public final class CoordinatorDriver {
 
   /** The metadata becomes this image, at the next offset. */
   public void use(ClusterImage next) {
-    ClusterImage before = image;
-    image =
+    useUnchanged(
         new ClusterImage(
             next.clusterId(),
-            before.metadataOffset() + 1,
+            image.metadataOffset() + 1,
             next.controllerId(),
             next.brokers(),
             next.topicsByName(),
             next.topicsById(),
-            next.configs());
+            next.configs()));
+  }
+
+  /** The metadata becomes this image, with all its parts. */
+  public void useUnchanged(ClusterImage next) {
+    ClusterImage before = image;
+    image = next;
     ImageChange change =
         new ImageChange(
             image,

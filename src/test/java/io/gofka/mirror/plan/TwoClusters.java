@@ -209,9 +209,9 @@ final class TwoClusters {
     return image.mirrors().topic(id).filter(it -> it.state() == State.COPYING).isPresent();
   }
 
-  /** With the conditions that {@link Step} names. */
+  /** With the conditions that {@link Step} names; see {@link LaggingCoordinator} for commits. */
   void carryOut(long version, Step step) {
-    if (version != mirror().version()) {
+    if (version != mirror().version() && !(step instanceof Step.ChangeAcls)) {
       return;
     }
     if (step instanceof Step.CreateTopic it && image.topic(it.topic()).isEmpty()) {

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
-/** Two managers read both clusters at different times; their steps are late, lost or repeated. */
+/**
+ * Two managers read both clusters at different times; their steps are late, lost or repeated. The
+ * group coordinator is the real one, and its image lags.
+ */
 class TwoManagersTest {
   private static final int SEEDS = 100;
   private static final int EVENTS = 300;
@@ -22,7 +25,8 @@ class TwoManagersTest {
   private static final List<String> GROUPS = List.of("g", "h");
 
   @Test
-  void offsetsStayWithinTheLogOnlyDeletedTopicsStopAndOneManagerMakesBothEqual() {
+  void
+      offsetsStayWithinTheLogAndFallOnlyWithTheSourcesOnlyDeletedTopicsStopAndOneManagerMakesBothEqual() {
     int commits = 0;
     for (int seed = 0; seed < SEEDS; seed++) {
       try {
@@ -38,23 +42,29 @@ class TwoManagersTest {
 
   private static final class Run {
     private final TwoClusters both = new TwoClusters();
+    private final LaggingCoordinator coordinator = new LaggingCoordinator(both);
+    private final Map<List<?>, Long> lastOffsets = new HashMap<>();
     private final List<Sent> sent = new ArrayList<>();
     private final Map<Integer, LocalView> reading = new HashMap<>();
     private final Random random;
+    private final boolean sourceRewinds;
     private int commits;
+    private long latestOffset;
 
     Run(int seed) {
       random = new Random(seed);
+      sourceRewinds = seed % 2 == 0;
     }
 
     int run() {
       for (int i = 0; i < EVENTS; i++) {
         String topic = TOPICS.get(random.nextInt(TOPICS.size()));
-        switch (random.nextInt(8)) {
+        switch (random.nextInt(9)) {
           case 0 -> changeSource(topic);
           case 1 -> commitAtSource(topic);
           case 2 -> changeHere(topic);
           case 3, 4 -> advanceManager(random.nextInt(2));
+          case 5 -> coordinator.catchUp();
           default -> deliver();
         }
         check();
@@ -77,9 +87,10 @@ class TwoManagersTest {
     }
 
     private void commitAtSource(String topic) {
+      latestOffset = sourceRewinds ? random.nextInt(200) : latestOffset + random.nextInt(3);
       both.sourceGroups.put(
           GROUPS.get(random.nextInt(GROUPS.size())),
-          TwoClusters.group(random.nextInt(2), topic, random.nextInt(200), ""));
+          TwoClusters.group(random.nextInt(2), topic, latestOffset, ""));
     }
 
     private void changeHere(String topic) {
@@ -118,12 +129,39 @@ class TwoManagersTest {
         Sent next = random.nextInt(4) == 0 ? sent.get(index) : sent.remove(index);
         if (random.nextInt(8) > 0) {
           commits += next.step instanceof Step.CommitOffsets ? 1 : 0;
-          both.carryOut(next.version, next.step);
+          carryOut(next.version, next.step);
         }
       }
     }
 
+    private void carryOut(long version, Step step) {
+      if (step instanceof Step.CommitOffsets commit) {
+        coordinator.commit(commit);
+      } else {
+        both.carryOut(version, step);
+      }
+    }
+
+    private void checkNoneFalls(String name, GroupView group) {
+      group
+          .offsets()
+          .forEach(
+              (at, it) -> {
+                Long before = lastOffsets.put(List.of(name, both.id(at.topic())), it.offset());
+                assertTrue(before == null || before <= it.offset(), "offset fell from " + before);
+              });
+    }
+
+    private void round() {
+      coordinator.catchUp();
+      MirrorPlan plan = both.plan();
+      plan.steps().forEach(step -> carryOut(plan.version(), step));
+    }
+
     private void check() {
+      if (!sourceRewinds) {
+        both.localGroups.forEach(this::checkNoneFalls);
+      }
       for (GroupView group : both.localGroups.values()) {
         group
             .offsets()
@@ -140,15 +178,15 @@ class TwoManagersTest {
     }
 
     private void settle() {
-      both.carryOut(both.plan());
+      round();
       for (TopicImage topic : both.image.topicsByName().values()) {
         if (!both.isCopying(topic.id())) {
           both.deleteHere(topic.name());
         }
       }
-      both.carryOut(both.plan());
+      round();
       both.topics.keySet().forEach(topic -> both.copied(topic, 0, highWatermark(topic) + 200));
-      both.carryOut(both.plan());
+      round();
       assertEquals(List.of(), both.plan().steps());
       assertEquals(both.topics.keySet(), both.image.topicsByName().keySet());
       for (String name : both.topics.keySet()) {

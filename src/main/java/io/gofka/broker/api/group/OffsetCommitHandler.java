@@ -7,6 +7,7 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.Principal;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.group.message.CommitOffsets;
 import io.gofka.coordinator.group.message.GroupAddresses;
@@ -14,6 +15,7 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.OffsetCommitRequest;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.gofka.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -76,7 +78,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
         } else if (PartitionLookup.partition(known.get(), partition.partitionIndex()).isEmpty()) {
           partAnswer.errorCode(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code());
         } else {
-          offsets.add(offset(known.get(), partition));
+          offsets.add(offset(known.get(), partition, context.principal()));
           awaiting.add(partAnswer);
         }
       }
@@ -119,14 +121,15 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     };
   }
 
-  private static CommitOffsets.Offset offset(
-      TopicImage topic, OffsetCommitRequestPartition partition) {
+  public static CommitOffsets.Offset offset(
+      TopicImage topic, OffsetCommitRequestPartition partition, Principal sender) {
     return new CommitOffsets.Offset(
         new TopicPartition(topic.name(), partition.partitionIndex()),
         topic.id(),
         partition.committedOffset(),
         partition.committedLeaderEpoch(),
-        partition.committedMetadata() == null ? "" : partition.committedMetadata());
+        partition.committedMetadata() == null ? "" : partition.committedMetadata(),
+        sender.isMirror() ? GofkaField.in(partition.unknownTaggedFields()) : Optional.empty());
   }
 
   @Override

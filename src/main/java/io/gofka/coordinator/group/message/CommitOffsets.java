@@ -27,9 +27,27 @@ public record CommitOffsets(
    * @param offset of the next record to read
    * @param leaderEpoch of the last record read, -1 when unknown
    * @param metadata text that the client stores with the offset
+   * @param replaces present if a mirror commits: the {@link #fingerprint} of what it has read
    */
   public record Offset(
-      TopicPartition partition, UUID topicId, long offset, int leaderEpoch, String metadata) {}
+      TopicPartition partition,
+      UUID topicId,
+      long offset,
+      int leaderEpoch,
+      String metadata,
+      Optional<String> replaces) {
+    public Offset(
+        TopicPartition partition, UUID topicId, long offset, int leaderEpoch, String metadata) {
+      this(partition, topicId, offset, leaderEpoch, metadata, Optional.empty());
+    }
+  }
+
+  /**
+   * @param offset negative for none
+   */
+  public static String fingerprint(long offset, String metadata) {
+    return offset < 0 ? "" : offset + ":" + metadata;
+  }
 
   public CommitOffsets {
     offsets = List.copyOf(offsets);

@@ -121,7 +121,7 @@ public final class MirroredPartition {
     }
   }
 
-  /** Nothing is fetched below {@code min.insync.replicas}. */
+  /** Nothing is fetched below {@code min.insync.replicas}, unless followers need it to catch up. */
   public void onPaused(boolean paused) {
     isPaused = paused;
     suspicion = paused ? null : suspicion;
@@ -137,7 +137,7 @@ public final class MirroredPartition {
       decided = null;
     } else if (state == State.ENDING) {
       inFlight = new End();
-    } else if (state == State.COPYING && !isPaused) {
+    } else if (state == State.COPYING && (!isPaused || !knowsLog || endsInAGap())) {
       inFlight = copyStep();
     }
     return Optional.ofNullable(inFlight);
@@ -151,12 +151,20 @@ public final class MirroredPartition {
       return new FindLeader();
     }
     long start = Math.min(source.logStartOffset(), logEndOffset);
-    if (isConfirmed() && start > logStartOffset) {
+    if (isConfirmed() && start > logStartOffset && !isPaused) {
       return new MoveStart(logEndOffset, start);
     }
     return new Fetch(
         leader,
         mustCompare() ? lastBatch.get().lastOffset() : Math.max(logEndOffset, resumeOffset));
+  }
+
+  /**
+   * A power failure can take the first batch after a gap that has begun a segment. No follower can
+   * reach the log's end then, so a pause would last for ever.
+   */
+  private boolean endsInAGap() {
+    return logEndOffset > lastBatch.map(batch -> batch.lastOffset() + 1).orElse(logStartOffset);
   }
 
   private boolean mustCompare() {

@@ -207,6 +207,17 @@ class MirroredPartitionTest {
   }
 
   @Test
+  void logThatEndsInAGapIsContinuedDuringAPause() {
+    partition.onPaused(true);
+    assertEquals(new FindEnd(), next());
+    partition.onLocalLog(0, 50, Optional.empty());
+    find(LEADER);
+    fetched(50, 10, 60, batch(50, 59));
+    assertEquals(new Append(50, batch(50, 59)), done());
+    assertEquals(Optional.empty(), partition.next(nowMs));
+  }
+
+  @Test
   void endingIgnoresTheSourceAndReportsOnlyAfterTheEnd() {
     beginEmpty();
     next();

@@ -233,6 +233,12 @@ final class MirrorHistory {
         log.lastFiller = batch.baseOffset();
       } else if (log.source.hasStored(batch)) {
         log.mirrored.add(batch);
+        RecordBatch before =
+            shard.rawBatches(log.id, Math.max(from - 1, here.logStartOffset())).get(0);
+        log.require(
+            !log.source.hasLost(before) || log.source.hasLost(batch) || log.isUnverifiable,
+            "a copy that has diverged doesn't go on",
+            () -> batch + " follows " + before);
         log.require(!isCurrent || log.endedAt < 0, "no mirror writes after the end", () -> batch);
         boolean omits =
             log.source.batches().stream()

@@ -143,10 +143,10 @@ final class MirrorSource {
     Fault fault = faults.get(random.nextInt(faults.size()));
     world.trace("*** source: " + fault);
     long untilMicros =
-        world.nowMicros() + world.between(1, world.chance(0.3) ? 12_000 : 2_000) * World.MILLIS;
+        world.nowMicros() + world.between(1, world.chance(0.5) ? 12_000 : 2_000) * World.MILLIS;
     switch (fault) {
       case ELECTION -> elect(any(world.chance(0.5) ? EVENTS : TABLE), SimulatedSource::elect);
-      case TRUNCATION -> change(topic -> elect(any(topic), SimulatedSource::truncate));
+      case TRUNCATION -> change(this::truncate);
       case DELETION -> any(world.chance(0.8) ? EVENTS : TABLE).deleteRecords();
       case LEAP -> change(this::leap);
       case RECREATION -> change(this::create);
@@ -159,6 +159,15 @@ final class MirrorSource {
   private void elect(SimulatedSource partition, Consumer<SimulatedSource> election) {
     election.accept(partition);
     world.after(world.about(200 * World.MILLIS), partition::settle);
+  }
+
+  /** The new leader may pass the old end before the mirror asks again. */
+  private void truncate(String topic) {
+    SimulatedSource partition = any(topic);
+    elect(partition, SimulatedSource::truncate);
+    for (int left = random.nextInt(6); left > 0; left--) {
+      partition.produce(true);
+    }
   }
 
   /** Records that nobody could copy: compaction has removed them, or retention with all before. */

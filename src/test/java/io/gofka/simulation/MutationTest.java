@@ -33,7 +33,10 @@ class MutationTest {
         all
             ? MutationProof.all()
             : Stream.of(
-                    ReplicationMutants.COMMITTING, CompactionMutants.all(), FormationMutants.all())
+                    ReplicationMutants.COMMITTING,
+                    CompactionMutants.all(),
+                    FormationMutants.all(),
+                    MirrorMutants.all())
                 .flatMap(mutants -> mutants.stream().limit(SAMPLE))
                 .toList();
     List<MutationProof.Outcome> outcomes = MutationProof.hunt(hunted);

@@ -153,9 +153,12 @@ final class SimulatedManager {
     step.offsets()
         .forEach(
             (at, it) -> {
+              var read =
+                  step.replaced().getOrDefault(at.topicPartition(), new GroupView.Offset(-1, ""));
+              var replaces = Optional.of(CommitOffsets.fingerprint(read.offset(), read.metadata()));
               offsets.add(
                   new CommitOffsets.Offset(
-                      at.topicPartition(), at.topicId(), it.offset(), -1, it.metadata()));
+                      at.topicPartition(), at.topicId(), it.offset(), -1, it.metadata(), replaces));
               var there = workload.source().offsets().get(at.topicPartition());
               if (there != null
                   && there.metadata().equals(it.metadata())

@@ -68,7 +68,7 @@ public final class SimulatedSource {
    */
   public void produce(boolean needsProducerId) {
     int kind = random.nextInt(needsProducerId ? 1 : 0, 5);
-    long id = kind == 1 ? ProducerIdBlock.SIZE * random.nextLong(4) : 1 + random.nextLong(2);
+    long id = kind == 1 ? ProducerIdBlock.SIZE * random.nextLong(4) : 11 + random.nextLong(2);
     if (kind == 4 && openTransactions().containsKey(id)) {
       endTransaction(id);
       return;

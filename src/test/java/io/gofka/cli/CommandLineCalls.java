@@ -9,7 +9,16 @@ import java.util.Map;
 
 /** The command line as somebody calls it who asks a cluster, and what that prints. */
 public final class CommandLineCalls {
-  public final StringWriter out = new StringWriter();
+  /** The command waits while this runs, after each line of its standard output. */
+  public Runnable onPrinted = () -> {};
+
+  public final StringWriter out =
+      new StringWriter() {
+        @Override
+        public void flush() {
+          onPrinted.run();
+        }
+      };
   public final StringWriter err = new StringWriter();
 
   /** Returns the exit code. */

@@ -35,8 +35,8 @@ class PromoteCommandIT {
   static void start() throws Exception {
     both =
         new MirrorFixture(
-            new Side(new GofkaProcess(MirrorFixture.SOURCE.withQuickCompilerOnly())),
-            new Side(new GofkaProcess(MirrorFixture.TARGET.withQuickCompilerOnly())));
+            new Side(new GofkaProcess(MirrorFixture.SOURCE)),
+            new Side(new GofkaProcess(MirrorFixture.TARGET)));
     both.source.createTopic("orders", 2, Map.of());
     both.source.createTopic("views", 1, Map.of());
     unfinished =

@@ -29,8 +29,11 @@ import java.util.stream.IntStream;
  * that. One round runs at a time. Confined to the event loop of the rounds.
  */
 final class PromotionChecks {
-  /** A longer round goes on, and answers the client's next request. */
-  private static final long MAX_ANSWER_MS = 5_000;
+  /** A longer round goes on, and answers the client's next request, which follows at once. */
+  private static final long MAX_ANSWER_MS = 2_000;
+
+  private static final String UNFINISHED =
+      "The clusters are still being read; the source may be gone.";
 
   /** Before a client is told to ask again. */
   private static final long PAUSE_MS = 500;
@@ -64,7 +67,8 @@ final class PromotionChecks {
         .recover(
             cause ->
                 cause instanceof TimeoutException
-                    ? waiting(List.of("The clusters are still being read; the source may be gone."))
+                    ? Future.succeededFuture(
+                        new PromoteMirrorResponse().waiting(List.of(UNFINISHED)))
                     : Future.failedFuture(cause));
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,9 +22,13 @@ import io.gofka.metadata.image.MirroredTopicImage.StopReason;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import io.gofka.system.process.Await;
+import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.OutputStream;
@@ -252,10 +257,10 @@ class MirrorCommandTest {
     mirror(0, "set old --topics " + MirrorImage.DEFAULT_TOPICS);
     UUID orders = copied("orders");
     var stop = new MirroredStop().topicId(orders).reason(StopReason.DELETED.code()).detail("gone");
-    update(new UpdateMirrorCommand().stops(List.of(stop)));
+    update("old", new UpdateMirrorCommand().stops(List.of(stop)));
     UUID customers = copied("customers");
     String verify = "verify old" + config(PASSWORD, "");
-    update(new UpdateMirrorCommand().unsure(List.of(customers)));
+    update("old", new UpdateMirrorCommand().unsure(List.of(customers)));
     assertPrints(0, verify, "customers: 0 keys have the same values. It has missed no deletion.");
     assertFalse(await(imageOf(node)).mirrors().topic(customers).orElseThrow().unsure());
     assertPrints(0, "promote old --topics cust.* --force --yes", "1 topic accepts writes.");
@@ -295,6 +300,26 @@ class MirrorCommandTest {
     assertTrue(await(imageOf(node)).topic("customers").isPresent());
   }
 
+  @Test
+  void topicIsPromotedByForceThoughTheClientRefusesTheProperties() throws Exception {
+    var wrong =
+        new AlterMirrorConfig()
+            .key("security.protocol")
+            .value(Unpooled.copiedBuffer("NONE", UTF_8));
+    var create = new AlterMirrorRequest().name("broken").clientProperties(List.of(wrong));
+    create.source(address(source)).sourceClusterId("other");
+    await(ForwardingVerticle.ask(node.bus(), Commands.ALTER_MIRROR, create, Principal.ANONYMOUS));
+    var topic = new MirroredCreation().name("left").partitions(1).replicationFactor((short) 1);
+    update("broken", new UpdateMirrorCommand().creations(List.of(topic)));
+
+    Await.until(
+        () -> mirror(0, "broken"),
+        LIMIT,
+        () -> mirror(0, "broken").contains("correct --source-config"));
+    assertPrints(0, "promote broken --force --yes", "1 topic accepts writes.");
+    mirror(0, "remove broken");
+  }
+
   private static Map<String, String> stored(String mirror) throws Exception {
     return await(imageOf(node)).mirrors().mirror(mirror).orElseThrow().clientProperties();
   }
@@ -309,9 +334,9 @@ class MirrorCommandTest {
     return await(imageOf(node)).topic(name).orElseThrow().id();
   }
 
-  private static void update(UpdateMirrorCommand command) throws Exception {
-    long version = await(imageOf(node)).mirrors().mirror("old").orElseThrow().version();
-    command.mirror("old").mirrorVersion(version);
+  private static void update(String mirror, UpdateMirrorCommand command) throws Exception {
+    long version = await(imageOf(node)).mirrors().mirror(mirror).orElseThrow().version();
+    command.mirror(mirror).mirrorVersion(version);
     await(ForwardingVerticle.ask(node.bus(), Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS));
   }
 

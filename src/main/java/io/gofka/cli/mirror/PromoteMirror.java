@@ -107,7 +107,7 @@ final class PromoteMirror implements Callable<Integer> {
     var ready = repeat(PromotionStep.CHECK, about(Set.of()).topics(pattern));
     if (!ready.waiting().isEmpty()) {
       return timedOut(
-          PlanOptions.UNCHANGED + " Try again, with a longer --timeout, or with --force.",
+          PlanOptions.UNCHANGED + " Give a longer --timeout, or --force to accept a loss.",
           ready.waiting());
     }
     json.put("groups", ready.groupCount());

@@ -67,14 +67,23 @@ class PromotionFaultsIT {
     both.source.createTopic("wide", 1_000, Map.of());
     both.source.createTopic("orders", 3, Map.of());
     both.create("old");
-    Await.until("all partitions are copied", LIMIT, () -> both.mirror("promote", "old", "--force", "--dry-run").matches("The source last.*\nPromote 2 (?s).*"));
+    Await.until(
+        "all partitions are copied",
+        LIMIT,
+        () ->
+            both.mirror("promote", "old", "--force", "--dry-run")
+                .matches("The source last.*\nPromote 2 (?s).*"));
     Broker source = both.source.nodes().get(0);
     source.pause();
     assertPrints(new CommandLineCalls(), 1, "--timeout 6", "the source may be gone");
 
     try (var producer = both.target.producer(Map.of())) {
       producer.partitionsFor("wide");
-      assertPrints(new CommandLineCalls(), 0, "--topics wide --force -y --timeout 120", "1 topic accepts writes.");
+      assertPrints(
+          new CommandLineCalls(),
+          0,
+          "--topics wide --force -y --timeout 120",
+          "1 topic accepts writes.");
       List<Future<RecordMetadata>> sent = new ArrayList<>();
       for (int partition = 0; partition < 1_000; partition++) {
         sent.add(producer.send(new ProducerRecord<>("wide", partition, "k", "v")));
@@ -86,7 +95,11 @@ class PromotionFaultsIT {
 
     Broker third = both.target.nodes().get(2);
     third.stop();
-    assertPrints(new CommandLineCalls(), 1, "--force -y --timeout 5", "is offline: start one of the brokers [3]");
+    assertPrints(
+        new CommandLineCalls(),
+        1,
+        "--force -y --timeout 5",
+        "is offline: start one of the brokers [3]");
     third.start();
     assertPrints(new CommandLineCalls(), 0, "--timeout 120", "2 topics accept writes.");
     source.resume();

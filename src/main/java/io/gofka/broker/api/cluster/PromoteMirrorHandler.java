@@ -80,6 +80,7 @@ public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorReque
   private Future<PromoteMirrorResponse> update(UpdateMirrorCommand command, RequestContext client) {
     return broker
         .askController(Commands.UPDATE_MIRROR, command, CONTROLLER_TIMEOUT_MS, client)
+        .recover(cause -> Future.failedFuture(explained(cause)))
         .map(
             reply -> {
               if (reply.refusals().isEmpty()) {
@@ -88,6 +89,14 @@ public final class PromoteMirrorHandler implements ApiHandler<PromoteMirrorReque
               var first = reply.refusals().get(0);
               throw new ApiException(ErrorCode.of(first.errorCode()), first.errorMessage());
             });
+  }
+
+  private static Throwable explained(Throwable cause) {
+    String unknown =
+        "the controllers haven't answered, but may have made the change: run the command again";
+    return cause instanceof ApiException late && late.errorCode() == ErrorCode.REQUEST_TIMED_OUT
+        ? new ApiException(ErrorCode.REQUEST_TIMED_OUT, unknown)
+        : cause;
   }
 
   private PromoteMirrorResponse confirmation(ClusterImage image, List<UUID> ids) {

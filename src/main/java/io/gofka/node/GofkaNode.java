@@ -304,11 +304,6 @@ public final class GofkaNode implements RunningNode {
     return context.bus();
   }
 
-  /** For tests that run a part of their own in this node. */
-  NodeContext context() {
-    return context;
-  }
-
   /** How partitions are distributed over shards. */
   LogShards shards() {
     return context.shards();

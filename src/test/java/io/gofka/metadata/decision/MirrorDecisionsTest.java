@@ -111,6 +111,10 @@ class MirrorDecisionsTest {
         new AlterMirrorConfig()
             .key("ssl.keystore.location")
             .value(Unpooled.wrappedBuffer("hush".getBytes(UTF_8)));
+    var token =
+        new AlterMirrorConfig()
+            .key("sasl.mechanism")
+            .value(Unpooled.copiedBuffer("OAUTHBEARER", UTF_8));
     for (AlterMirrorRequest mistake :
         List.of(
             newMirror(""),
@@ -121,6 +125,7 @@ class MirrorDecisionsTest {
             newMirror("m").source("me:hush@old:9092"),
             newMirror("m").sourceClusterId(""),
             newMirror("m").sourceClusterId("a-cluster"),
+            newMirror("m").clientProperties(List.of(token)),
             newMirror("m").topics("("),
             newMirror("m").exclude("["),
             newMirror("m").exclude("(?!not-re2).*"),

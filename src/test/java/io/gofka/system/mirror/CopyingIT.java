@@ -32,7 +32,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.zip.CRC32C;
 import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -66,7 +68,7 @@ class CopyingIT {
     source = new Side(List.of(kafka), security.administrator());
     try (var started = new MirrorFixture(source, new Side(new GofkaProcess(TARGET)))) {
       copy(started);
-      addPartition();
+      followChanges();
       verifyAndPlantDifference();
     }
   }
@@ -110,7 +112,7 @@ class CopyingIT {
       killLeadersUnderLoad();
       copyLargeBatch();
       both.mirror("set", "old", security.option(security.administrator()));
-      addPartition();
+      followChanges();
       verifyAndPlantDifference();
     }
   }
@@ -118,7 +120,7 @@ class CopyingIT {
   private void copy(MirrorFixture started) throws Exception {
     both = started;
     login = security.option(security.mirrorUser(source, "secret"));
-    source.createTopic("orders", 3, Map.of());
+    source.createTopic("orders", 3, Map.of("segment.ms", "7200000"));
     source.createTopic("customers", 1, COMPACTED);
     source.createTopic("stamped", 1, Map.of("message.timestamp.type", "LogAppendTime"));
     source.createTopic("times", 3, Map.of());
@@ -132,9 +134,12 @@ class CopyingIT {
     source.send(Map.of(), "customers", 20);
     writeTransactions("customers");
     compactAtTheSource();
+    var offsets = Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(5));
+    get(source.admin().alterConsumerGroupOffsets("shop", offsets).all());
 
-    both.create("old", login);
+    String created = both.create("old", login);
 
+    assertTrue(created.contains("4 topics (8 partitions) and the offsets of 1 group"), created);
     List<Seen> orders = both.awaitSame("orders");
     assertEquals(13, orders.get(0).offset());
     assertEquals(3 * (50 + 3) - 13, orders.size());
@@ -189,13 +194,30 @@ class CopyingIT {
     Await.until("retention ran", LIMIT, () -> both.target.read("own", "read_committed").isEmpty());
   }
 
-  private void addPartition() throws Exception {
+  private void followChanges() throws Exception {
+    assertEquals("7200000", both.target.setting("orders", "segment.ms"));
+    source.set("orders", "segment.ms", null);
+    source.set("orders", "retention.bytes", "1000000000");
+    source.deleteBefore("stamped", 1);
     int count = source.ends("orders").size() + 1;
     get(source.admin().createPartitions(Map.of("orders", NewPartitions.increaseTo(count))).all());
     Await.until("it is led", LIMIT, () -> source.ends("orders").size() == count);
     source.send(Map.of(), "orders", 1);
     List<Seen> all = both.awaitSame("orders");
     assertEquals(count - 1, all.get(all.size() - 1).partition());
+    assertEquals(1, both.awaitSame("stamped").size());
+    Await.until(
+        "the group's offset is here", LIMIT, () -> offsets(source).equals(offsets(both.target)));
+    for (String key : List.of("segment.ms", "retention.bytes")) {
+      Await.until(
+          key + " follows",
+          LIMIT,
+          () -> source.setting("orders", key).equals(both.target.setting("orders", key)));
+    }
+  }
+
+  private static Map<TopicPartition, OffsetAndMetadata> offsets(Side side) throws Exception {
+    return get(side.admin().listConsumerGroupOffsets("shop").partitionsToOffsetAndMetadata());
   }
 
   private void killLeadersUnderLoad() throws Exception {

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
@@ -28,6 +30,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
 
 /** The source or the target of a mirror: its brokers, and Kafka's clients for them. */
 final class Side implements AutoCloseable {
@@ -118,6 +121,19 @@ final class Side implements AutoCloseable {
 
   boolean isInSync(String topic) throws Exception {
     return partitions(topic).stream().allMatch(p -> p.isr().size() == p.replicas().size());
+  }
+
+  /** A null value removes the setting. */
+  void set(String topic, String key, String value) throws Exception {
+    var type = value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET;
+    var change = List.of(new AlterConfigOp(new ConfigEntry(key, value), type));
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    get(admin().incrementalAlterConfigs(Map.of(resource, change)).all());
+  }
+
+  String setting(String topic, String key) throws Exception {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    return get(admin().describeConfigs(List.of(resource)).all()).get(resource).get(key).value();
   }
 
   /** In partition 0. */

@@ -22,10 +22,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.AfterEach;
@@ -162,27 +159,27 @@ class SourceFaultsIT {
   void theOldFormatStopsATopicUntilItsRecordsAreDeleted() throws Exception {
     try (var older = new OlderKafka("2.8.2")) {
       start(older.broker(SOURCE.with("offsets.topic.replication.factor", "1")), Map.of());
-      var format = new ConfigEntry("message.format.version", "0.10.2");
-      source.createTopic("ancient", 1, Map.of(format.name(), format.value()));
+      source.createTopic("ancient", 1, Map.of("message.format.version", "0.10.2"));
       try (var producer = source.producer(Map.of("enable.idempotence", "false"))) {
         producer.send(new ProducerRecord<>("ancient", "magic 1")).get();
       }
       both.create("old");
       both.awaitStatus("old", row("ancient", "stopped: old format"), "At offset 0 of partition 0");
 
-      var topic = new ConfigResource(ConfigResource.Type.TOPIC, "ancient");
-      var current = new AlterConfigOp(format, AlterConfigOp.OpType.DELETE);
-      get(source.admin().incrementalAlterConfigs(Map.of(topic, List.of(current))).all());
+      source.set("ancient", "message.format.version", null);
       Await.until(
-          "the format changes",
+          "an idempotent producer is accepted",
           LIMIT,
-          () -> kafka.log().contains("Record format version has been"));
-      source.send(Map.of(), "ancient", 2);
+          () -> {
+            try (var producer = source.producer(Map.of())) {
+              return producer.send(new ProducerRecord<>("ancient", "magic 2")).get().hasOffset();
+            }
+          });
       source.deleteBefore("ancient", 1);
       delete(both.target, "ancient");
 
       both.awaitStatus("old", row("ancient", "copying"));
-      assertEquals(2, both.awaitSame("ancient").size());
+      assertEquals(1, both.awaitSame("ancient").size());
       kafka.kill();
     }
   }
@@ -237,7 +234,7 @@ class SourceFaultsIT {
     List<Seen> copied = both.awaitSame("orders");
 
     kafka.kill();
-    both.awaitStatus("old", "paused", "Connection refused");
+    both.awaitStatus("old", "paused", "connection refused");
     assertEquals(copied, here("orders"));
     kafka.start();
     source.send(Map.of(), "orders", 3);
@@ -256,6 +253,32 @@ class SourceFaultsIT {
 
     assertEquals(2, both.awaitSame("orders").size());
     both.awaitStatus("old", "^old: copying", "; 10 records skipped");
+    gofka.kill();
+    gofka.start();
+    both.awaitStatus("old", "; 10 records skipped");
+  }
+
+  @Test
+  void anotherClusterAtTheAddressPausesTheCopyAndStopsNoTopic() throws Exception {
+    start(new GofkaProcess(SOURCE), Map.of());
+    create(Map.of(), "orders");
+    both.create("old");
+    both.awaitSame("orders");
+
+    kafka.kill();
+    try (Broker other =
+        new GofkaProcess(SOURCE.with("listeners", "PLAINTEXT://" + kafka.bootstrap()))) {
+      other.start();
+      // Past the time after which a missing topic counts as deleted.
+      both.awaitStatus(
+          "old",
+          "behind as of ([2-5]\\d s|\\d+ min)",
+          "belongs to cluster",
+          row("orders", "paused"));
+    }
+    kafka.start();
+    source.send(Map.of(), "orders", 1);
+    assertEquals(4, both.awaitSame("orders").size());
   }
 
   @Test

@@ -391,6 +391,9 @@ public final class MemoryDisk implements Disk {
   public void syncFolder(String folder) throws IOException {
     live();
     requireFolder(folder);
+    if (renamedFolders.stream().anyMatch(rename -> rename.from().equals(folder))) {
+      syncFolder(ROOT); // Otherwise the earlier rename would later move this new folder's files.
+    }
     if (folder.equals(ROOT)) {
       for (int i = renamedFolders.size() - 1; i >= 0; i--) {
         renamedFolders.get(i).applyTo(durableNames, ROOT);

@@ -12,6 +12,11 @@ final class MirrorMutants {
   static List<Mutant> all() {
     return List.of(
         new Mutant(
+            "copied offsets are not capped",
+            COMPARISON,
+            "Math.min(offset, highWatermark)",
+            "offset"),
+        new Mutant(
             "a promoted topic accepts low producer ids",
             "metadata/image/MirroredWrites.java",
             "producerId < ProducerIds.FIRST_HIGH_ID",
@@ -36,11 +41,6 @@ final class MirrorMutants {
             "log/replica/LeaderReplica.java",
             "!successors.contains(each.brokerId())",
             "true"),
-        new Mutant(
-            "copied offsets are not capped",
-            COMPARISON,
-            "Math.min(offset, highWatermark)",
-            "offset"),
         new Mutant(
             "a filler is appended before the deletion",
             SHARD,

@@ -25,7 +25,7 @@ class MirrorSimulationTest {
   private static final int SEEDS = Amount.of("gofka.sim.seeds", 16, 5_000);
 
   /** Within so many seeds, even the rarest situation is reached. */
-  private static final int SEEDS_FOR_ALL = 500;
+  private static final int SEEDS_FOR_ALL = 5_000;
 
   @Test
   void copyEqualsItsSourceAndPromotionLosesNothing() {

@@ -43,7 +43,7 @@ final class TransactionMutants {
         new Mutant(
             "a refused marker counts as written",
             "coordinator/transaction/MarkerDelivery.java",
-            "if (error == ErrorCode.NONE) {",
+            "if (error == ErrorCode.NONE || error == ErrorCode.POLICY_VIOLATION) {",
             "if (true) {"),
         new Mutant(
             "the transaction coordinator answers before its records are committed",

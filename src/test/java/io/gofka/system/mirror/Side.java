@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
+import io.gofka.system.process.GofkaProcess;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -166,7 +167,8 @@ final class Side implements AutoCloseable {
   }
 
   static Path firstSegment(Broker broker, String partition) {
-    return broker.dataDir().resolve(partition).resolve("0".repeat(20) + ".log");
+    Path logs = broker.dataDir().resolve(broker instanceof GofkaProcess ? "logs" : "");
+    return logs.resolve(partition).resolve("0".repeat(20) + ".log");
   }
 
   /** All records of a topic, by partition and offset; none if there is no such topic. */

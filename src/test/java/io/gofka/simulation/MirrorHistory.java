@@ -366,11 +366,8 @@ final class MirrorHistory {
         SimulatedShard shard = shard(replica);
         List<RecordBatch> batches = shard.rawBatches(log.id, start);
         contents.add(content(log, batches));
-        // After an unclean election, a replica may know a transaction whose records compaction
-        // removed because of a lost marker. The search for orphans aborts it once that one leads.
-        boolean mayKnowMore = log.hasFallen && log.id.topic().equals(MirrorSource.TABLE);
         boolean isClosed =
-            (mayKnowMore || shard.lastStableOffset(log.id) == shard.logEndOffset(log.id))
+            shard.lastStableOffset(log.id) == shard.logEndOffset(log.id)
                 && KeyValues.of(batches).undecided().tailSet(start).isEmpty();
         log.require(
             isClosed || log.mayLackItsEnd,

@@ -16,6 +16,7 @@ import io.gofka.mirror.copy.CopyStep.ReportEnd;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.mirror.copy.SourceBatches.Rest;
+import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
@@ -241,7 +242,7 @@ public final class MirroredPartition {
       return;
     }
     inFlight = null;
-    SourceBatches batches = SourceBatches.of(records, fetch.offset());
+    SourceBatches batches = SourceBatches.of(records, fetch.offset(), highWatermark);
     if (batches.whole().isEmpty() && batches.rest() != Rest.NONE) {
       onUnreadable(batches.rest(), fetch.offset(), nowMs);
       return;
@@ -298,8 +299,12 @@ public final class MirroredPartition {
       return;
     }
     long baseOffset = batches.get(0).baseOffset();
+    Optional<RecordBatch> filler = batches.stream().filter(Filler::is).findFirst();
     if (baseOffset < logEndOffset) {
       stopAsDiverged(logEndOffset - 1);
+    } else if (filler.isPresent()) {
+      // The source is a mirror that skips. Appended, its filler would commit open transactions.
+      skipTo(filler.get().nextOffset());
     } else if (Math.min(start, baseOffset) > logEndOffset) {
       skipTo(Math.min(start, baseOffset));
     } else {

@@ -20,8 +20,12 @@ record SourceBatches(List<RecordBatch> whole, Rest rest) {
     CORRUPT
   }
 
-  /** Leaves out batches that end before {@code fetchOffset}. */
-  static SourceBatches of(ByteBuf records, long fetchOffset) {
+  /**
+   * Leaves out batches that end before {@code fetchOffset}. No CRC covers a batch's offset, and one
+   * that is too high would skip records for good. So none may lie beyond the high watermark; one
+   * may lie at it, because Kafka notes it before it reads.
+   */
+  static SourceBatches of(ByteBuf records, long fetchOffset, long highWatermark) {
     List<RecordBatch> whole = new ArrayList<>();
     long nextOffset = 0;
     int at = records.readerIndex();
@@ -36,8 +40,11 @@ record SourceBatches(List<RecordBatch> whole, Rest rest) {
       if (batch.sizeInBytes() > records.writerIndex() - at) {
         break;
       }
+      if (batch.baseOffset() < nextOffset) { // Either of the two offsets may be the wrong one.
+        return new SourceBatches(whole.subList(0, Math.max(0, whole.size() - 1)), Rest.CORRUPT);
+      }
       if (!batch.crcMatches()
-          || batch.baseOffset() < nextOffset
+          || batch.baseOffset() > highWatermark
           || batch.nextOffset() <= batch.baseOffset()) {
         return new SourceBatches(whole, Rest.CORRUPT);
       }

@@ -20,6 +20,7 @@ import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.ReportEnd;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.mirror.copy.CopyStep.Stop;
+import io.gofka.protocol.record.Filler;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
@@ -179,6 +180,34 @@ class MirroredPartitionTest {
         "At offset 0 of partition 3, the source has sent a corrupt batch.",
         partition.lag().problem());
     assertEquals(new FindLeader(), next());
+  }
+
+  @Test
+  void batchWhoseOffsetIsDamagedIsNotCopied() {
+    beginEmpty();
+    fetched(0, 0, 200, batch(0, 4), batch(105, 109), batch(10, 14));
+    assertEquals(new Append(0, batch(0, 4)), done());
+    fetched(5, 0, 200, batch(105, 109), batch(10, 14));
+    assertTrue(partition.lag().problem().contains("corrupt"));
+  }
+
+  @Test
+  void batchBeyondTheHighWatermarkIsNotCopied() {
+    beginEmpty();
+    fetched(0, 0, 0, batch(0, 4), batch(Long.MAX_VALUE - 1, Long.MAX_VALUE - 1));
+    assertEquals(new Append(0, batch(0, 4)), done());
+    fetched(5, 0, 6, batch(Long.MAX_VALUE - 1, Long.MAX_VALUE - 1));
+    assertTrue(partition.lag().problem().contains("corrupt"));
+  }
+
+  @Test
+  void fillerOfASourceThatIsAMirrorIsASkip() {
+    beginEmpty();
+    fetched(0, 0, 5, batch(0, 4));
+    done();
+    fetched(5, 5, 100, Filler.at(99));
+    assertEquals(new MoveStart(5, 100), done());
+    assertEquals(new Fetch(LEADER, 100), next());
   }
 
   @Test

@@ -14,6 +14,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
 import io.gofka.common.TopicPartition;
 import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.DescribeProducersRequest;
 import io.gofka.protocol.message.DescribeProducersRequest.TopicRequest;
 import io.gofka.protocol.message.DescribeProducersResponse;
@@ -142,15 +143,18 @@ final class TransactionRequests implements TransactionCalls {
           .partitionIndexes()
           .add(each.partition());
     }
+    var request = new DescribeProducersRequest().topics(List.copyOf(topics.values()));
+    request.unknownTaggedFields(GofkaField.question());
     return new Call<>(
-        ApiKey.DESCRIBE_PRODUCERS,
-        version -> new DescribeProducersRequest().topics(List.copyOf(topics.values())),
-        DescribeProducersResponse.class);
+        ApiKey.DESCRIBE_PRODUCERS, version -> request, DescribeProducersResponse.class);
   }
 
   private static List<InPartition> open(DescribeProducersResponse response) {
     List<InPartition> open = new ArrayList<>();
     for (var topic : response.topics()) {
+      if (GofkaField.isIn(topic.unknownTaggedFields())) {
+        continue; // Its transactions are those of a mirror's source, which ends them.
+      }
       for (var answer : topic.partitions()) {
         TopicPartition partition = new TopicPartition(topic.name(), answer.partitionIndex());
         if (answer.errorCode() != ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {

@@ -5,6 +5,7 @@ import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.client.Gofka;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -58,6 +59,16 @@ class PromoteCommandIT {
       unfinished.close(Duration.ZERO);
     } finally {
       both.close();
+    }
+  }
+
+  @Test
+  @Order(0)
+  void openTransactionIsListedAtTheSourceOnly() {
+    try (Gofka source = Gofka.connect(both.source.bootstrap());
+        Gofka target = Gofka.connect(both.target.bootstrap())) {
+      assertEquals(1, source.admin().transactions().await().atMost(LIMIT).size());
+      assertEquals(List.of(), target.admin().transactions().await().atMost(LIMIT));
     }
   }
 

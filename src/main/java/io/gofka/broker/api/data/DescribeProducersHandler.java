@@ -18,6 +18,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.security.Operation;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.message.DescribeProducersRequest;
 import io.gofka.protocol.message.DescribeProducersRequest.TopicRequest;
 import io.gofka.protocol.message.DescribeProducersResponse;
@@ -46,10 +47,14 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     DescribeProducersResponse response = new DescribeProducersResponse();
     List<TopicIdPartition> questions = new ArrayList<>();
     List<PartitionResponse> awaiting = new ArrayList<>();
+    boolean isAsked = GofkaField.isIn(request.unknownTaggedFields());
     for (TopicRequest topic : request.topics()) {
       boolean allowed = broker.may(context, Operation.READ, ResourceType.TOPIC, topic.name());
       TopicResponse answer = new TopicResponse().name(topic.name());
       response.topics().add(answer);
+      if (allowed && isAsked && image.mirrored(topic.name()).isPresent()) {
+        answer.unknownTaggedFields(GofkaField.of(""));
+      }
       for (int index : topic.partitionIndexes()) {
         PartitionResponse partAnswer = new PartitionResponse().partitionIndex(index);
         answer.partitions().add(partAnswer);

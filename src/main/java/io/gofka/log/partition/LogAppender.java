@@ -17,12 +17,6 @@ import java.util.List;
  * may differ.
  */
 final class LogAppender {
-  /**
-   * Limit of the offsets in one write of a follower, so that the batches fit into one segment, at
-   * least into a new one.
-   */
-  private static final int MAX_OFFSETS_IN_WRITE = Integer.MAX_VALUE / 2;
-
   private final PartitionLog log;
   private final SegmentList segments;
   private final RecoveryPoint recoveryPoint;
@@ -198,7 +192,7 @@ final class LogAppender {
     while (count < batches.size()) {
       RecordBatch next = batches.get(count);
       if (sizeBytes + (long) next.sizeInBytes() > roomBytes
-          || next.lastOffset() - first.baseOffset() > MAX_OFFSETS_IN_WRITE) {
+          || next.lastOffset() - active.baseOffset() > Integer.MAX_VALUE) {
         break;
       }
       sizeBytes += next.sizeInBytes();

@@ -27,6 +27,7 @@ public final class BatchFilter {
   private final TransactionOutcomes outcomes;
   private final Map<Long, LastRecord> producers;
   private final Expiry expiry;
+  private final long foreignOffset;
   private final long endOffset;
   private final long newHorizonMs;
   private final long nowMs;
@@ -36,6 +37,8 @@ public final class BatchFilter {
   /**
    * @param lastOffsets of the keys below {@code endOffset} that the round has read
    * @param producers active producers by id
+   * @param foreignOffset from here on, horizons were set by a mirror's source. They don't count:
+   *     this log still has the values that the source removed at that time.
    * @param endOffset end of the round: everything after it stays
    * @param deleteRetentionMs time from now until a new delete horizon
    * @param nowMs wall clock
@@ -45,6 +48,7 @@ public final class BatchFilter {
       TransactionOutcomes outcomes,
       Map<Long, LastRecord> producers,
       Expiry expiry,
+      long foreignOffset,
       long endOffset,
       long deleteRetentionMs,
       long nowMs) {
@@ -52,6 +56,7 @@ public final class BatchFilter {
     this.outcomes = outcomes;
     this.producers = producers;
     this.expiry = expiry;
+    this.foreignOffset = foreignOffset;
     this.endOffset = endOffset;
     this.newHorizonMs = saturatedSum(nowMs, deleteRetentionMs);
     this.nowMs = nowMs;
@@ -101,12 +106,14 @@ public final class BatchFilter {
     if (outcomes.isAborted(batch)) {
       return Outcome.EMPTY;
     }
+    boolean isForeign = batch.nextOffset() > foreignOffset;
     // An unreadable batch stays with all its records, some of which consumers may see. So the
     // tombstones that delete them have to stay, too.
-    boolean tombstonesGo = mayExpire(batch) && !isBehindUnreadable;
+    boolean tombstonesGo = mayExpire(batch) && !isBehindUnreadable && !isForeign;
     // After the round's end, the records that a tombstone deletes may still exist: its horizon is
     // set by a later round.
-    Horizon horizon = batch.nextOffset() <= endOffset ? Horizon.WITH_TOMBSTONES : Horizon.NEVER;
+    Horizon inRound = isForeign ? Horizon.RENEWED : Horizon.WITH_TOMBSTONES;
+    Horizon horizon = batch.nextOffset() <= endOffset ? inRound : Horizon.NEVER;
     Outcome outcome =
         thinning.thin(batch, each -> stays(each, tombstonesGo), horizon, newHorizonMs, out);
     isBehindUnreadable |= outcome == Outcome.UNREADABLE;

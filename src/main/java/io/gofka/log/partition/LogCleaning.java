@@ -70,6 +70,7 @@ public final class LogCleaning {
    *
    * @param segments all below {@code scope.endOffset()}
    * @param producers last records of active producers, by producer id
+   * @param isMirrored whether a mirror has created the topic, promoted or not
    * @param timestampMs wall clock
    */
   public record Plan(
@@ -81,6 +82,7 @@ public final class LogCleaning {
       LogConfig config,
       Map<Long, LastRecord> producers,
       Expiry expiry,
+      boolean isMirrored,
       AbortedLoad aborted,
       long timestampMs) {}
 
@@ -203,6 +205,7 @@ public final class LogCleaning {
             outcomes,
             plan.producers(),
             plan.expiry(),
+            plan.isMirrored() ? scope.firstDirtyOffset() : Long.MAX_VALUE,
             endOffset,
             plan.config().cleaning().deleteRetentionMs(),
             plan.timestampMs());

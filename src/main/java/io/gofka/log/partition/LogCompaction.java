@@ -201,7 +201,7 @@ public final class LogCompaction {
   }
 
   /** The work for one round of cleaning. */
-  public Plan plan(CleaningScope scope, Expiry expiry, long timestampMs) {
+  public Plan plan(CleaningScope scope, Expiry expiry, boolean isMirrored, long timestampMs) {
     List<SegmentShape> concerned =
         complete().stream().filter(each -> each.endOffset() <= scope.endOffset()).toList();
     return new Plan(
@@ -213,6 +213,7 @@ public final class LogCompaction {
         log.config(),
         log.lastRecords(),
         expiry,
+        isMirrored,
         new AbortedLoad(disk, log, segments.all()),
         timestampMs);
   }

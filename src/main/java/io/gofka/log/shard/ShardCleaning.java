@@ -147,9 +147,10 @@ public final class ShardCleaning {
     LogCompaction compaction = partition.log().compaction();
     Expiry expiry =
         isCopiedBelow(partition, scope.get().endOffset()) ? Expiry.POSTPONED : Expiry.ALLOWED;
+    boolean isMirrored = shard.image().mirrors().topic(partition.id().topicId()).isPresent();
     LogCleaning cleaning =
         new LogCleaning(
-            compaction.plan(scope.get(), expiry, host.timestampMs()),
+            compaction.plan(scope.get(), expiry, isMirrored, host.timestampMs()),
             request.limits(),
             host.unique(),
             host,

@@ -43,11 +43,13 @@ public final class BatchThinning {
     this.shifted = second;
   }
 
-  /** When a batch without a delete horizon gets one. */
+  /** When a batch gets a delete horizon; one that it has stays, unless it is renewed. */
   public enum Horizon {
     NEVER,
     /** When one of the records that are kept is a tombstone. */
     WITH_TOMBSTONES,
+    /** The same, also in the place of one that the batch has. */
+    RENEWED,
     ALWAYS
   }
 
@@ -73,9 +75,12 @@ public final class BatchThinning {
       return Outcome.EMPTY;
     }
     boolean setsHorizon =
-        !batch.hasDeleteHorizon()
-            && (horizon == Horizon.ALWAYS
-                || (horizon == Horizon.WITH_TOMBSTONES && hasKeptTombstone));
+        switch (horizon) {
+          case NEVER -> false;
+          case WITH_TOMBSTONES -> hasKeptTombstone && !batch.hasDeleteHorizon();
+          case RENEWED -> hasKeptTombstone;
+          case ALWAYS -> !batch.hasDeleteHorizon();
+        };
     if (keptCount == batch.recordsCount() && !setsHorizon) {
       return copy(batch, out);
     }

@@ -59,7 +59,7 @@ public final class Cleanings {
     if (scope.isEmpty()) {
       return Optional.empty();
     }
-    Plan plan = log.compaction().plan(scope.get(), Expiry.ALLOWED, timestampMs);
+    Plan plan = log.compaction().plan(scope.get(), Expiry.ALLOWED, false, timestampMs);
     ManualShardHost host = new ManualShardHost();
     LogCleaning cleaning = new LogCleaning(plan, limits, new UUID(3, 4), host, host::pause);
     int swaps = 0;

@@ -33,6 +33,7 @@ import io.gofka.log.shard.ReplicatedShards.Broker;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.disk.DiskFile;
+import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
@@ -265,6 +266,20 @@ class MirroredLogTest {
     assertOnBoth(0, 5_000_000_001L, 5_000_000_001L);
     assertEquals(5_000_000_000L, firstOffset(await(readCommitted(leader(), 100, 0))));
     cluster.assertEqualLogs(partition);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void sparseBatchesOfOneAppendStayWithinTheOffsetsOfASegment(boolean isNew) throws IOException {
+    cluster.configure("t", Map.of("flush.messages", "1"));
+    if (!isNew) {
+      copy(0, plain(0, "a"));
+    }
+    copy(isNew ? 0 : 1, plain(2_000_000_000L, "b"), plain(2_900_000_000L, "c"));
+    assertOnBoth(0, 2_900_000_001L, 2_900_000_001L);
+
+    losePower(new Random(1));
+    assertOnBoth(0, 2_900_000_001L, 2_900_000_001L);
   }
 
   @Test
@@ -552,20 +567,18 @@ class MirroredLogTest {
     assertOnBoth(0, offset + 1, offset + 1);
   }
 
-  @Test
-  void compactionKeepsTheFillerForARecoveryWithoutSnapshots() throws IOException {
+  /** Appends enough to complete the active segment, and compacts the leader's log. */
+  private void fillAndClean(int end) {
     cluster.configure(
         "t",
         Map.of(
-            "cleanup.policy",
-            "compact",
-            "internal.segment.bytes",
-            "500",
-            "min.cleanable.dirty.ratio",
-            "0"));
-    copy(0, inTransaction(0, 7));
-    await(moveStart(1, 100));
-    copy(100, IntStream.range(100, 120).mapToObj(i -> plain(i, "k" + i)).toArray(ByteBuf[]::new));
+            "cleanup.policy", "compact",
+            "internal.segment.bytes", "500",
+            "delete.retention.ms", "60000",
+            "min.cleanable.dirty.ratio", "0"));
+    copy(
+        end,
+        IntStream.range(end, end + 20).mapToObj(i -> plain(i, "k" + i)).toArray(ByteBuf[]::new));
     assertTrue(
         leader()
             .shard()
@@ -574,6 +587,31 @@ class MirroredLogTest {
     while (leader().host().runCleaning()) {
       cluster.settle();
     }
+  }
+
+  @Test
+  void tombstoneThatHasExpiredAtTheSourceStaysForThoseWhoReadItsValueHere() {
+    var key = Optional.of(Batches.utf8("key-a"));
+    ByteBuf tombstone = at(1, Batches.of(5).add(5, key, Optional.empty()).build());
+    ByteBuf cleaned = Unpooled.buffer();
+    new BatchThinning(Unpooled.buffer(), Unpooled.buffer())
+        .thin(new RecordBatch(tombstone, 0), all -> true, BatchThinning.Horizon.ALWAYS, 6, cleaned);
+    copy(0, plain(0, "a"), cleaned);
+
+    fillAndClean(2);
+    assertEquals(1, firstOffset(await(readCommitted(leader(), 0, 0))));
+    fillAndClean(22);
+    assertEquals(1, firstOffset(await(readCommitted(leader(), 0, 0))));
+    cluster.advance(60_000);
+    fillAndClean(42);
+    assertEquals(2, firstOffset(await(readCommitted(leader(), 0, 0))));
+  }
+
+  @Test
+  void compactionKeepsTheFillerForARecoveryWithoutSnapshots() throws IOException {
+    copy(0, inTransaction(0, 7));
+    await(moveStart(1, 100));
+    fillAndClean(100);
     cluster.cut(1, 2);
 
     for (String snapshot : leader().disk().files(".producers")) {

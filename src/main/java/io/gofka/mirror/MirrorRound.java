@@ -65,7 +65,7 @@ record MirrorRound(
         () -> {
           SourceReader reader = new SourceReader(source, mirror(image));
           // In this order, as LocalView requires.
-          return future(reader.groups(own, false))
+          return future(reader.localGroups(own))
               .compose(
                   groups ->
                       future(reader.read(image, purpose == Purpose.PROMOTE))

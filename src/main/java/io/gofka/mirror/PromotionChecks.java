@@ -17,6 +17,7 @@ import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.protocol.message.PromoteMirrorResponse.CheckedTopic;
+import io.gofka.protocol.message.PromoteMirrorResponse.DifferentOffset;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -118,8 +119,12 @@ final class PromotionChecks {
                     .forEach(reasons::add);
                 return waiting(reasons);
               }
+              var ready = (PlannedPromotion.Ready) verdict;
               return Future.succeededFuture(
-                  describe(topics, ends).groupCount(found.copiedGroups().orElse(0)));
+                  describe(topics, ends)
+                      .groupCount(ready.groups())
+                      .differentOffsets(
+                          ready.differences().stream().map(PromotionChecks::describe).toList()));
             });
   }
 
@@ -158,6 +163,15 @@ final class PromotionChecks {
       answer.topics().add(new CheckedTopic().name(topic.name()).topicId(topic.id()).sourceEnd(sum));
     }
     return answer;
+  }
+
+  private static DifferentOffset describe(PlannedPromotion.Difference difference) {
+    return new DifferentOffset()
+        .group(difference.group())
+        .topic(difference.partition().topic())
+        .partition(difference.partition().partition())
+        .offset(difference.here())
+        .sourceOffset(difference.source());
   }
 
   private Future<PromoteMirrorResponse> waiting(List<String> reasons) {

@@ -53,7 +53,7 @@ abstract class ChangeMirror implements Callable<Integer> {
       negatable = true,
       description =
           "Keep the ACLs of topics, groups and transactional ids equal to the source's. Others"
-              + " are deleted.")
+              + " are deleted. After a promotion, only those of the topics that are still copied.")
   private Boolean acls;
 
   @Option(

@@ -52,7 +52,10 @@ final class MirrorReport {
       out.println("Groups: " + Printable.of(mirror.groupPattern()));
     }
     if (mirror.acls()) {
-      out.println("ACLs: as at the source");
+      var ended = List.of(TopicState.PROMOTING, TopicState.PROMOTED);
+      boolean hasEnded = status.topics().stream().anyMatch(it -> ended.contains(it.state()));
+      out.println(
+          "ACLs: as at the source" + (hasEnded ? ", only for topics that are still copied" : ""));
     }
     if (mirror.throttleBytesPerSecond() != MirrorImage.NO_THROTTLE) {
       out.println("Throttle: " + Bytes.text(mirror.throttleBytesPerSecond()) + "/s per broker");

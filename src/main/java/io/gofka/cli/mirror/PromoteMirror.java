@@ -16,6 +16,7 @@ import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
 import io.gofka.protocol.message.PromoteMirrorResponse.CheckedTopic;
+import io.gofka.protocol.message.PromoteMirrorResponse.DifferentOffset;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -26,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -114,12 +116,51 @@ final class PromoteMirror implements Callable<Integer> {
     say(
         "The source has been quiet for %s s. All records are here, and the offsets of %s."
             .formatted(PlannedPromotion.QUIET_MS / 1_000, Counts.of(ready.groupCount(), "group")));
+    printDifferences(ready.differentOffsets());
     if (options.isDryRun()) {
       return unchanged();
     }
     ready.topics().forEach(topic -> ending.put(topic.topicId(), topic.name()));
     take(PromotionStep.END, about(ending.keySet()));
     return finish(ending, ready.topics());
+  }
+
+  /** The text has one line for each group. */
+  private void printDifferences(List<DifferentOffset> offsets) {
+    JsonArray all = new JsonArray();
+    Map<String, List<DifferentOffset>> byGroup = new TreeMap<>();
+    for (DifferentOffset it : offsets) {
+      byGroup.computeIfAbsent(it.group(), group -> new ArrayList<>()).add(it);
+      all.add(
+          new JsonObject()
+              .put("group", it.group())
+              .put("topic", it.topic())
+              .put("partition", it.partition())
+              .put("offset", it.offset() < 0 ? null : it.offset())
+              .put("sourceOffset", it.sourceOffset() < 0 ? null : it.sourceOffset()));
+    }
+    json.put("differentOffsets", all);
+    for (List<DifferentOffset> its : byGroup.values()) {
+      DifferentOffset first = its.get(0);
+      say(
+          "Group %s has %s in %s-%s here, but %s at the source.%s"
+              .formatted(
+                  Printable.of(first.group()),
+                  offset(first.offset()),
+                  first.topic(),
+                  first.partition(),
+                  offset(first.sourceOffset()),
+                  its.size() == 1 ? "" : " --json lists all " + its.size() + " differences."));
+    }
+    if (!offsets.isEmpty()) {
+      say(
+          "That is right for a group that has moved, or is used only here. Others would skip or repeat"
+              + " records: give them the source's offsets with `gofka groups reset` before they start.");
+    }
+  }
+
+  private static String offset(long offset) {
+    return offset < 0 ? "no offset" : "offset " + offset;
   }
 
   private int unchanged() {

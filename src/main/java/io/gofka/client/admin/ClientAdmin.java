@@ -47,6 +47,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 
 /**
@@ -340,10 +341,14 @@ public final class ClientAdmin implements Admin {
    *
    * @param stable whether offsets can be {@link GroupWithOffsets#PENDING}
    * @param onRefused gets the groups that can't be described, on the client's event loop
+   * @param skips whether to go on without the groups of a broker that has failed; on that loop
    */
   public Uni<List<GroupWithOffsets>> groupsWithOffsets(
-      Predicate<String> names, boolean stable, BiConsumer<String, ApiException> onRefused) {
-    return loop.uni(() -> progress.committedBy(names, stable, onRefused));
+      Predicate<String> names,
+      boolean stable,
+      BiConsumer<String, ApiException> onRefused,
+      BiPredicate<Integer, Throwable> skips) {
+    return loop.uni(() -> progress.committedBy(names, stable, onRefused, skips));
   }
 
   /** For a group without members. The request names its topics by name and by id. */

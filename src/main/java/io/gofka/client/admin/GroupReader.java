@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -230,16 +231,28 @@ final class GroupReader {
         more,
         (group, refusal) -> {
           throw refusal;
-        });
+        },
+        (brokerId, failure) -> false);
   }
 
   /**
    * @param onRefused gets the groups that another attempt wouldn't describe either
+   * @param skips whether to go on without the groups of a broker that has failed
    */
   <T> Future<List<T>> fromCoordinators(
       Predicate<ListedGroup> wanted,
       BiFunction<Integer, List<GroupDetails>, Future<List<T>>> more,
-      BiConsumer<String, ApiException> onRefused) {
+      BiConsumer<String, ApiException> onRefused,
+      BiPredicate<Integer, Throwable> skips) {
+    Function<Integer, Future<List<T>>> ofBroker =
+        id ->
+            coordinatedBy(id, wanted, onRefused)
+                .compose(found -> more.apply(id, found))
+                .recover(
+                    cause ->
+                        skips.test(id, cause)
+                            ? Future.succeededFuture(List.of())
+                            : Future.failedFuture(cause));
     return calls.repeat(
         ApiKey.LIST_GROUPS,
         () ->
@@ -247,14 +260,7 @@ final class GroupReader {
                 .brokers()
                 .compose(
                     brokers ->
-                        all(
-                            brokers.stream()
-                                .map(broker -> broker.nodeId())
-                                .map(
-                                    id ->
-                                        coordinatedBy(id, wanted, onRefused)
-                                            .compose(found -> more.apply(id, found)))
-                                .toList())));
+                        all(brokers.stream().map(it -> ofBroker.apply(it.nodeId())).toList())));
   }
 
   private static <T> Future<List<T>> all(List<Future<List<T>>> parts) {

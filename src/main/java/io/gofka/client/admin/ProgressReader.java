@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -55,13 +56,17 @@ final class ProgressReader {
 
   /** Of the groups with these names, apart from share groups, which commit no offsets. */
   Future<List<GroupWithOffsets>> committedBy(
-      Predicate<String> names, boolean stable, BiConsumer<String, ApiException> onRefused) {
+      Predicate<String> names,
+      boolean stable,
+      BiConsumer<String, ApiException> onRefused,
+      BiPredicate<Integer, Throwable> skips) {
     String share = GroupDetails.Type.SHARE.name();
     return groups
         .<Listed>fromCoordinators(
             group -> !group.groupType().equalsIgnoreCase(share) && names.test(group.groupId()),
             (brokerId, listed) -> of(brokerId, listed, stable),
-            onRefused)
+            onRefused,
+            skips)
         .map(
             all ->
                 all.stream()

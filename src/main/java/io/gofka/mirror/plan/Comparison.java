@@ -16,6 +16,7 @@ import io.gofka.platform.config.BrokerGroupKeys;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
+import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.acl.Acl;
 import io.gofka.platform.security.acl.Permission;
 import java.util.ArrayList;
@@ -26,13 +27,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Computes one {@link MirrorPlan}. */
 final class Comparison {
@@ -279,11 +281,15 @@ final class Comparison {
     if (there.isEmpty() || here.isEmpty()) {
       return;
     }
+    if (!source.groups().failure().isEmpty()) {
+      String sentence = "Some of the source's groups can't be read: %s";
+      report(Kind.GROUPS_UNREADABLE, "", sentence, source.groups().failure());
+    }
     int copied = 0;
     for (var entry : new TreeMap<>(there.get()).entrySet()) {
       String name = entry.getKey();
       GroupView own = here.get().getOrDefault(name, GroupView.NONE);
-      if (own.members() > 0 || !selection.hasGroup(name)) {
+      if (!selection.hasGroup(name)) {
         continue;
       }
       if (!entry.getValue().failure().isEmpty()) {
@@ -309,10 +315,11 @@ final class Comparison {
       TopicPartition named = entry.getKey();
       TopicImage topic = confirmed.get(named.topic());
       TopicIdPartition partition = topic == null ? null : topic.partition(named.partition());
-      if (partition == null || !local.progress().containsKey(partition)) {
+      long offset = entry.getValue().offset();
+      boolean keepsItsOwn = here.members() > 0 && offset != GroupWithOffsets.PENDING;
+      if (keepsItsOwn || partition == null || !local.progress().containsKey(partition)) {
         continue;
       }
-      long offset = entry.getValue().offset();
       long highWatermark = local.progress().get(partition).highWatermark();
       Offset wanted = new Offset(Math.min(offset, highWatermark), entry.getValue().metadata());
       Offset current = here.offsets().get(named);
@@ -369,8 +376,13 @@ final class Comparison {
           sentences,
           "the source's can't be read (" + source.failure() + ")");
     } else {
-      Set<Acl> there = copied(source.value().get().stream());
-      Set<Acl> here = copied(image.acls().values().stream().map(AclImage::acl));
+      Predicate<Acl> isCopied = copiedAcls();
+      Set<Acl> there = source.value().get().stream().filter(isCopied).collect(Collectors.toSet());
+      Set<Acl> here =
+          image.acls().values().stream()
+              .map(AclImage::acl)
+              .filter(isCopied)
+              .collect(Collectors.toSet());
       if (!there.equals(here)) {
         steps.add(
             new Step.ChangeAcls(
@@ -379,9 +391,26 @@ final class Comparison {
     }
   }
 
-  private static Set<Acl> copied(Stream<Acl> acls) {
-    return acls.filter(acl -> MirrorSelection.hasAclsOf(acl.type().code()))
-        .collect(Collectors.toSet());
+  /**
+   * Applications that have moved must keep their rights when they lose them at the source. Their
+   * groups and transactional ids aren't known, so from the first promotion on, only the ACLs of
+   * topics that are still copied follow the source.
+   */
+  private Predicate<Acl> copiedAcls() {
+    NavigableSet<String> promoted = new TreeSet<>(mirror.exclusions());
+    NavigableSet<String> copied = new TreeSet<>(created);
+    for (MirroredTopicImage topic : image.mirrors().topicsOf(mirror.name())) {
+      boolean hasEnded = topic.state() == MirroredTopicImage.State.ENDING || !topic.isReadOnly();
+      (hasEnded ? promoted : copied).add(image.topic(topic.topicId()).orElseThrow().name());
+    }
+    return promoted.isEmpty()
+        ? acl -> MirrorSelection.hasAclsOf(acl.type().code())
+        : acl -> acl.type() == ResourceType.TOPIC && covers(acl, copied) && !covers(acl, promoted);
+  }
+
+  private static boolean covers(Acl acl, NavigableSet<String> topics) {
+    String candidate = topics.ceiling(acl.name().equals(Acl.WILDCARD) ? "" : acl.name());
+    return candidate != null && acl.covers(candidate);
   }
 
   private static List<Acl> without(Set<Acl> acls, Set<Acl> others, Permission first) {

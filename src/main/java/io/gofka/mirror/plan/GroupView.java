@@ -18,6 +18,11 @@ public record GroupView(
     this(members, topics, offsets, "");
   }
 
+  /** -1 if it has none. */
+  long offset(TopicPartition partition) {
+    return offsets.containsKey(partition) ? offsets.get(partition).offset() : -1;
+  }
+
   /** A committed offset. Leader epochs are not copied. */
   public record Offset(long offset, String metadata) {}
 }

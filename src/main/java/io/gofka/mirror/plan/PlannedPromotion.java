@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -42,8 +43,17 @@ public final class PlannedPromotion {
 
   public sealed interface Verdict {}
 
-  /** These topics can go to ENDING. There are none if all that are asked for have got there. */
-  public record Ready(List<UUID> topicIds) implements Verdict {}
+  /**
+   * These topics can go to ENDING. There are none if all that are asked for have got there.
+   *
+   * @param groups how many have the source's offsets in them
+   * @param differences are not waited for, since a group may have moved already
+   */
+  public record Ready(List<UUID> topicIds, int groups, List<Difference> differences)
+      implements Verdict {}
+
+  /** A group's offsets in both clusters; -1 for none. */
+  public record Difference(String group, TopicPartition partition, long here, long source) {}
 
   public record Waiting(List<String> reasons) implements Verdict {}
 
@@ -101,8 +111,38 @@ public final class PlannedPromotion {
       return new Refused(told(reasons.get(Reason.REFUSAL)).toList());
     }
     return reasons.isEmpty()
-        ? new Ready(topics.values().stream().map(TopicImage::id).toList())
+        ? ready(topics, source.value().orElseThrow(), local)
         : new Waiting(reasons.values().stream().flatMap(PlannedPromotion::told).toList());
+  }
+
+  private static Ready ready(Map<String, TopicImage> topics, SourceView source, LocalView local) {
+    Map<String, GroupView> there = source.groups().value().orElseThrow();
+    Map<String, GroupView> here = local.groups().value().orElseThrow();
+    Set<String> groups = new TreeSet<>(there.keySet());
+    groups.addAll(here.keySet());
+    List<Difference> differences = new ArrayList<>();
+    int equal = 0;
+    for (String group : groups) {
+      GroupView original = there.getOrDefault(group, GroupView.NONE);
+      GroupView own = here.getOrDefault(group, GroupView.NONE);
+      Set<TopicPartition> partitions = new TreeSet<>(original.offsets().keySet());
+      partitions.addAll(own.offsets().keySet());
+      partitions.removeIf(
+          at ->
+              !topics.containsKey(at.topic())
+                  || at.partition() >= topics.get(at.topic()).partitions().size());
+      int before = differences.size();
+      for (TopicPartition at : partitions) {
+        long end =
+            local.progress().get(topics.get(at.topic()).partition(at.partition())).highWatermark();
+        if (own.offset(at) != original.offset(at)
+            && own.offset(at) != Math.min(original.offset(at), end)) {
+          differences.add(new Difference(group, at, own.offset(at), original.offset(at)));
+        }
+      }
+      equal += !partitions.isEmpty() && differences.size() == before ? 1 : 0;
+    }
+    return new Ready(topics.values().stream().map(TopicImage::id).toList(), equal, differences);
   }
 
   private Map<String, TopicImage> copyingTopics(MirrorImage mirror, LocalView local) {

@@ -29,6 +29,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 
 /**
  * Reads the source of one version of a mirror. Its results never fail: what can't be read, within
@@ -70,7 +73,7 @@ public final class SourceReader {
     return listing(
         source
             .connect()
-            .chain(() -> Uni.combine().all().unis(groups(source, stable), acls).asTuple())
+            .chain(() -> Uni.combine().all().unis(sourceGroups(stable), acls).asTuple())
             .chain(first -> view(first.getItem1(), first.getItem2(), image)));
   }
 
@@ -81,11 +84,41 @@ public final class SourceReader {
         .chain(
             listed ->
                 topics(listed, image)
-                    .map(it -> new SourceView(listed.clusterId(), it, groups, acls)));
+                    .map(
+                        it ->
+                            new SourceView(listed.clusterId(), it, checked(groups, listed), acls)));
   }
 
-  /** The groups that the mirror selects, in the source or in this cluster. */
-  public Uni<Listing<Map<String, GroupView>>> groups(ClientAdmin cluster, boolean stable) {
+  /** No broker lists the groups of an offline partition, and none reports an error. */
+  private static <T> Listing<T> checked(Listing<T> groups, TopicListing listed) {
+    return Stream.ofNullable(listed.topics().get(TopicImage.CONSUMER_OFFSETS))
+        .flatMap(topic -> topic.partitions().stream())
+        .filter(it -> !it.hasLeader() && groups.failure().isEmpty())
+        .findFirst()
+        .map(it -> new Listing<>(groups.value(), it.partition() + " has no leader"))
+        .orElse(groups);
+  }
+
+  /** A broker that fails is left to the next round, so that it holds up only its own groups. */
+  private Uni<Listing<Map<String, GroupView>>> sourceGroups(boolean stable) {
+    Set<String> failures = new TreeSet<>();
+    BiPredicate<Integer, Throwable> skips =
+        (broker, cause) -> {
+          failures.add("broker " + broker + ": " + cause.getMessage());
+          return true;
+        };
+    return groups(source, stable, skips)
+        .map(
+            it -> failures.isEmpty() ? it : new Listing<>(it.value(), String.join("; ", failures)));
+  }
+
+  /** All groups of this cluster that the mirror selects, or a failure. */
+  public Uni<Listing<Map<String, GroupView>>> localGroups(ClientAdmin own) {
+    return groups(own, false, (broker, cause) -> false);
+  }
+
+  private Uni<Listing<Map<String, GroupView>>> groups(
+      ClientAdmin cluster, boolean stable, BiPredicate<Integer, Throwable> skips) {
     Map<String, GroupView> groups = new HashMap<>();
     return listing(
         cluster
@@ -94,7 +127,8 @@ public final class SourceReader {
                 stable,
                 (name, refusal) ->
                     groups.put(
-                        name, new GroupView(0, Set.of(), Map.of(), refusal.errorCode().toString())))
+                        name, new GroupView(0, Set.of(), Map.of(), refusal.errorCode().toString())),
+                skips)
             .invoke(all -> all.forEach(it -> groups.put(it.group().name(), group(it))))
             .replaceWith(groups));
   }
@@ -141,9 +175,25 @@ public final class SourceReader {
     names.removeIf(name -> !copied.containsKey(name) && !selection.hasTopic(name));
     List<Copied> doubted = copied.values().stream().filter(it -> it.isGoneFrom(listed)).toList();
     return settings(names)
+        .call(
+            settings -> source.topicListing().invoke(later -> dropChanged(settings, listed, later)))
         .invoke(settings -> names.forEach(name -> topics.put(name, topic(name, listed, settings))))
         .call(() -> confirm(doubted, topics))
         .replaceWith(topics);
+  }
+
+  /** Settings are asked for by name, and another topic's retention could delete the only copy. */
+  private static void dropChanged(
+      Map<String, Listing<Settings>> settings, TopicListing before, TopicListing after) {
+    before
+        .topics()
+        .forEach(
+            (name, topic) -> {
+              if (!after.topics().containsKey(name)
+                  || !after.topics().get(name).id().equals(topic.id())) {
+                settings.put(name, Listing.failed("the topic has changed meanwhile"));
+              }
+            });
   }
 
   private static Listing<Topic> topic(

@@ -364,6 +364,33 @@ class MirrorPlanTest {
   }
 
   @Test
+  void afterTheFirstPromotionOnlyTheAclsOfTopicsThatAreStillCopiedFollowTheSource() {
+    both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);
+    Acl copied = acl(ResourceType.TOPIC, "t-copied", "app");
+    Acl ofBoth =
+        Acl.of(ResourceType.TOPIC.code(), "t-", (byte) 4, "User:a", "*", (byte) 2, (byte) 3);
+    both.acls = Listing.of(List.of(copied, ofBoth, acl(ResourceType.TOPIC, "t-moved", "app")));
+    both.mirrored("t-copied", 1);
+    both.mirrored("t-moved", 1);
+    both.become("t-moved", State.ENDING);
+    both.apply(
+        ToRecord.acl(AclImage.of(acl(ResourceType.GROUP, "t-copied", "new"))),
+        ToRecord.acl(AclImage.of(acl(ResourceType.TOPIC, "*", "new"))),
+        ToRecord.acl(AclImage.of(acl(ResourceType.TOPIC, "own", "new"))));
+
+    both.acls = Listing.of(List.of());
+    assertEquals(List.of(new Step.ChangeAcls(List.of(), List.of(copied))), steps());
+    both.become("t-moved", State.PROMOTED);
+    both.become("t-copied", State.PROMOTED);
+    assertEquals(List.of(), steps());
+
+    Acl late = acl(ResourceType.TOPIC, "late", "app");
+    both.acls = Listing.of(List.of(late));
+    both.atSource("late", 1);
+    assertEquals(new Step.ChangeAcls(List.of(late), List.of()), steps().get(1));
+  }
+
+  @Test
   void denyIsCreatedFirstAndDeletedLast() {
     both.select(MirrorImage.DEFAULT_TOPICS, "", ".*", true);
     List<Acl> denyFirst =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.mirror.plan.PlannedPromotion.Difference;
 import io.gofka.mirror.plan.PlannedPromotion.End;
 import io.gofka.mirror.plan.PlannedPromotion.Ends;
 import io.gofka.mirror.plan.PlannedPromotion.Ready;
@@ -15,6 +16,7 @@ import io.gofka.mirror.plan.PlannedPromotion.Waiting;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -62,7 +64,11 @@ class PlannedPromotionTest {
   }
 
   private Verdict ready() {
-    return new Ready(List.of(both.id("orders")));
+    return ready(0);
+  }
+
+  private Verdict ready(int groups, Difference... differences) {
+    return new Ready(List.of(both.id("orders")), groups, List.of(differences));
   }
 
   @Test
@@ -107,7 +113,29 @@ class PlannedPromotionTest {
     both.sourceGroups.put("billing", group(0, "orders", 1_000, ""));
     assertInstanceOf(Waiting.class, after(10_000));
     both.carryOut(both.plan());
-    assertEquals(ready(), after(0));
+    assertEquals(ready(1), after(0));
+  }
+
+  @Test
+  void offsetsThatStayDifferentAreNamedAndNotCounted() {
+    both.sourceGroups.put("beyond", group(0, "orders", 5_000, ""));
+    both.sourceGroups.put("tried", group(0, "orders", 10, ""));
+    both.localGroups.put("tried", group(0, "orders", 90, ""));
+    both.sourceGroups.put("split", group(0, "orders", 20, ""));
+    both.localGroups.put("split", group(1, "promoted", 5, ""));
+    both.localGroups.put("deleted", group(0, "orders", 30, ""));
+    both.carryOut(both.plan());
+
+    var at = new TopicPartition("orders", 0);
+    assertEquals(
+        ready(
+            1,
+            new Difference("deleted", at, 30, -1),
+            new Difference("split", at, -1, 20),
+            new Difference("tried", at, 90, 10)),
+        after(10_000));
+    both.sourceGroups.put("split", new GroupView(0, Set.of(), Map.of(), "DENIED"));
+    assertInstanceOf(Waiting.class, after(0));
   }
 
   @Test
@@ -138,6 +166,13 @@ class PlannedPromotionTest {
     assertEquals(
         waiting("The source's groups can't be read: denied"),
         after(0, Listing.of(ends), Listing.of(noGroups)));
+    var some = new Listing<Map<String, GroupView>>(Optional.of(Map.of()), "away");
+    assertEquals(
+        waiting("Some of the source's groups can't be read: away"),
+        after(
+            0,
+            Listing.of(ends),
+            Listing.of(new SourceView("source", both.topics, some, both.acls))));
     both.progress.clear();
     assertEquals(waiting("The leader of orders-0 here has not answered."), after(0));
   }

@@ -9,6 +9,7 @@ import io.gofka.client.Gofka;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -78,12 +79,22 @@ class PromoteCommandIT {
     assertFails(both.run("promote", "old", "--topics", "view"), "no topics that match 'view'");
     assertFails(both.run("promote", "old", "--timeout", "1"), "Nothing has been changed.");
     commit("counter", VIEWS, 1);
+    var readHere = Map.of(VIEWS, new OffsetAndMetadata(1));
+    get(both.target.admin().alterConsumerGroupOffsets("tried", readHere).all());
+    commit("tried", VIEWS, 0);
 
+    String checked = both.mirror("promote", "old", "--topics", "views", "--dry-run", "--json");
+    assertEquals(
+        """
+        [{"group":"tried","topic":"views","partition":0,"offset":1,"sourceOffset":0}]""",
+        String.valueOf(new JsonObject(checked).getValue("differentOffsets")));
     String printed = both.mirror("promote", "old", "--topics", "view.*", "--timeout", "120");
 
     assertEquals(
         """
-        The source has been quiet for 10 s. All records are here, and the offsets of 2 groups.
+        The source has been quiet for 10 s. All records are here, and the offsets of 1 group.
+        Group tried has offset 1 in views-0 here, but offset 0 at the source.
+        That is right for a group that has moved, or is used only here. Others would skip or repeat records: give them the source's offsets with `gofka groups reset` before they start.
         1 topic accepts writes. The source has had no new records since.
         """,
         printed);

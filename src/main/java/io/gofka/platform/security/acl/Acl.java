@@ -70,7 +70,7 @@ public record Acl(
   }
 
   /** Whether it applies to the resource of its type with this name. */
-  boolean covers(String resource) {
+  public boolean covers(String resource) {
     return pattern == PatternType.PREFIXED
         ? resource.startsWith(name)
         : name.equals(resource) || name.equals(WILDCARD);

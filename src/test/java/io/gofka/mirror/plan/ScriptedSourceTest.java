@@ -1,0 +1,118 @@
+package io.gofka.mirror.plan;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.Gofka;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.ScriptedCluster;
+import io.gofka.client.connection.ScriptedNode.Asked;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.protocol.ApiMessage;
+import io.gofka.protocol.message.DescribeConfigsResponse;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
+import io.gofka.protocol.message.DescribeGroupsResponse;
+import io.gofka.protocol.message.DescribeGroupsResponse.DescribedGroup;
+import io.gofka.protocol.message.ListGroupsResponse;
+import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
+import io.gofka.protocol.message.OffsetFetchResponse;
+import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The source has two brokers, and each coordinates one group. */
+class ScriptedSourceTest {
+  private final Vertx vertx = Vertx.vertx();
+  private final TwoClusters both = new TwoClusters("scripted");
+  private volatile ErrorCode ofSecond = ErrorCode.NONE;
+  private ScriptedCluster nodes;
+  private Gofka source;
+
+  @BeforeEach
+  void start() throws Exception {
+    nodes = new ScriptedCluster(vertx, 2, this::answer);
+    nodes.create(TopicImage.CONSUMER_OFFSETS, 2);
+    source = Gofka.connect(nodes.node(1).address().toString());
+  }
+
+  @AfterEach
+  void stop() {
+    source.close();
+    vertx.close().await();
+  }
+
+  private ApiMessage answer(int nodeId, Asked asked) {
+    String group = "g" + nodeId;
+    return switch (asked.key()) {
+      case LIST_GROUPS ->
+          new ListGroupsResponse()
+              .errorCode((nodeId == 2 ? ofSecond : ErrorCode.NONE).code())
+              .groups(List.of(new ListedGroup().groupId(group)));
+      case DESCRIBE_GROUPS ->
+          new DescribeGroupsResponse()
+              .groups(List.of(new DescribedGroup().groupId(group).groupState("Empty")));
+      case OFFSET_FETCH ->
+          new OffsetFetchResponse().groups(List.of(new OffsetFetchResponseGroup().groupId(group)));
+      case DESCRIBE_CONFIGS -> settingsOfANewTopic();
+      default -> null;
+    };
+  }
+
+  private DescribeConfigsResponse settingsOfANewTopic() {
+    nodes.create("orders", 1);
+    var retention = new DescribeConfigsResourceResult().name("retention.ms").value("1");
+    var orders = new DescribeConfigsResult().resourceName("orders").configs(List.of(retention));
+    return new DescribeConfigsResponse().results(List.of(orders));
+  }
+
+  private Listing<SourceView> read() {
+    return new SourceReader(ClientAdmin.of(source), both.mirror())
+        .read(both.image)
+        .await()
+        .atMost(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void topicThatIsCreatedAgainWhileItIsReadDoesNotGiveItsRetentionToTheCopy() {
+    nodes.create("orders", 1);
+    both.atSource("orders", nodes.topicId("orders"), 1, Listing.of(TwoClusters.settings()));
+    both.carryOut(both.plan());
+
+    both.carryOut(both.plan(read()));
+
+    assertEquals("-1", both.overrides("orders").get("retention.ms"));
+  }
+
+  @Test
+  void coordinatorThatIsDownHoldsUpOnlyItsOwnGroups() {
+    ofSecond = ErrorCode.COORDINATOR_NOT_AVAILABLE;
+    assertOnlyTheFirstGroupIsRead("broker 2: ");
+  }
+
+  @Test
+  void groupsThatNoBrokerCoordinatesAreNotTakenForAbsent() throws Exception {
+    nodes.stop(2);
+    nodes.lead(new TopicPartition(TopicImage.CONSUMER_OFFSETS, 1), -1);
+    assertOnlyTheFirstGroupIsRead("__consumer_offsets-1 has no leader");
+  }
+
+  private void assertOnlyTheFirstGroupIsRead(String cause) {
+    Listing<SourceView> view = read();
+
+    assertEquals(Set.of("g1"), view.value().orElseThrow().groups().value().orElseThrow().keySet());
+    List<MirrorPlan.Problem> problems = both.plan(view).problems();
+    assertEquals(
+        List.of(MirrorPlan.Kind.GROUPS_UNREADABLE),
+        problems.stream().map(MirrorPlan.Problem::kind).toList());
+    String message = problems.get(0).message();
+    assertTrue(message.startsWith("Some of the source's groups can't be read: " + cause), message);
+  }
+}

@@ -502,6 +502,68 @@ class MirroredLogTest {
   }
 
   @Test
+  void lateFollowerGetsTheBatchInWhichTheStartLies() {
+    cluster.configure("t", Map.of("min.insync.replicas", "1"));
+    cluster.cut(1, 2);
+    cluster.lead("t", 1, 1, 1);
+    await(moveStart(0, 100));
+    ByteBuf batch = plain(100, "a", "b", "c");
+    copy(100, batch);
+    await(moveStart(103, 102));
+
+    cluster.connect(1, 2);
+    cluster.advance(5_000);
+
+    assertOnBoth(102, 103, 103);
+    elect(2);
+    assertEquals(header(batch), findEnd().lastBatch());
+  }
+
+  @Test
+  void copyContinuesAfterTheRetentionHasDeletedEverything() throws IOException {
+    cluster.configure("t", Map.of("retention.ms", "1"));
+    await(moveStart(0, 5_000_000_000L));
+    cluster.advance(1_000);
+    leader().shard().tidy();
+    cluster.advance(1_000);
+    long s = 5_000_000_000L;
+    copy(
+        s,
+        plain(s, "a", "b", "c"),
+        inTransaction(s + 3, 7),
+        marker(s + 4, 7, EndTxnMarker.Type.ABORT));
+    leader().shard().tidy();
+    cluster.advance(6_000);
+    assertEquals(ErrorCode.NONE, await(moveStart(s + 5, s + 1)).error());
+    assertEquals(ErrorCode.NONE, copy(s + 5, plain(s + 9, "d")).error());
+    restartBoth();
+    assertOnBoth(s + 5, s + 10, s + 10);
+  }
+
+  @Test
+  void batchesThatNoProducerCouldWriteEndNoTransactionAndSurviveARestart() throws IOException {
+    ByteBuf unknown =
+        at(
+            1,
+            Batches.of(5, "x".repeat(400_000))
+                .producer(7, (short) 3, -1)
+                .transactional()
+                .control()
+                .build());
+    ByteBuf anonymous = at(2, Batches.of(-7, "y").control().build());
+    ByteBuf future = at(3, Batches.of(Long.MAX_VALUE, "y").transactional().build());
+    assertEquals(ErrorCode.NONE, copy(0, inTransaction(0, 7), unknown, anonymous, future).error());
+    assertEquals(ErrorCode.NONE, copy(4, plain(4, "z".repeat(2_000_000))).error());
+    cluster.advance(2_000);
+    assertOnBoth(0, 0, 5);
+    copy(5, marker(5, 7, EndTxnMarker.Type.ABORT));
+    fillAndClean(6);
+    restartBoth();
+    assertOnBoth(0, 26, 26);
+    assertEquals(List.of(new AbortedTransaction(7, 0)), abortedOn(2));
+  }
+
+  @Test
   void batchInWhichTheStartLiesIsSyncedOnBothReplicas() {
     copy(0, plain(0, "a", "b", "c"));
 

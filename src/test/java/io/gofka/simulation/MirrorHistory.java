@@ -42,8 +42,9 @@ import java.util.stream.IntStream;
  *       value for each key.
  * </ol>
  *
- * <p>Without {@code gofka.durability=fsync}, a power failure of all brokers may take any records,
- * as from every topic, except those that the promotion has synced on the in-sync replicas.
+ * <p>A power failure of all brokers may take records from a promoted topic without {@code
+ * gofka.durability=fsync}, and from a mirrored one with a {@code gofka.durability=os} of its own,
+ * except those that the promotion has synced on the in-sync replicas.
  */
 final class MirrorHistory {
   private final MirrorWorkload workload;
@@ -202,7 +203,8 @@ final class MirrorHistory {
           () ->
               "%s leads with %s of %d; ended at %d on %s"
                   .formatted(broker.name(), here, log.committedEnd, log.endedAt, log.endedOn);
-      log.require(workload.mayHaveLostSince(0), "the end never falls", what);
+      boolean isUnsynced = workload.copiesUnsynced() || log.endedAt >= 0;
+      log.require(isUnsynced && workload.mayHaveLostSince(0), "the end never falls", what);
       if (here.logEndOffset() < log.endedAt) {
         log.require(
             !log.endedOn.contains(workload.idOf(broker)) || log.mayLackItsEnd,

@@ -32,6 +32,11 @@ final class MirrorMutants {
             "ended.size() == local(topic).partitions().size()",
             "!ended.isEmpty()"),
         new Mutant(
+            "a read-only topic isn't synced",
+            "log/partition/InternalDurability.java",
+            "MirroredTopicImage::isReadOnly",
+            "it -> it.state() == State.ENDING"),
+        new Mutant(
             "a promotion doesn't sync",
             "log/partition/InternalDurability.java",
             "it.state() == State.ENDING",

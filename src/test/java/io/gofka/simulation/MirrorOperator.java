@@ -85,18 +85,7 @@ final class MirrorOperator {
     ClusterImage image = workload.agreed().image();
     var request = new AlterMirrorRequest().name(MIRROR);
     if (!image.overrides(ConfigResource.ALL_BROKERS).containsKey("gofka.durability")) {
-      var defaults =
-          new AlterConfigsResource()
-              .resourceType(ConfigResource.Type.BROKER.code())
-              .resourceName("");
-      workload
-          .defaults()
-          .forEach(
-              (name, value) ->
-                  defaults.configs().add(new AlterableConfig().name(name).value(value)));
-      admin.command(
-          Commands.INCREMENTAL_ALTER_CONFIGS,
-          new IncrementalAlterConfigsRequest().resources(List.of(defaults)));
+      configure(ConfigResource.ALL_BROKERS, workload.defaults());
     } else if (image.mirrors().mirror(MIRROR).isEmpty()) {
       if (world.nowMicros() >= createAtMicros) {
         admin.command(
@@ -111,6 +100,12 @@ final class MirrorOperator {
           Commands.ALTER_MIRROR,
           request.action(MirrorAction.SET.code()).throttleBytesPerSecond(world.between(1, 1_000)));
     } else {
+      if (workload.copiesUnsynced()) {
+        workload.mirrored().stream()
+            .map(it -> ConfigResource.topic(image.topic(it.topicId()).orElseThrow().name()))
+            .filter(it -> !image.overrides(it).containsKey("gofka.durability"))
+            .forEach(it -> configure(it, Map.of("gofka.durability", "os")));
+      }
       maybeBeginPromotion();
       List<UUID> ids =
           workload.mirrored().stream()
@@ -126,6 +121,18 @@ final class MirrorOperator {
         check(workload.anyBroker());
       }
     }
+  }
+
+  private void configure(ConfigResource resource, Map<String, String> settings) {
+    var change =
+        new AlterConfigsResource()
+            .resourceType(resource.type().code())
+            .resourceName(resource.name());
+    settings.forEach(
+        (name, value) -> change.configs().add(new AlterableConfig().name(name).value(value)));
+    admin.command(
+        Commands.INCREMENTAL_ALTER_CONFIGS,
+        new IncrementalAlterConfigsRequest().resources(List.of(change)));
   }
 
   private UpdateMirrorCommand update() {

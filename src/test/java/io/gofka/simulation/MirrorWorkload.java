@@ -68,6 +68,7 @@ final class MirrorWorkload extends ReplicationWorkload {
   private final World world;
   private final int clockSpeed;
   private final boolean syncs;
+  private final boolean copiesUnsynced;
   private final boolean hasBlackouts;
   private final double stepFaultProbability;
   private final MirrorSource source;
@@ -89,6 +90,7 @@ final class MirrorWorkload extends ReplicationWorkload {
     this.world = cluster.world();
     this.clockSpeed = world.chance(0.5) ? 10 : 60;
     this.syncs = world.chance(0.25);
+    this.copiesUnsynced = !syncs && world.chance(0.5);
     this.hasBlackouts = world.chance(0.5);
     this.stepFaultProbability = 0.25 * world.between(0, 2);
     this.source = new MirrorSource(this);
@@ -134,6 +136,11 @@ final class MirrorWorkload extends ReplicationWorkload {
             String.valueOf(minInsyncReplicas()),
             "gofka.durability",
             syncs ? "fsync" : "os"));
+  }
+
+  /** Whether the operator sets {@code gofka.durability=os} on the mirrored topics. */
+  boolean copiesUnsynced() {
+    return copiesUnsynced;
   }
 
   /** As the controllers have agreed on them. */

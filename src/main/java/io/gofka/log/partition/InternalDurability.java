@@ -3,17 +3,21 @@ package io.gofka.log.partition;
 import static io.gofka.platform.config.TopicConfigs.GOFKA_DURABILITY;
 
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Syncs the internal topics while any other topic is synced. They say whether its records are
  * committed, and who has consumed them; any transaction or group may use that topic. {@code
  * _schemas} is always synced: it is rarely written, and an id that is lost would be given again. So
- * is a mirrored topic while it is ENDING: after that, nothing copies lost records again.
+ * is a mirrored topic while it is read-only: its promotion and copied group offsets rely on its
+ * records. A topic's own {@code gofka.durability} wins, except while it is ENDING: after that,
+ * nothing copies lost records again.
  *
  * <p>The rule is not stored, so it holds for internal topics of any age, and ends with the last
  * topic that needs it. A broker's default needs no rule: internal topics inherit it.
@@ -26,17 +30,14 @@ public final class InternalDurability {
   /** The settings that a topic's logs follow instead of the broker's defaults. */
   public static Map<String, String> overrides(ClusterImage image, String topic) {
     Map<String, String> own = image.overrides(ConfigResource.topic(topic));
-    boolean isEnding =
-        image
-            .topic(topic)
-            .flatMap(it -> image.mirrors().topic(it.id()))
-            .filter(it -> it.state() == State.ENDING)
-            .isPresent();
-    if (!isEnding
+    Optional<MirroredTopicImage> mirrored =
+        image.topic(topic).flatMap(it -> image.mirrors().topic(it.id()));
+    if (mirrored.filter(MirroredTopicImage::isReadOnly).isEmpty()
         && !topic.equals(TopicImage.SCHEMAS)
         && !(TopicImage.isInternal(topic) && hasSyncedTopic(image))) {
       return own;
     }
+    boolean isEnding = mirrored.filter(it -> it.state() == State.ENDING).isPresent();
     Map<String, String> synced = new HashMap<>(own);
     synced.merge(GOFKA_DURABILITY.name(), FSYNC, (set, fsync) -> isEnding ? fsync : set);
     return synced;

@@ -406,6 +406,16 @@ class MirroredLogTest {
     assertOnBoth(0, 0, 1);
   }
 
+  @ParameterizedTest
+  @EnumSource
+  void topicIsSyncedWhileItIsReadOnlyUnlessItsOwnSettingSaysOtherwise(State state) {
+    cluster.mirror(partition, state);
+    assertEquals(state != State.PROMOTED, cluster.broker(2).log(partition).config().fsync());
+
+    cluster.configure("t", Map.of("gofka.durability", "os"));
+    assertEquals(state == State.ENDING, cluster.broker(2).log(partition).config().fsync());
+  }
+
   @Test
   void transactionalRecordsAreRefusedWithoutAskingTheCoordinator() {
     List<AppendResult> answer = new ArrayList<>();
@@ -565,6 +575,7 @@ class MirroredLogTest {
 
   @Test
   void batchInWhichTheStartLiesIsSyncedOnBothReplicas() {
+    cluster.configure("t", Map.of("gofka.durability", "os"));
     copy(0, plain(0, "a", "b", "c"));
 
     assertEquals(ErrorCode.NONE, await(moveStart(3, 1)).error());
@@ -575,6 +586,10 @@ class MirroredLogTest {
 
   @Test
   void skipCanBeRepeatedAfterAPowerFailureAtAnyStep() throws IOException {
+    cluster.configure(
+        "t",
+        Map.of(
+            "gofka.durability", "os", "internal.segment.bytes", "500", "min.insync.replicas", "2"));
     for (int seed = 0; seed < 24; seed++) {
       long end = findEnd().logEndOffset();
       copy(end, inTransaction(end, 7));

@@ -1,6 +1,6 @@
 package io.gofka.mirror;
 
-import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ClientSecurity;
@@ -14,15 +14,18 @@ import io.gofka.client.security.Secrets;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.decision.MirrorDecisions;
+import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.MetadataRequest;
+import io.gofka.protocol.message.MetadataResponse;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -101,13 +104,16 @@ public final class SourceClients {
         .recover(cause -> Future.failedFuture(unusable(cause)));
   }
 
+  /** Asks once: a source that expects a login closes every connection at this request. */
   private static Future<String> clusterId(Cluster source) {
-    ClientAdmin admin = new ClientAdmin(source);
-    Promise<String> id = Promise.promise();
-    admin.connect().chain(admin::clusterId).subscribe().with(id::complete, id::fail);
-    return id.future()
+    return source
+        .askOnce(
+            new Call<>(
+                ApiKey.METADATA,
+                version -> new MetadataRequest().allowAutoTopicCreation(version < 4),
+                MetadataResponse.class))
+        .map(answer -> Objects.requireNonNullElse(answer.clusterId(), ""))
         .timeout(MAX_PROBE_MS, TimeUnit.MILLISECONDS)
-        .eventually(admin::close)
         .eventually(source::close);
   }
 
@@ -115,9 +121,13 @@ public final class SourceClients {
     boolean isLogin =
         cause instanceof ClientException failure
             && failure.kind() == ClientException.Kind.LOGIN_REFUSED;
+    String why =
+        cause instanceof TimeoutException
+            ? "no answer within " + MAX_PROBE_MS / 1_000 + " s"
+            : String.valueOf(cause.getMessage()).replaceFirst("\\.$", "");
     return new ApiException(
         isLogin ? ErrorCode.SASL_AUTHENTICATION_FAILED : ErrorCode.INVALID_CONFIG,
         "The source can't be used from %s: %s. Check --source and --source-config."
-            .formatted(machine, String.valueOf(cause.getMessage()).replaceFirst("\\.$", "")));
+            .formatted(machine, why));
   }
 }

@@ -183,7 +183,7 @@ class MirrorCommandTest {
         stored("a").keySet());
     assertTrue(stored("a").get("ssl.truststore.certificates").length() > Short.MAX_VALUE);
     assertPrints(0, "a", "a: nothing to copy from " + address(source));
-    assertPrints(0, "a", "\nTopics: x.*\nACLs: as at the source\n");
+    assertPrints(0, "a", "\nTopics: x.*\nACLs: included\n");
 
     assertEquals("Mirror 'a' is changed.\n", mirror(0, "set a --no-acls --throttle 1.5"));
     assertPrints(0, "set a" + config(PASSWORD, "acks=1"), "source.properties, not acks.");
@@ -216,6 +216,36 @@ class MirrorCommandTest {
     assertPrints(2, create + " --throttle -1", "--throttle takes");
     assertPrints(2, create("promote"), "choose another name");
     assertEquals(Optional.empty(), await(imageOf(node)).mirrors().mirror("b"));
+  }
+
+  @Test
+  void missingLoginIsNamed() throws Exception {
+    String create = "create b --source " + address(source);
+    assertPrints(1, create + config(PASSWORD, "security.protocol=SSL"), "it expects a login");
+    Path file = folder.resolve("librdkafka.properties");
+    Files.writeString(file, "security.protocol=sasl_ssl\nsasl.username=ann");
+    assertPrints(2, create + " --source-config " + file, "as for Kafka's Java clients");
+  }
+
+  @Test
+  void fileMayBeginWithAByteOrderMark() throws Exception {
+    String create = create("marked") + " --topics none";
+    Path file = folder.resolve("source.properties");
+    Files.writeString(file, "\uFEFF" + Files.readString(file).replace("\n", "\r\n"));
+    assertPrints(0, create, "\nThe source has no such topic that the mirror may see.");
+    mirror(0, "remove marked");
+  }
+
+  @Test
+  void listsAndWildcardsAreNotTakenForRegularExpressions() {
+    for (String option :
+        List.of("set x --topics ", "set x --exclude ", "set x --groups ", "promote x --topics ")) {
+      assertPrints(2, option + "orders,clicks", "separate names with |");
+      for (String wildcard : List.of("*", "orders*", "a|hr-*", "*.dlq")) {
+        assertPrints(2, option + wildcard, "write .* for any text");
+      }
+      assertPrints(1, option + "a.*|b{1,2}|[,a*]*\\d*", "no mirror 'x'; `gofka mirror` lists");
+    }
   }
 
   @Test

@@ -6,8 +6,9 @@ import io.gofka.client.security.JaasLogin;
 import io.gofka.client.security.SaslProperties;
 import io.gofka.client.security.SslProperties;
 import io.gofka.client.security.WrongSetting;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,9 @@ public final class CommandConfig {
   private static final String PAGE = "gofka.page";
   static final List<String> PROTOCOLS = List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL");
 
+  /** That of UTF-8, which some editors write. It would be a part of the first name. */
+  private static final String BYTE_ORDER_MARK = "^\\xEF\\xBB\\xBF";
+
   private final String file;
   private final Map<String, String> values;
 
@@ -43,7 +47,8 @@ public final class CommandConfig {
   static CommandConfig read(Path file) {
     Properties properties = new Properties();
     try {
-      properties.load(new ByteArrayInputStream(SmallFiles.read(file)));
+      String text = new String(SmallFiles.read(file), StandardCharsets.ISO_8859_1);
+      properties.load(new StringReader(text.replaceFirst(BYTE_ORDER_MARK, "")));
     } catch (IOException unreadable) {
       throw new IllegalArgumentException("The file " + file + " can't be read", unreadable);
     }
@@ -116,7 +121,7 @@ public final class CommandConfig {
     return Optional.ofNullable(values.get(name));
   }
 
-  private String protocol() {
+  String protocol() {
     if (value(PROTOCOL).isEmpty()
         && values.keySet().stream().anyMatch(CommandConfig::isAboutSecurity)) {
       throw mistake(PROTOCOL + " is missing, so there would be neither TLS nor a login");

@@ -30,6 +30,11 @@ public record SourceConfig(Map<String, String> properties, List<String> unused) 
       throw new IllegalArgumentException(
           file + ": a mirror can't log in with OAUTHBEARER; use SCRAM, PLAIN or a certificate");
     }
+    if (config.protocol().startsWith("SASL_")
+        && !config.values().containsKey(SaslProperties.JAAS)) {
+      throw new IllegalArgumentException(
+          file + ": give user and password in sasl.jaas.config, as for Kafka's Java clients");
+    }
     Optional<SslProperties> tls = config.tls();
     Optional<Login> login = config.login(Optional.empty());
     Map<String, String> properties = new TreeMap<>();

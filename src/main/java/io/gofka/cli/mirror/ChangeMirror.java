@@ -73,6 +73,9 @@ abstract class ChangeMirror implements Callable<Integer> {
       }
       request.throttleBytesPerSecond((long) Math.ceil(throttle * MIB));
     }
+    PatternOptions.check(connection, "--topics", topics);
+    PatternOptions.check(connection, "--exclude", exclude);
+    PatternOptions.check(connection, "--groups", groups);
     return request.topics(topics).exclude(exclude).groups(groups);
   }
 

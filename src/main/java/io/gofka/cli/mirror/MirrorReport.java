@@ -23,7 +23,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Mirrors as text and as JSON. */
 final class MirrorReport {
@@ -55,7 +54,7 @@ final class MirrorReport {
       var ended = List.of(TopicState.PROMOTING, TopicState.PROMOTED);
       boolean hasEnded = status.topics().stream().anyMatch(it -> ended.contains(it.state()));
       out.println(
-          "ACLs: as at the source" + (hasEnded ? ", only for topics that are still copied" : ""));
+          "ACLs: included" + (hasEnded ? ", only for topics that are still copied" : ""));
     }
     if (mirror.throttleBytesPerSecond() != MirrorImage.NO_THROTTLE) {
       out.println("Throttle: " + Bytes.text(mirror.throttleBytesPerSecond()) + "/s per broker");
@@ -81,9 +80,12 @@ final class MirrorReport {
                 Counts.of(topics.stream().mapToLong(TopicStatus::partitions).sum(), "partition"),
                 Counts.of(status.groups(), "group"),
                 status.mirror().source());
-    return Stream.concat(Stream.of(first), notes(status).stream())
-        .map(Printable::of)
-        .collect(Collectors.joining(System.lineSeparator()));
+    List<String> lines = new ArrayList<>(List.of(first));
+    lines.addAll(notes(status));
+    if (status.topics().isEmpty()) {
+      lines.add("The source has no such topic that the mirror may see.");
+    }
+    return lines.stream().map(Printable::of).collect(Collectors.joining(System.lineSeparator()));
   }
 
   private static String headline(MirrorStatus status) {

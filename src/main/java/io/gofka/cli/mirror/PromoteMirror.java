@@ -75,6 +75,7 @@ final class PromoteMirror implements Callable<Integer> {
 
   @Override
   public Integer call() {
+    PatternOptions.check(connection, "--topics", pattern);
     json.put("mirror", name).put("promoted", false);
     return connection.administer(this::promote);
   }

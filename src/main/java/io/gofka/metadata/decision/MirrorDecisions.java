@@ -72,7 +72,8 @@ public final class MirrorDecisions {
         .orElseThrow(
             () ->
                 new ApiException(
-                    ErrorCode.RESOURCE_NOT_FOUND, "there is no mirror '" + name + "'"));
+                    ErrorCode.RESOURCE_NOT_FOUND,
+                    "there is no mirror '" + name + "'; `gofka mirror` lists all"));
   }
 
   private List<MetadataRecord> create(ClusterImage image, AlterMirrorRequest request) {

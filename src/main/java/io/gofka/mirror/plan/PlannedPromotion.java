@@ -231,7 +231,9 @@ public final class PlannedPromotion {
         String sentence = "A transaction is open in %s at the source, from offset %,d.";
         add(Reason.TRANSACTION, sentence, name, end.lastStableOffset);
       }
-      if (here.highWatermark() != end.highWatermark) {
+      // The end here is read later, so it may be past the one of a source that is written to.
+      if (here.highWatermark() < end.highWatermark
+          || (quiet && here.highWatermark() > end.highWatermark)) {
         String sentence = "%s ends at offset %,d here, and at %,d at the source.";
         add(Reason.RECORDS, sentence, name, here.highWatermark(), end.highWatermark);
       }

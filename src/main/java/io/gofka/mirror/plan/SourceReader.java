@@ -6,6 +6,7 @@ import io.gofka.client.admin.GroupWithOffsets;
 import io.gofka.client.admin.TopicListing;
 import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.TopicLayout;
+import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
@@ -154,8 +155,15 @@ public final class SourceReader {
     return answer
         .map(Listing::of)
         .onFailure()
-        .recoverWithItem(
-            cause -> Listing.failed(Objects.toString(cause.getMessage(), cause.toString())));
+        .recoverWithItem(failure -> Listing.failed(cause(failure)));
+  }
+
+  /** Kafka's text for a missing permission differs from request to request. */
+  private static String cause(Throwable failure) {
+    return failure instanceof ApiException refusal
+            && refusal.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED
+        ? "the mirror's user needs Describe on the cluster"
+        : Objects.toString(failure.getMessage(), failure.toString());
   }
 
   private Uni<Map<String, Listing<Topic>>> topics(TopicListing listed, ClusterImage image) {

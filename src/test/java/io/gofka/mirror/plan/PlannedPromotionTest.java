@@ -88,6 +88,14 @@ class PlannedPromotionTest {
   }
 
   @Test
+  void recordsThatArriveAfterTheReadingOfTheSourceAreNoDifference() {
+    both.copied("orders", 0, 1_001);
+    assertEquals(waiting(WRITES), after(0));
+    assertEquals(
+        waiting("orders-0 ends at offset 1,001 here, and at 1,000 at the source."), after(10_000));
+  }
+
+  @Test
   void everythingThatIsMissingIsNamed() {
     sourceEnds(1_000, 990);
     both.copied("orders", 0, 995);

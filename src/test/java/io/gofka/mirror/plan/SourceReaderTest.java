@@ -47,6 +47,7 @@ class SourceReaderTest {
         GofkaCluster.builder()
             .user("owner", "owner-secret")
             .user("mirror", "mirror-secret")
+            .user("guest", "guest-secret")
             .setting(
                 "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
             .setting("super.users", "User:owner")
@@ -90,6 +91,17 @@ class SourceReaderTest {
 
   private Listing<SourceView> read(Gofka client) {
     return await(reading(client).read(both.image));
+  }
+
+  /** Kafka's own text has the request's addresses, so it would be a new problem in each round. */
+  @Test
+  void refusalOfTheAclsNamesThePermission() {
+    both.select("none", "", "none", true);
+    try (Gofka guest = connect("guest")) {
+      assertEquals(
+          "the mirror's user needs Describe on the cluster",
+          read(guest).value().orElseThrow().acls().failure());
+    }
   }
 
   @Test

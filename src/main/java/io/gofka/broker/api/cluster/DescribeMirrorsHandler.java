@@ -33,7 +33,8 @@ public final class DescribeMirrorsHandler implements ApiHandler<DescribeMirrorsR
     String name = request.name();
     if (name != null && image.mirrors().mirror(name).isEmpty()) {
       throw new ApiException(
-          ErrorCode.RESOURCE_NOT_FOUND, "there is no mirror '" + ClientName.shown(name) + "'");
+          ErrorCode.RESOURCE_NOT_FOUND,
+          "there is no mirror '" + ClientName.shown(name) + "'; `gofka mirror` lists all");
     }
     return image.mirrors().byName().isEmpty()
         ? Future.succeededFuture(

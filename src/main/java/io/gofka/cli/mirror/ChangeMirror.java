@@ -39,7 +39,10 @@ abstract class ChangeMirror implements Callable<Integer> {
       description = "Topics to copy. Default: all whose names don't begin with __.")
   private String topics;
 
-  @Option(names = "--exclude", paramLabel = "REGEX", description = "Topics to leave out.")
+  @Option(
+      names = "--exclude",
+      paramLabel = "REGEX",
+      description = "Topics to leave out. Those that are being copied stay.")
   private String exclude;
 
   @Option(

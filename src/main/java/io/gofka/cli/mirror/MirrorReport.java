@@ -53,8 +53,7 @@ final class MirrorReport {
     if (mirror.acls()) {
       var ended = List.of(TopicState.PROMOTING, TopicState.PROMOTED);
       boolean hasEnded = status.topics().stream().anyMatch(it -> ended.contains(it.state()));
-      out.println(
-          "ACLs: included" + (hasEnded ? ", only for topics that are still copied" : ""));
+      out.println("ACLs: included" + (hasEnded ? ", only for topics that are still copied" : ""));
     }
     if (mirror.throttleBytesPerSecond() != MirrorImage.NO_THROTTLE) {
       out.println("Throttle: " + Bytes.text(mirror.throttleBytesPerSecond()) + "/s per broker");

@@ -104,7 +104,7 @@ public final class PlannedPromotion {
       if (ends.offsets().value().isEmpty()) {
         add(Reason.UNREADABLE, "The source's offsets can't be read: %s", ends.offsets().failure());
       } else {
-        topics.values().forEach(topic -> checkRecords(topic, ends, local));
+        topics.values().forEach(topic -> checkRecords(topic, ends, local, timestampMs));
       }
     }
     if (reasons.containsKey(Reason.REFUSAL)) {
@@ -210,7 +210,7 @@ public final class PlannedPromotion {
     }
   }
 
-  private void checkRecords(TopicImage topic, Ends ends, LocalView local) {
+  private void checkRecords(TopicImage topic, Ends ends, LocalView local, long timestampMs) {
     boolean quiet = true;
     for (int i = 0; i < topic.partitions().size(); i++) {
       TopicPartition name = new TopicPartition(topic.name(), i);
@@ -236,6 +236,10 @@ public final class PlannedPromotion {
           || (quiet && here.highWatermark() > end.highWatermark)) {
         String sentence = "%s ends at offset %,d here, and at %,d at the source.";
         add(Reason.RECORDS, sentence, name, here.highWatermark(), end.highWatermark);
+      } else if (here.completeAtMs().orElse(0) < timestampMs - QUIET_MS) {
+        // Equal ends say nothing about a source that has lost records and got as many new ones.
+        String sentence = "The leader of %s here has not fetched from the source for %d s.";
+        add(Reason.RECORDS, sentence, name, QUIET_MS / 1_000);
       }
     }
     if (!quiet) {

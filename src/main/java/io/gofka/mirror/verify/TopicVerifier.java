@@ -6,6 +6,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.verify.KeyComparison.Last;
 import io.gofka.mirror.verify.Verification.DifferentKey;
+import io.gofka.mirror.verify.Verification.EqualInPart;
 import io.gofka.mirror.verify.Verification.EqualKeys;
 import io.gofka.mirror.verify.Verification.EqualRecords;
 import io.gofka.mirror.verify.Verification.Side;
@@ -19,8 +20,8 @@ import java.util.Optional;
 
 /**
  * Compares topics of two clusters while they work, one partition after the other, up to the first
- * difference. Partitions and offsets that only one side has are left out. For one thread, which it
- * blocks.
+ * difference. Partitions and offsets that only one side has are left out; the source's are counted.
+ * For one thread, which it blocks.
  */
 public final class TopicVerifier implements AutoCloseable {
   /** About 60 MB. A partition with more keys is read several times. */
@@ -89,12 +90,29 @@ public final class TopicVerifier implements AutoCloseable {
           return found;
         }
       }
-      return isCompacted
-          ? new EqualKeys(topic, equal, notCompared)
-          : new EqualRecords(topic, equal);
+      Verification all =
+          isCompacted ? new EqualKeys(topic, equal, notCompared) : new EqualRecords(topic, equal);
+      long lacking = lacking(topic, partitions);
+      return lacking == 0 ? all : new EqualInPart(all, lacking);
     } catch (ClusterSide.Failure failure) {
       return new Unreadable(topic, failure.side, failure.reason);
     }
+  }
+
+  /** Counts the offsets that only the source has. */
+  private long lacking(String topic, int commonPartitions) {
+    long lacking = 0;
+    for (int i = source.partitions(topic) - 1; i >= 0; i--) {
+      TopicPartition partition = new TopicPartition(topic, i);
+      long start = source.start(partition);
+      long end = source.end(partition, false);
+      lacking += end - start;
+      if (i < commonPartitions) {
+        long commonEnd = Math.min(end, here.end(partition, false));
+        lacking -= Math.max(0, commonEnd - Math.max(start, here.start(partition)));
+      }
+    }
+    return lacking;
   }
 
   private Verification verify(TopicPartition partition, boolean isCompacted) {

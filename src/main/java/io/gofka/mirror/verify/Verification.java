@@ -12,7 +12,7 @@ public sealed interface Verification {
 
   /** Whether all that was compared is equal. */
   default boolean isEqual() {
-    return this instanceof EqualRecords || this instanceof EqualKeys;
+    return this instanceof EqualRecords || this instanceof EqualKeys || this instanceof EqualInPart;
   }
 
   /** One of the two clusters. */
@@ -57,6 +57,17 @@ public sealed interface Verification {
           ? equal
           : "%s Not compared: %s with newer records."
               .formatted(equal, Counted.of(notCompared, "key"));
+    }
+  }
+
+  /**
+   * @param lacking offsets that the source has, and this cluster hasn't
+   */
+  record EqualInPart(Verification common, long lacking) implements Verification {
+    @Override
+    public String sentence() {
+      return "%s Only at the source: %s."
+          .formatted(common.sentence(), Counted.of(lacking, "offset"));
     }
   }
 

@@ -82,6 +82,16 @@ class PlannedPromotionTest {
   }
 
   @Test
+  void equalEndsCountOnlyWhileTheLeaderFetches() {
+    both.timestampMs += 10_001;
+    assertEquals(
+        waiting("The leader of orders-0 here has not fetched from the source for 10 s."),
+        after(10_000));
+    both.copied("orders", 0, 1_000);
+    assertEquals(ready(), after(0));
+  }
+
+  @Test
   void writeBetweenTheReadingsOfBothOffsetsIsNoticed() {
     sourceEnds(1_000, 1_001);
     assertEquals(waiting(WRITES), after(10_000));

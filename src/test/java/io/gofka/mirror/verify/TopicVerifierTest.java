@@ -164,7 +164,10 @@ class TopicVerifierTest {
                   1,
                   records(newBatch().compression(Compression.of(codec)), "a=1", "b=2")));
     }
-    assertFinds("clicks", "12 records are equal.");
+    assertFinds("clicks", "12 records are equal. Only at the source: 1 offset.");
+    source.write("clicks", 2, records(newBatch(), "a=1", "b=2"));
+    here.deleteBefore("clicks", 3);
+    assertFinds("clicks", "8 records are equal. Only at the source: 7 offsets.");
   }
 
   @Test
@@ -239,7 +242,9 @@ class TopicVerifierTest {
             .map(record -> record.offset())
             .limit(4)
             .toList());
-    assertFinds("prices", "3 keys have the same values. Not compared: 1 key with newer records.");
+    assertFinds(
+        "prices",
+        "3 keys have the same values. Not compared: 1 key with newer records. Only at the source: 2 offsets.");
     assertFinds("missed", "key \"a\" at offset 1 of partition 0 has a value only here.");
   }
 

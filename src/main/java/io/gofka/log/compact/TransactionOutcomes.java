@@ -65,6 +65,11 @@ public final class TransactionOutcomes {
     return true;
   }
 
+  /** Whether records were passed as committed, but their marker wasn't yet. */
+  public boolean awaitsCommitMarker() {
+    return !committed.isEmpty();
+  }
+
   /** Whether a control batch is unnecessary because no record of its transaction is left. */
   public boolean isUnneeded(RecordBatch control) {
     advance(control.lastOffset());

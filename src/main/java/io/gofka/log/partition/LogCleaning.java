@@ -62,6 +62,7 @@ public final class LogCleaning {
   private BatchFilter filter;
   private TransactionOutcomes outcomes;
   private long endOffset;
+  private long replacingEndOffset;
   private int unreadableBatches;
   private volatile boolean isAborted;
 
@@ -79,6 +80,7 @@ public final class LogCleaning {
       TopicIdPartition partition,
       List<SegmentShape> segments,
       CleaningScope scope,
+      long highWatermark,
       LogConfig config,
       Map<Long, LastRecord> producers,
       Expiry expiry,
@@ -198,6 +200,12 @@ public final class LogCleaning {
     if (hasRoom) {
       endOffset = scope.endOffset();
     }
+    // The round also relies on the markers of its transactions, which a power failure or an unclean
+    // election may take. They are committed, since the round ends below the last stable offset.
+    boolean hasLaterMarker =
+        dirtyOutcomes.awaitsCommitMarker()
+            || aborted.stream().anyMatch(each -> each.lastOffset() >= endOffset);
+    replacingEndOffset = hasLaterMarker ? plan.highWatermark() : endOffset;
     outcomes = new TransactionOutcomes(aborted);
     filter =
         new BatchFilter(
@@ -280,7 +288,7 @@ public final class LogCleaning {
         output.discard();
       }
       done = true;
-      Removals removals = new Removals(filter.takeExpiredEndOffset(), endOffset);
+      Removals removals = new Removals(filter.takeExpiredEndOffset(), replacingEndOffset);
       return new Cleaned(group, replaced, output.indexed(), withRecordsLeft, removals, changed);
     } finally {
       output.close();

@@ -210,6 +210,7 @@ public final class LogCompaction {
         log.partition(),
         concerned,
         scope,
+        log.highWatermark(),
         log.config(),
         log.lastRecords(),
         expiry,

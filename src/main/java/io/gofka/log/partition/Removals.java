@@ -19,8 +19,8 @@ import java.util.Optional;
  * @param expiredEndOffset tombstones and transaction markers below it may be missing. A replica
  *     that ends below it may never learn from this log that a key was deleted, or how a transaction
  *     ended.
- * @param replacingEndOffset records may be missing because later ones below this offset replace
- *     them. A log that ends below it may lack the last value of a key.
+ * @param replacingEndOffset records may be missing because of later records or transaction markers
+ *     below this offset. A log that ends below it may lack the last value of a key.
  */
 public record Removals(long expiredEndOffset, long replacingEndOffset) {
   static final Removals NONE = new Removals(0, 0);

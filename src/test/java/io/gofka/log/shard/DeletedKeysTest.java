@@ -9,12 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.CleanLog;
+import io.gofka.log.message.WriteTransactionMarkers;
+import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
+import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.ReplicatedShards.Broker;
+import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatchBuilder;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.util.List;
@@ -24,6 +30,8 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Replicas in sync have the same value for each key, whatever compaction did in their absence. */
 class DeletedKeysTest {
@@ -162,6 +170,50 @@ class DeletedKeysTest {
     assertAllInSyncWith(Optional.of("old"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"ABORT, COMMIT, new", "COMMIT, ABORT, old"})
+  void replicasAgreeWhenTheMarkerThatACompactionReliedOnIsLost(
+      EndTxnMarker.Type lost, EndTxnMarker.Type later, String value) throws IOException {
+    ByteBuf batch =
+        new RecordBatchBuilder(UnpooledByteBufAllocator.DEFAULT)
+            .add(0, Optional.of(Batches.utf8(KEY)), Optional.of(Batches.utf8("new")))
+            .producer(7, (short) 0, 0)
+            .transactional()
+            .build();
+    var append =
+        new AppendRecords(
+            List.of(new AppendRecords.PartitionAppend(partition, batch)),
+            AppendRecords.Origin.CLIENT,
+            (short) 1,
+            1_000,
+            "",
+            Optional.of(new AppendRecords.Transaction("id", Optional.empty())));
+    cluster.broker(1).shard().appends().append(append, results -> batch.release());
+    fillSegments();
+    cluster.cut(1, 3);
+    cluster.cut(2, 3);
+    endTransaction(1, lost);
+    cluster.advance(OUT_OF_SYNC_MS);
+    clean(1);
+    assertEquals(1, cluster.broker(3).keyValues(partition).undecided().size());
+
+    cluster.lead("t", 3, 2, 3);
+    comeBack(3);
+    endTransaction(3, later);
+
+    assertAllInSyncWith(Optional.of(value));
+  }
+
+  private void endTransaction(int leader, EndTxnMarker.Type type) {
+    var marker = new PartitionMarker(partition, 7, (short) 0, MarkerEpoch.SAME, 0, type);
+    cluster
+        .broker(leader)
+        .shard()
+        .markers()
+        .write(new WriteTransactionMarkers(List.of(marker)), written -> {});
+    cluster.advance(20);
+  }
+
   @Test
   void valueIsGoneEverywhereWhenAnUnfinishedCopyIsElected() throws IOException {
     leave(2);
@@ -196,6 +248,10 @@ class DeletedKeysTest {
 
   private void compact(int id) {
     fillSegments();
+    clean(id);
+  }
+
+  private void clean(int id) {
     assertTrue(cluster.broker(id).shard().cleanings().clean(cleanLog(), ended -> {}));
     while (cluster.broker(id).host().runCleaning()) {
       cluster.settle();

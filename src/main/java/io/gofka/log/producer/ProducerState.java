@@ -391,6 +391,18 @@ public final class ProducerState {
     transactions.onCommitted(highWatermark);
   }
 
+  /** Ends the open transactions that have no record at or after {@code logStartOffset}. */
+  public void forgetDeletedTransactions(long logStartOffset) {
+    for (long producerId : transactions.producersBefore(logStartOffset)) {
+      ProducerEntry producer = producers.get(producerId);
+      if (producer.batches() > 0 && producer.batch(0).lastOffset() < logStartOffset) {
+        transactions.forget(producer.transactionFirstOffset);
+        producer.transactionFirstOffset = ProducerEntry.NO_TRANSACTION;
+        memory.changed(0, -1);
+      }
+    }
+  }
+
   /** First offset of the oldest transaction that is open or whose marker isn't committed. */
   public OptionalLong firstUnstableOffset() {
     return transactions.firstOffset();

@@ -56,6 +56,15 @@ final class UnstableTransactions {
     return open.values().stream().limit(most).toList();
   }
 
+  /** The producer ids of the open transactions that began before {@code offset}. */
+  List<Long> producersBefore(long offset) {
+    return List.copyOf(open.headMap(offset).values());
+  }
+
+  void forget(long firstOffset) {
+    open.remove(firstOffset);
+  }
+
   void clear() {
     open.clear();
     ended.clear();

@@ -531,6 +531,23 @@ public final class LogShard {
    */
   public void onCommitted(ShardPartition partition, long endOffset) {
     partition.log().onCommitted(endOffset);
+    forgetDeletedTransactions(partition);
     reads.onUncounted(partition);
+  }
+
+  /**
+   * A promotion aborts the transactions that the leader knows. That may exclude one whose records
+   * are all deleted, so no marker will ever end it on the replicas that still know it.
+   */
+  void forgetDeletedTransactions(ShardPartition partition) {
+    PartitionLog log = partition.log();
+    if (log.lastStableOffset() == log.logStartOffset()
+        && image
+            .mirrors()
+            .topic(partition.id().topicId())
+            .filter(it -> !it.isReadOnly())
+            .isPresent()) {
+      log.producers().forgetDeletedTransactions(log.logStartOffset());
+    }
   }
 }

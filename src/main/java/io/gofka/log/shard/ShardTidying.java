@@ -45,6 +45,7 @@ final class ShardTidying {
       makeRoom(partition, timestampMs);
       return;
     }
+    shard.forgetDeletedTransactions(partition);
     PartitionLog log = partition.log();
     try {
       log.enforceRetention(timestampMs);

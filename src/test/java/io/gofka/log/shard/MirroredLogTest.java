@@ -798,6 +798,45 @@ class MirroredLogTest {
     cluster.assertEqualLogs(partition);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void followerForgetsADeletedTransactionThatThePromotingLeaderDidntKnow(boolean isWritten)
+      throws IOException {
+    copy(0, inTransaction(0, 7));
+    copy(1, IntStream.range(1, 20).mapToObj(i -> plain(i, "k" + i)).toArray(ByteBuf[]::new));
+    await(moveStart(20, 15));
+    cluster.cut(1, 2);
+    for (String snapshot : leader().disk().files(".producers")) {
+      leader().disk().delete(snapshot);
+    }
+    leader().losePower(new Random(1));
+    cluster.connect(1, 2);
+    elect(1);
+    cluster.mirror(partition, State.ENDING);
+    assertEquals(new Ended(partition, ErrorCode.NONE, 20, List.of()), await(endMirroring()));
+    cluster.mirror(partition, State.PROMOTED);
+
+    if (isWritten) {
+      await(cluster.append(partition, -1, "a"));
+    } else {
+      cluster.broker(2).shard().tidy();
+    }
+
+    long end = isWritten ? 21 : 20;
+    assertOnBoth(15, end, end);
+  }
+
+  @Test
+  void promotedTopicKeepsATransactionOpenWhileOneOfItsRecordsIsLeft() {
+    copy(0, inTransaction(0, 7), inTransaction(1, 7));
+    await(moveStart(2, 1));
+    cluster.mirror(partition, State.PROMOTED);
+
+    await(cluster.append(partition, -1, "a"));
+
+    assertOnBoth(1, 1, 3);
+  }
+
   @Test
   void moreTransactionsThanOneRoundTakesAreAllAborted() {
     cluster.configure("t", Map.of());

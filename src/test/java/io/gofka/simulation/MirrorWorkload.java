@@ -91,7 +91,7 @@ final class MirrorWorkload extends ReplicationWorkload {
     this.clockSpeed = world.chance(0.5) ? 10 : 60;
     this.syncs = world.chance(0.25);
     this.copiesUnsynced = !syncs && world.chance(0.5);
-    this.hasBlackouts = world.chance(0.5);
+    this.hasBlackouts = world.chance(0.5) || copiesUnsynced;
     this.stepFaultProbability = 0.25 * world.between(0, 2);
     this.source = new MirrorSource(this);
     this.admin = new DataAdmin(dataClients(), Set.of(EVENTS, TABLE));

@@ -3,6 +3,7 @@ package io.gofka.log.shard;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.LogState;
@@ -11,6 +12,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.replication.ShardWatermarks;
 import io.gofka.log.shard.ShardDirectories.Place;
+import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -179,12 +181,23 @@ final class ShardOpening {
     String folder = LogDirectory.folderOf(id);
     LogDirectory directory = partition.directory();
     Optional<UUID> owner = directory.topicIdOf(folder);
-    if (owner.isPresent() && !owner.get().equals(id.topicId())) {
+    if (owner.isPresent() ? !owner.get().equals(id.topicId()) : isUnsyncedCopy(partition, folder)) {
       folders.setAside(directory, folder, owner);
       return newLog(partition);
     }
     return LogRecovery.open(
         directory.disk(), folder, id, partition.config(), host.timestampMs(), jitter(id), memory);
+  }
+
+  /**
+   * Before its first sync, a power failure can take a folder's topic id. Its records may then be a
+   * deleted topic's, and a mirror can copy the right ones again.
+   */
+  private boolean isUnsyncedCopy(ShardPartition partition, String folder) throws IOException {
+    Disk disk = partition.directory().disk();
+    return shard.image().mirrors().isReadOnly(partition.id().topicId())
+        && disk.isFolder(folder)
+        && !disk.list(folder).contains(LogFiles.SYNCED_OFFSET);
   }
 
   private PartitionLog newLog(ShardPartition partition) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendResult;
@@ -32,6 +33,7 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.shard.ReplicatedShards.Broker;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.BatchThinning;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -370,6 +373,25 @@ class MirroredLogTest {
     assertOnBoth(0, 4, 4);
     assertEquals(List.of(new AbortedTransaction(7, 0)), abortedOn(1));
     assertEquals(List.of(new AbortedTransaction(7, 0)), abortedOn(2));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"os, 0", "fsync, 1"})
+  void folderWithoutTopicIdIsUsedOnlyIfItWasSynced(String durability, long end) throws IOException {
+    cluster.configure("t", Map.of("gofka.durability", durability));
+    copy(0, plain(0, "a"));
+    cluster.cut(1, 2);
+    Broker follower = cluster.broker(2);
+    DiskFile segment = follower.disk().open(follower.log(partition).segments().get(0).path());
+    segment.sync();
+    segment.release();
+    follower.disk().delete(LogFiles.in(partition.toString(), LogFiles.PARTITION_METADATA));
+    follower.disk().syncFolder(partition.toString());
+    follower.disk().syncFolder(Disk.ROOT);
+
+    follower.losePower(new Random(1));
+
+    assertEquals(end, follower.log(partition).logEndOffset());
   }
 
   // ---- read-only

@@ -48,6 +48,9 @@ final class SourceSteps {
     private final List<MirroredPartition> answered = new ArrayList<>();
     private boolean isFetching;
 
+    /** Since when one of the answered partitions has always been writing. */
+    private long writingSinceMs;
+
     Node(int nodeId) {
       fetcher = new SessionFetcher(fetchConnections, nodeId);
     }
@@ -157,7 +160,8 @@ final class SourceSteps {
 
   /**
    * A fetch that waits at the source would hold up partitions whose records are still being
-   * appended. So it is sent without them only on a tick, and then waits only until the next.
+   * appended. So it is sent without them only on a tick after they have taken a whole one, and then
+   * waits only until the next.
    */
   void maybeFetch(MirrorImage mirror, boolean isTick) {
     if (mirror.throttleBytesPerSecond() != throttleBytesPerSecond) {
@@ -171,7 +175,7 @@ final class SourceSteps {
       }
       if (node.answered.stream().noneMatch(MirroredPartition::isWriting)) {
         fetch(node, LONG_WAIT_MS);
-      } else if (isTick) {
+      } else if (isTick && Clock.SYSTEM.nowMs() - node.writingSinceMs >= MirrorFetcher.TICK_MS) {
         fetch(node, MirrorFetcher.TICK_MS);
       }
     }
@@ -210,6 +214,9 @@ final class SourceSteps {
       Node node, List<PendingStep> steps, Map<TopicPartition, PartitionData> answers) {
     long nowMs = Clock.SYSTEM.nowMs();
     node.answered.removeIf(rules -> !rules.isWriting());
+    if (node.answered.isEmpty()) {
+      node.writingSinceMs = nowMs;
+    }
     steps.forEach(pending -> node.answered.add(pending.rules()));
     long bytes = 0;
     for (PendingStep pending : steps) {

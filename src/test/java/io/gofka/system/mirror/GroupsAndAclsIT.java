@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaFuture;
@@ -100,6 +101,15 @@ class GroupsAndAclsIT {
       begin(both);
       get(target.admin().alterShareGroupOffsets("queue", Map.of(ORDERS, 0L)).all());
       get(commit(both.source, "queue", 1, ""));
+
+      // Like the source's, the partition has one replica. Offsets are copied only while it has a
+      // leader.
+      var away = Optional.of(new NewPartitionReassignment(List.of(2, 3)));
+      get(target.admin().alterPartitionReassignments(Map.of(ORDERS, away)).all());
+      Await.until(
+          "the replicas have moved",
+          LIMIT,
+          () -> get(target.admin().listPartitionReassignments().reassignments()).isEmpty());
 
       target.nodes().get(0).kill();
       get(both.source.admin().deleteAcls(List.of(DENY.toFilter())).all());

@@ -8,6 +8,7 @@ import io.gofka.dashboard.feed.FeedsShell;
 import io.gofka.dashboard.feed.ViewType;
 import io.gofka.dashboard.login.LoginsShell;
 import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
@@ -45,7 +46,7 @@ public final class Site {
         .handler(guard::checkOrigin)
         .handler(login::admitToBridge)
         .handler(context -> admit(context, bridge));
-    router.post(LIVE + "/*").handler(body());
+    router.post(LIVE + "/*").handler(body()).handler(Site::announceClose);
     router.route(LIVE + "/*").subRouter(bridge.router());
     router
         .route(LIVE + "/*")
@@ -86,6 +87,18 @@ public final class Site {
     } else {
       context.next();
     }
+  }
+
+  /**
+   * Vert.x closes the connection after a poll or a stream without saying so. A browser or proxy
+   * that sends its next request there would get no answer.
+   */
+  private static void announceClose(RoutingContext context) {
+    String path = context.normalizedPath();
+    if (path.endsWith("/xhr") || path.endsWith("/xhr_streaming")) {
+      context.response().putHeader(HttpHeaders.CONNECTION, HttpHeaders.CLOSE);
+    }
+    context.next();
   }
 
   private static void fail(RoutingContext context) {

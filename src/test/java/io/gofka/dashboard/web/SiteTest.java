@@ -165,7 +165,9 @@ class SiteTest {
   @Test
   void pageCanUsePlainRequestsInstead() {
     String session = "/live/000/plain/";
-    assertEquals("o\n", site.ask("POST", session + "xhr", "").body());
+    HttpResponse<String> opened = site.ask("POST", session + "xhr", "");
+    assertEquals("o\n", opened.body());
+    assertEquals("close", header(opened, "Connection"));
     JsonObject ping = new JsonObject().put("type", "ping");
     String frames = new JsonArray().add(ping.encode()).encode();
     assertEquals(204, site.ask("POST", session + "xhr_send", frames).statusCode());

@@ -191,11 +191,12 @@ final class ShardOpening {
 
   /**
    * Before its first sync, a power failure can take a folder's topic id. Its records may then be a
-   * deleted topic's, and a mirror can copy the right ones again.
+   * deleted topic's, and the right ones can be copied again from another leader or by a mirror.
    */
   private boolean isUnsyncedCopy(ShardPartition partition, String folder) throws IOException {
     Disk disk = partition.directory().disk();
-    return shard.image().mirrors().isReadOnly(partition.id().topicId())
+    boolean follows = partition.image().hasLeader() && !partition.leads();
+    return (follows || shard.image().mirrors().isReadOnly(partition.id().topicId()))
         && disk.isFolder(folder)
         && !disk.list(folder).contains(LogFiles.SYNCED_OFFSET);
   }

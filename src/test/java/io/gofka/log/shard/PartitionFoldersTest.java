@@ -11,6 +11,7 @@ import io.gofka.log.message.AppendResult;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionMetadata;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
 import java.io.IOException;
@@ -20,10 +21,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Several folders with a partition's name: which one is its own, and how the others go. */
 class PartitionFoldersTest extends TwoDirectories {
   private static final String FOLDER = ID + "/";
+  private static final int OTHER_BROKER = ShardFixture.BROKER + 1;
 
   // ---- of a topic that was deleted while its directory was away
 
@@ -105,6 +109,38 @@ class PartitionFoldersTest extends TwoDirectories {
     assertArrayEquals(other, memoryA.content(FOLDER + LogFiles.PARTITION_METADATA));
     restart();
     assertEquals(List.of("v0"), appendMany(0, 1));
+  }
+
+  // ---- that a power failure has left without its topic id
+
+  /** The number of records after a restart without the files. */
+  private long recordsWithout(int leader, String... files) throws IOException {
+    appendMany(0, 3);
+    for (String file : files) {
+      memoryA.delete(FOLDER + file);
+    }
+    List<Integer> replicas = List.of(ShardFixture.BROKER, OTHER_BROKER);
+    fixture.change(ID, new PartitionImage(replicas, replicas, leader, 1, 1));
+    restart();
+    return fixture.log(ID).logEndOffset();
+  }
+
+  @Test
+  void unsyncedFolderWithoutATopicIdIsSetAsideWhenAnotherBrokerLeads() throws IOException {
+    assertEquals(
+        0, recordsWithout(OTHER_BROKER, LogFiles.PARTITION_METADATA, LogFiles.SYNCED_OFFSET));
+    assertTrue(memoryA.files(LogFiles.SEGMENT).get(0).contains(LogDirectory.STRAY_SUFFIX));
+  }
+
+  @Test
+  void syncedFolderWithoutATopicIdIsKept() throws IOException {
+    assertEquals(3, recordsWithout(OTHER_BROKER, LogFiles.PARTITION_METADATA));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {PartitionImage.NO_LEADER, ShardFixture.BROKER})
+  void folderThatMayHaveTheOnlyRecordsIsKept(int leader) throws IOException {
+    assertEquals(3, recordsWithout(leader, LogFiles.PARTITION_METADATA, LogFiles.SYNCED_OFFSET));
   }
 
   // ---- of a partition that lies in another directory now

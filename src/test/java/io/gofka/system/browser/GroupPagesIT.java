@@ -121,10 +121,11 @@ class GroupPagesIT {
     BROWSER.open(page + "/groups/mailer");
     BROWSER.click(Kind.BUTTON, "Table of offsets");
     BROWSER.see("Committed");
-    assertEquals(
-        List.of("mail", "0", "1", "2", "1", "nobody"),
-        BROWSER.run(
-            "return [...document.querySelectorAll('.offsets td')].map(td => td.innerText)"));
+    String cells = "return [...document.querySelectorAll('.offsets td')].map(td => td.innerText)";
+    Await.until(
+        () -> "the table has the new record: " + BROWSER.run(cells),
+        LIMIT,
+        () -> List.of("mail", "0", "1", "2", "1", "nobody").equals(BROWSER.run(cells)));
     BROWSER.open(page + "/");
     BROWSER.see("1 record waits.", LIMIT);
     Await.until(

@@ -32,7 +32,8 @@ import java.util.UUID;
  * #takeDiskTasks}) for a worker. An {@link IOException} from any method means that the disk has
  * failed: nothing may be appended until {@link #repair} is complete.
  *
- * <p>{@code logStartOffset} is the first readable offset, {@code logEndOffset} the offset of the
+ * <p>{@code logStartOffset} is the local start, the first offset readable from this disk; clients
+ * are told {@code ShardPartition.visibleStartOffset}. {@code logEndOffset} is the offset of the
  * next record, {@code highWatermark} the first one not yet committed.
  */
 public final class PartitionLog {

@@ -293,7 +293,7 @@ public final class ShardLeading {
   private void onCommitted(ShardPartition partition, LedPartition led, long highWatermark) {
     shard.onCommitted(partition, highWatermark);
     if (!led.parked().isEmpty()) {
-      long logStartOffset = partition.log().logStartOffset();
+      long logStartOffset = partition.visibleStartOffset();
       led.parked().takeBelow(highWatermark).forEach(each -> each.succeed(logStartOffset));
     }
     push.onWatermark(partition);

@@ -171,7 +171,7 @@ final class AppendGroup implements LogWrite {
     for (QueuedAppend member : members) {
       watch.onAppended(member, timestampMs);
       if (isAnswered(member.requiredAcks(), member.lastBatch().lastOffset())) {
-        member.succeed(logAppendTimeMs, log.logStartOffset());
+        member.succeed(logAppendTimeMs, partition.visibleStartOffset());
       } else {
         leading.park(partition, led, Parked.written(member, logAppendTimeMs));
       }
@@ -182,7 +182,7 @@ final class AppendGroup implements LogWrite {
   /** The repeated batch is part of the log, and durable here. */
   void succeedAs(QueuedAppend queued, Duplicate first) {
     if (isAnswered(queued.requiredAcks(), first.lastOffset())) {
-      queued.succeedAs(first, stamped, log.logStartOffset());
+      queued.succeedAs(first, stamped, partition.visibleStartOffset());
     } else {
       leading.park(partition, led, Parked.repeated(queued, first, stamped));
     }

@@ -350,7 +350,7 @@ public final class QueuedAppend {
   }
 
   private long logStartOffset() {
-    return partition.openLog().map(PartitionLog::logStartOffset).orElse(-1L);
+    return partition.isOpen() ? partition.visibleStartOffset() : -1;
   }
 
   private void answer(AppendResult result) {

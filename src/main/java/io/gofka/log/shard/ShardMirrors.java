@@ -134,7 +134,7 @@ final class ShardMirrors {
   private void findEnd(MirrorSteps steps, ShardPartition partition, Consumer<End> reply)
       throws IOException {
     PartitionLog log = partition.log();
-    long start = log.logStartOffset();
+    long start = partition.visibleStartOffset();
     long committed = log.highWatermark();
     long end = log.logEndOffset();
     Consumer<Optional<BatchHeader>> found =

@@ -291,6 +291,14 @@ public final class ShardPartition {
   }
 
   /**
+   * The first offset of an open partition as clients see it. The first offset on this broker's disk
+   * is {@link PartitionLog#logStartOffset}.
+   */
+  public long visibleStartOffset() {
+    return log().logStartOffset();
+  }
+
+  /**
    * The log, for a request that only the leader may answer.
    *
    * @param currentLeaderEpoch the epoch that the sender of the request knows, -1 when none

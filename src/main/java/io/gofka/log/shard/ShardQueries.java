@@ -130,7 +130,7 @@ final class ShardQueries {
         measured.add(
             new Measured(
                 id,
-                log.logStartOffset(),
+                partition.visibleStartOffset(),
                 log.logEndOffset(),
                 log.highWatermark(),
                 log.sizeBytes(),
@@ -213,7 +213,10 @@ final class ShardQueries {
       reply.accept(notFound(query, ErrorCode.OFFSET_NOT_AVAILABLE));
     } else if (timestamp == FindOffsets.LATEST) {
       reply.accept(at(query, end, -1, log.latestEpoch()));
-    } else if (timestamp == FindOffsets.EARLIEST || timestamp == FindOffsets.EARLIEST_LOCAL) {
+    } else if (timestamp == FindOffsets.EARLIEST) {
+      long start = partition.visibleStartOffset();
+      reply.accept(at(query, start, -1, log.epochAt(start)));
+    } else if (timestamp == FindOffsets.EARLIEST_LOCAL) {
       long start = log.logStartOffset();
       reply.accept(at(query, start, -1, log.epochAt(start)));
     } else if (timestamp == FindOffsets.LATEST_TIERED
@@ -487,7 +490,7 @@ final class ShardQueries {
     PartitionLog log = partition.log();
     long offset = deletion.offset() == HIGH_WATERMARK ? log.highWatermark() : deletion.offset();
     log.deleteBefore(offset);
-    long logStartOffset = log.logStartOffset();
+    long logStartOffset = partition.visibleStartOffset();
     shard.work().runDiskTasks(partition);
     shard
         .work()

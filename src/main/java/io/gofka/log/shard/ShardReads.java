@@ -407,7 +407,7 @@ public final class ShardReads {
         error,
         log.highWatermark(),
         log.lastStableOffset(),
-        log.logStartOffset(),
+        shard.partition(id).orElseThrow().visibleStartOffset(),
         records,
         error == ErrorCode.NONE ? finding.aborted() : List.of(),
         finding.diverging(),

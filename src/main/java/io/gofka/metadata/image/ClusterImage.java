@@ -42,7 +42,8 @@ public record ClusterImage(
     PSortedMap<ScramCredentialImage.Key, ScramCredentialImage> scramCredentials,
     PMap<UUID, AclImage> acls,
     PSortedMap<String, DelegationTokenImage> delegationTokens,
-    MirrorsImage mirrors) {
+    MirrorsImage mirrors,
+    TiersImage tiers) {
 
   /** Before the first record. */
   public static final ClusterImage EMPTY =
@@ -74,11 +75,20 @@ public record ClusterImage(
         TreePMap.empty(),
         HashTreePMap.empty(),
         TreePMap.empty(),
-        MirrorsImage.EMPTY);
+        MirrorsImage.EMPTY,
+        TiersImage.EMPTY);
   }
 
   /** A copy with another active controller. */
   public ClusterImage withControllerId(int brokerId) {
+    return with(brokerId, tiers);
+  }
+
+  public ClusterImage withTiers(TiersImage other) {
+    return with(controllerId, other);
+  }
+
+  private ClusterImage with(int brokerId, TiersImage otherTiers) {
     return new ClusterImage(
         clusterId,
         metadataOffset,
@@ -95,7 +105,8 @@ public record ClusterImage(
         scramCredentials,
         acls,
         delegationTokens,
-        mirrors);
+        mirrors,
+        otherTiers);
   }
 
   public Optional<TopicImage> topic(String name) {

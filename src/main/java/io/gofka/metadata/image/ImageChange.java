@@ -1,5 +1,6 @@
 package io.gofka.metadata.image;
 
+import io.gofka.common.TopicIdPartition;
 import io.gofka.platform.config.ConfigResource;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,8 @@ import java.util.UUID;
  * @param changedMirrors names of mirrors that were added, removed or changed
  * @param changedMirroredTopics ids of topics whose {@link MirroredTopicImage} was added, removed or
  *     changed
+ * @param changedPointers partitions whose {@link TierPointer} has changed, and all partitions of
+ *     topics that got or lost their folder; not those of deleted topics
  */
 public record ImageChange(
     ClusterImage image,
@@ -27,7 +30,8 @@ public record ImageChange(
     Set<Integer> changedBrokers,
     Set<UUID> changedAcls,
     Set<String> changedMirrors,
-    Set<UUID> changedMirroredTopics) {
+    Set<UUID> changedMirroredTopics,
+    Set<TopicIdPartition> changedPointers) {
   public ImageChange {
     changedTopics = List.copyOf(changedTopics);
     deletedTopics = List.copyOf(deletedTopics);
@@ -36,9 +40,10 @@ public record ImageChange(
     changedAcls = Set.copyOf(changedAcls);
     changedMirrors = Set.copyOf(changedMirrors);
     changedMirroredTopics = Set.copyOf(changedMirroredTopics);
+    changedPointers = Set.copyOf(changedPointers);
   }
 
-  /** Without a change of ACLs or mirrors. */
+  /** Without a change of ACLs, mirrors or pointers. */
   public ImageChange(
       ClusterImage image,
       List<TopicImage> changedTopics,
@@ -53,10 +58,11 @@ public record ImageChange(
         changedBrokers,
         Set.of(),
         Set.of(),
+        Set.of(),
         Set.of());
   }
 
-  /** Without a change of brokers, ACLs or mirrors. */
+  /** Without a change of brokers, ACLs, mirrors or pointers. */
   public ImageChange(
       ClusterImage image,
       List<TopicImage> changedTopics,
@@ -66,8 +72,8 @@ public record ImageChange(
   }
 
   /**
-   * The same change with another image, which must have the same topics, settings, brokers, ACLs
-   * and mirrors.
+   * The same change with another image, which must have the same topics, settings, brokers, ACLs,
+   * mirrors and tiers.
    */
   public ImageChange with(ClusterImage other) {
     return new ImageChange(
@@ -78,6 +84,7 @@ public record ImageChange(
         changedBrokers,
         changedAcls,
         changedMirrors,
-        changedMirroredTopics);
+        changedMirroredTopics,
+        changedPointers);
   }
 }

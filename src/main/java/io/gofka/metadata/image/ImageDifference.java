@@ -1,5 +1,6 @@
 package io.gofka.metadata.image;
 
+import io.gofka.common.TopicIdPartition;
 import io.gofka.platform.config.ConfigResource;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -36,7 +37,24 @@ public final class ImageDifference {
         differing(before.brokers(), after.brokers()),
         differing(before.acls(), after.acls()),
         differing(before.mirrors().byName(), after.mirrors().byName()),
-        differing(before.mirrors().topics(), after.mirrors().topics()));
+        differing(before.mirrors().topics(), after.mirrors().topics()),
+        differingPointers(before.tiers(), after));
+  }
+
+  private static Set<TopicIdPartition> differingPointers(TiersImage before, ClusterImage after) {
+    Set<TopicIdPartition> changed = new HashSet<>();
+    for (UUID id : differing(before.topics(), after.tiers().topics())) {
+      TopicImage topic = after.topicsById().get(id);
+      TieredTopicImage old = before.topics().get(id);
+      TieredTopicImage now = after.tiers().topics().get(id);
+      boolean sameFolder = old != null && now != null && old.folder().equals(now.folder());
+      for (int i = 0; topic != null && i < topic.partitions().size(); i++) {
+        if (!sameFolder || !old.pointer(i).equals(now.pointer(i))) {
+          changed.add(topic.partition(i));
+        }
+      }
+    }
+    return changed;
   }
 
   /** Combines successive changes into one. */
@@ -51,6 +69,7 @@ public final class ImageDifference {
     Set<UUID> acls = new HashSet<>();
     Set<String> mirrors = new HashSet<>();
     Set<UUID> mirroredTopics = new HashSet<>();
+    Set<TopicIdPartition> pointers = new HashSet<>();
     ClusterImage after = before;
     for (ImageChange change : changes) {
       change.changedTopics().forEach(topic -> changed.put(topic.id(), topic));
@@ -66,8 +85,11 @@ public final class ImageDifference {
       acls.addAll(change.changedAcls());
       mirrors.addAll(change.changedMirrors());
       mirroredTopics.addAll(change.changedMirroredTopics());
+      pointers.addAll(change.changedPointers());
       after = change.image();
     }
+    Map<UUID, TopicImage> remaining = after.topicsById();
+    pointers.removeIf(partition -> !remaining.containsKey(partition.topicId()));
     return new ImageChange(
         after,
         List.copyOf(changed.values()),
@@ -76,7 +98,8 @@ public final class ImageDifference {
         brokers,
         acls,
         mirrors,
-        mirroredTopics);
+        mirroredTopics,
+        pointers);
   }
 
   private static <K extends Comparable<K>, V> Set<K> differing(Map<K, V> before, Map<K, V> after) {

@@ -396,7 +396,8 @@ public final class ImageUpdate {
             scramCredentials,
             acls,
             delegationTokens,
-            mirrors);
+            mirrors,
+            before.tiers());
     return new ImageChange(
         image,
         changed,
@@ -405,7 +406,8 @@ public final class ImageUpdate {
         changedBrokers,
         changedAcls,
         changedMirrors,
-        changedMirroredTopics);
+        changedMirroredTopics,
+        Set.of());
   }
 
   private boolean wasThereBefore(TopicImage topic) {

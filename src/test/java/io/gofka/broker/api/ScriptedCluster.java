@@ -95,7 +95,8 @@ public final class ScriptedCluster {
         TreePMap.empty(),
         HashTreePMap.empty(),
         TreePMap.empty(),
-        ClusterImage.EMPTY.mirrors());
+        ClusterImage.EMPTY.mirrors(),
+        ClusterImage.EMPTY.tiers());
   }
 
   private static BrokerImage broker(int id, boolean fenced) {

@@ -288,7 +288,8 @@ public final class ReplicatedShards {
     for (Broker broker : brokers.values()) {
       broker.shard.onChange(
           new ImageChange(
-              image, List.of(), List.of(), Set.of(), Set.of(), Set.of(), Set.of(), changed));
+              image, List.of(), List.of(), Set.of(), Set.of(), Set.of(), Set.of(), changed,
+              Set.of()));
     }
   }
 

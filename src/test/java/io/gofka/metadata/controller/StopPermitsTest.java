@@ -79,7 +79,8 @@ class StopPermitsTest {
         TreePMap.empty(),
         HashTreePMap.empty(),
         TreePMap.empty(),
-        ClusterImage.EMPTY.mirrors());
+        ClusterImage.EMPTY.mirrors(),
+        ClusterImage.EMPTY.tiers());
   }
 
   private QuorumState quorum() {

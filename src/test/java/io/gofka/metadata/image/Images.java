@@ -99,7 +99,8 @@ public final class Images {
         image.scramCredentials(),
         image.acls(),
         image.delegationTokens(),
-        mirrors);
+        mirrors,
+        image.tiers());
   }
 
   private static PSortedMap<ConfigResource, PMap<String, String>> configs(

@@ -177,7 +177,8 @@ final class ReplicatingNode implements AutoCloseable {
         empty.scramCredentials(),
         empty.acls(),
         TreePMap.empty(),
-        ClusterImage.EMPTY.mirrors());
+        ClusterImage.EMPTY.mirrors(),
+        ClusterImage.EMPTY.tiers());
   }
 
   /** It hears of this image. */

@@ -72,6 +72,7 @@ class TopicPatternsTest {
             Set.of(),
             Set.of(new UUID(1, 1)),
             Set.of(),
+            Set.of(),
             Set.of()));
     topics();
     assertEquals(Set.of("orders-us"), topics());

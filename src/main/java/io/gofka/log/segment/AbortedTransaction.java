@@ -1,5 +1,7 @@
 package io.gofka.log.segment;
 
+import java.nio.ByteBuffer;
+
 /**
  * An aborted transaction in one partition, as stored in the index of the segment that has its
  * marker.
@@ -12,4 +14,15 @@ package io.gofka.log.segment;
  *     markers
  */
 public record AbortedTransaction(
-    long producerId, long firstOffset, long lastOffset, long lastStableOffset) {}
+    long producerId, long firstOffset, long lastOffset, long lastStableOffset) {
+  /** The size of its stored form. */
+  public static final int BYTES = 4 * Long.BYTES;
+
+  public static AbortedTransaction read(ByteBuffer in) {
+    return new AbortedTransaction(in.getLong(), in.getLong(), in.getLong(), in.getLong());
+  }
+
+  public void write(ByteBuffer out) {
+    out.putLong(producerId).putLong(firstOffset).putLong(lastOffset).putLong(lastStableOffset);
+  }
+}

@@ -45,7 +45,7 @@ public final class IndexFile {
   public static final int HEADER_BYTES = 80;
   private static final int MAGIC = 0x47495832;
   private static final int ENTRY_BYTES = 20;
-  private static final int ABORTED_BYTES = 32;
+  private static final int ABORTED_BYTES = AbortedTransaction.BYTES;
   // A marker with a record takes more than three times this space in a segment, which has at most 2
   // GiB.
   private static final int MAX_ABORTED = (1 << 30) / ABORTED_BYTES;
@@ -78,12 +78,7 @@ public final class IndexFile {
     int entriesAt = entriesAt(summary);
     ByteBuffer out = ByteBuffer.allocate(entriesAt + index.count() * ENTRY_BYTES);
     out.position(HEADER_BYTES);
-    for (AbortedTransaction transaction : aborted) {
-      out.putLong(transaction.producerId())
-          .putLong(transaction.firstOffset())
-          .putLong(transaction.lastOffset())
-          .putLong(transaction.lastStableOffset());
-    }
+    aborted.forEach(transaction -> transaction.write(out));
     for (int i = 0; i < index.count(); i++) {
       out.putInt(index.relativeOffset(i))
           .putInt(index.position(i))
@@ -174,7 +169,7 @@ public final class IndexFile {
     in.position(HEADER_BYTES);
     List<AbortedTransaction> aborted = new ArrayList<>(count);
     for (int i = 0; i < count; i++) {
-      aborted.add(new AbortedTransaction(in.getLong(), in.getLong(), in.getLong(), in.getLong()));
+      aborted.add(AbortedTransaction.read(in));
     }
     return Optional.of(aborted);
   }

@@ -1,0 +1,34 @@
+/**
+ * The objects of a partition in the bucket. They never change, and every later release must read
+ * them. An {@link ObjectKey} is {@code <folder>/<generation>-<leader epoch>-<8 hex digits>.<kind>}:
+ *
+ * <ul>
+ *   <li>{@code .log}, a {@link Piece}: whole record batches, exactly as in a segment.
+ *   <li>{@code .meta}, its {@link PieceMeta}, with the same name.
+ *   <li>{@code .manifest}, a {@link Manifest}: all pieces of the partition in one generation.
+ * </ul>
+ *
+ * <p>Metas and manifests have an {@link Envelope}: three letters, the version as a digit, the body,
+ * and an int32 CRC-32C of the key's last part (UTF-8) followed by all earlier bytes. Numbers are
+ * big-endian; a varint is that of Kafka's records, a string a varint length and UTF-8.
+ *
+ * <pre>
+ * "GTP1", a meta
+ *   chunks         int32 count; each: int64 endOffset, int32 sizeBytes, int64 maxTimestampMs,
+ *                  int32 CRC-32C. The first begins at byte 0 of the piece, each other after the last
+ *   aborted        int32 count; each: int64 producerId, firstOffset, lastOffset, lastStableOffset
+ *   producers      the rest: a producer snapshot ("GPS3") at the piece's end
+ *
+ * "GTM1", a manifest; all numbers are varints
+ *   topic          string name, partition count, count of settings; each: string key, string value
+ *   startOffset, endOffset, lastEpoch
+ *   baseOffset     of the first piece; each other begins where the one before it ends
+ *   folders        count; each: string folder (empty: the manifest's own), count of pieces
+ *     each piece   generation*, leaderEpoch*, int32 random, endOffset*, sizeBytes, metaBytes,
+ *                  maxTimestampMs*, uploadedMs*
+ * </pre>
+ *
+ * <p>A field with * is the difference to the piece before. Before the first piece, the end offset
+ * is {@code baseOffset}, and the others are 0.
+ */
+package io.gofka.log.tier.format;

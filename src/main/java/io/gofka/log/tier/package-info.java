@@ -1,0 +1,9 @@
+/**
+ * Tiered storage: the older part of a partition's log is in a bucket, as pieces that a manifest
+ * lists. The controllers keep a pointer to the manifest that counts.
+ *
+ * <ul>
+ *   <li>{@code format}: the objects' keys and bytes.
+ * </ul>
+ */
+package io.gofka.log.tier;

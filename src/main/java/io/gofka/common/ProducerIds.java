@@ -1,18 +1,29 @@
 package io.gofka.common;
 
 /**
- * Keeps this cluster's producer ids apart from those in mirrored batches. A partition recognizes a
- * repeated batch by producer id, epoch and sequence number. If a producer here had the id of one at
- * the source, its records could be taken for repetitions: acknowledged, and not stored.
+ * Keeps this cluster's producer ids apart from those in mirrored and restored batches. A partition
+ * recognizes a repeated batch by producer id, epoch and sequence number. If a producer here had the
+ * id of one at the source, its records could be taken for repetitions: acknowledged, and not
+ * stored.
  */
 public final class ProducerIds {
   /**
-   * Clusters count producer ids from 0, and don't get this far by counting. With its first mirror,
-   * a cluster continues at a random id from here on.
+   * Clusters count producer ids from 0, and don't get this far by counting. With its first mirror
+   * or restored topic, a cluster continues at a random id from here on.
    */
   public static final long FIRST_HIGH_ID = 1L << 40;
 
   private ProducerIds() {}
+
+  /**
+   * Whether the id may be one that the cluster has given out since it continued at a high one. The
+   * high ids of other clusters are almost always further away than a cluster counts.
+   *
+   * @param nextProducerId the first id that the cluster has not allocated; may be outdated
+   */
+  public static boolean isOwnHighId(long producerId, long nextProducerId) {
+    return producerId >= FIRST_HIGH_ID && Math.abs(producerId - nextProducerId) < FIRST_HIGH_ID;
+  }
 
   /**
    * Whether the id is from before the cluster's first mirror, and must not be given to a producer.

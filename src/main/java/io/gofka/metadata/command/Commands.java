@@ -41,6 +41,7 @@ import io.gofka.protocol.message.RegisterControllerCommand;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
 import io.gofka.protocol.message.RemoveRaftVoterResponse;
 import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UnregisterBrokerResponse;
@@ -48,6 +49,8 @@ import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateFeaturesResponse;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorReply;
+import io.gofka.protocol.message.UpdateTiersCommand;
+import io.gofka.protocol.message.UpdateTiersReply;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -276,6 +279,31 @@ public final class Commands {
           () -> Form.of(UpdateMirrorCommand::read),
           () -> Form.of(UpdateMirrorReply::read));
 
+  /**
+   * Commit manifests, raise the starts of tiered partitions, and forget emptied folders. Repeating
+   * it does no harm. Refused as a whole with POLICY_VIOLATION for more than 10,000 changes.
+   *
+   * <p>A partition's change is refused with UNKNOWN_TOPIC_ID unless the topic has that folder,
+   * UNKNOWN_TOPIC_OR_PARTITION, FENCED_LEADER_EPOCH, INVALID_UPDATE_VERSION unless it has the next
+   * generation, or INVALID_REQUEST for a lower end or a manifest outside the partition's folder.
+   */
+  public static final Command<UpdateTiersCommand, UpdateTiersReply> UPDATE_TIERS =
+      Command.ofNodes(
+          FIRST_OWN + 9,
+          "UpdateTiers",
+          0,
+          () -> Form.of(UpdateTiersCommand::read),
+          () -> Form.of(UpdateTiersReply::read));
+
+  /**
+   * Create a tiered topic that begins with the manifests of an old folder. The errors of {@link
+   * #CREATE_TOPICS}; POLICY_VIOLATION for a folder that this cluster writes or is deleting,
+   * INVALID_REQUEST.
+   */
+  public static final Command<RestoreTopicCommand, Void> RESTORE_TOPIC =
+      Command.ofNodes(
+          FIRST_OWN + 10, "RestoreTopic", 0, () -> Form.of(RestoreTopicCommand::read), () -> null);
+
   private static final Map<Short, Command<?, ?>> BY_ID = new HashMap<>();
 
   static {
@@ -307,7 +335,9 @@ public final class Commands {
             REPLICAS_FAILED,
             ASK_TO_STOP,
             ALTER_MIRROR,
-            UPDATE_MIRROR)) {
+            UPDATE_MIRROR,
+            UPDATE_TIERS,
+            RESTORE_TOPIC)) {
       BY_ID.put(command.id(), command);
     }
   }

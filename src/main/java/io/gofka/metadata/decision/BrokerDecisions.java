@@ -4,6 +4,7 @@ import static io.gofka.platform.config.BrokerClusterKeys.MIN_INSYNC_REPLICAS;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.ProducerIdBlock;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.image.BrokerImage;
@@ -24,12 +25,16 @@ import io.gofka.protocol.message.UnregisterBrokerResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.random.RandomGenerator;
 
 /**
  * Decisions about nodes: cluster id, registrations, states of brokers, producer ids. The {@link
  * PartitionSweep} that follows updates the partitions.
  */
 public final class BrokerDecisions {
+  /** Producer ids stay exact in programs that keep numbers as doubles. */
+  private static final long END_OF_FIRST_HIGH_IDS = 1L << 52;
+
   private BrokerDecisions() {}
 
   /**
@@ -127,5 +132,16 @@ public final class BrokerDecisions {
                 new ApiException(
                     ErrorCode.BROKER_ID_NOT_REGISTERED,
                     "no broker " + brokerId + " is registered"));
+  }
+
+  /** For a cluster that gets another one's batches ({@link ProducerIds}); needed only once. */
+  static List<MetadataRecord> continuingAtHighProducerId(
+      ClusterImage image, RandomGenerator random) {
+    if (image.nextProducerId() >= ProducerIds.FIRST_HIGH_ID) {
+      return List.of();
+    }
+    // Random, because the other cluster may have made the same jump.
+    long next = random.nextLong(ProducerIds.FIRST_HIGH_ID, END_OF_FIRST_HIGH_IDS);
+    return List.of(new ProducerIdsRecord().brokerId(-1).nextProducerId(next));
   }
 }

@@ -1,10 +1,12 @@
 package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.Uuids;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
 import io.gofka.metadata.decision.PartitionSweep.Wish;
+import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
@@ -41,8 +43,8 @@ public final class BrokerRegistration implements Steps<Registration> {
 
   /**
    * @throws ApiException INVALID_REGISTRATION when the id it is configured with belongs to another
-   *     node, or the node has another id already; UNSUPPORTED_VERSION when it can't work with the
-   *     cluster's features
+   *     node, or the node has another id already, or lacks a bucket for tiered topics;
+   *     UNSUPPORTED_VERSION when it can't work with the cluster's features
    */
   @Override
   public Step<Registration> next(ClusterImage image, long index) {
@@ -50,6 +52,7 @@ public final class BrokerRegistration implements Steps<Registration> {
     List<MetadataRecord> records = new ArrayList<>();
     if (sweep.isEmpty()) {
       FeatureDecisions.checkSupported(image, command.nodeId(), command.features());
+      checkBucket(image);
       if (needsNewLeaderEpochs(image)) {
         sweep = Optional.of(new PartitionSweep(topicRules, newLeaderEpochs(id)));
         return next(image, index);
@@ -66,6 +69,18 @@ public final class BrokerRegistration implements Steps<Registration> {
     }
     records.addAll(sweep.get().next(image));
     return sweep.get().isDone() ? register(image, index, id, records) : Step.more(records);
+  }
+
+  /** Without a bucket, it could not serve the records that are only there. */
+  private void checkBucket(ClusterImage image) {
+    var tiered = image.tiers().topics();
+    if (!tiered.isEmpty() && BrokerBucket.in(command.features()).isEmpty()) {
+      throw new ApiException(
+          ErrorCode.INVALID_REGISTRATION,
+          "node %s has no bucket, but the cluster has tiered topics such as '%s';"
+                  .formatted(command.nodeId(), image.topicsById().get(tiered.firstKey()).name())
+              + " set remote.log.storage.system.enable=true and gofka.remote.bucket");
+    }
   }
 
   /**

@@ -14,6 +14,7 @@ import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.AlterConfigsRequest;
 import io.gofka.protocol.message.AlterConfigsResponse;
@@ -28,6 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.function.Supplier;
 
 /** Decisions about the settings of topics, brokers, groups and client-metrics subscriptions. */
 public final class ConfigDecisions {
@@ -35,8 +38,13 @@ public final class ConfigDecisions {
 
   private final ClusterConfig config;
   private final TopicRules topicRules;
+  private final TierSettings tiers;
 
-  public ConfigDecisions(ClusterConfig config) {
+  /**
+   * @param randomIds for the folders of tiered topics
+   */
+  public ConfigDecisions(ClusterConfig config, Supplier<UUID> randomIds) {
+    this.tiers = new TierSettings(randomIds);
     this.config = config;
     this.topicRules = new TopicRules(config);
   }
@@ -115,7 +123,7 @@ public final class ConfigDecisions {
           throw new ApiException(
               ErrorCode.INVALID_REQUEST, describe(resource) + " occurs twice in the request");
         }
-        List<ConfigRecord> changes = decide(image, alteration);
+        List<MetadataRecord> changes = decide(image, alteration);
         MirrorOwnership.checkSettings(image, resource, changes);
         records.addAll(changes);
         results.add(new Result(resource, ErrorCode.NONE, Optional.empty()));
@@ -167,7 +175,7 @@ public final class ConfigDecisions {
     return changes;
   }
 
-  List<ConfigRecord> decide(ClusterImage image, Alteration alteration) {
+  List<MetadataRecord> decide(ClusterImage image, Alteration alteration) {
     ConfigResource resource = alteration.resource();
     checkExists(image, resource);
     Map<String, String> before = image.overrides(resource);
@@ -175,12 +183,19 @@ public final class ConfigDecisions {
     checkMinIsr(image, resource, before, after);
     Set<String> keys = new TreeSet<>(before.keySet());
     keys.addAll(after.keySet());
-    List<ConfigRecord> records = new ArrayList<>();
+    List<MetadataRecord> records = new ArrayList<>();
     for (String key : keys) {
       Optional<String> value = Optional.ofNullable(after.get(key));
       if (!value.equals(Optional.ofNullable(before.get(key)))) {
         records.add(ToRecord.config(resource, key, value));
       }
+    }
+    BrokerConfig holds = config.under(image);
+    if (resource.type() == ConfigResource.Type.TOPIC) {
+      UUID id = image.topicsByName().get(resource.name()).id();
+      records.addAll(tiers.following(image, id, resource.name(), TopicConfig.of(holds, after)));
+    } else if (resource.type() == ConfigResource.Type.BROKER) {
+      TierSettings.checkDefaults(image, holds, resource, after);
     }
     return records;
   }

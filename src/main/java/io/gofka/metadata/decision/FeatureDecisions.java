@@ -2,7 +2,6 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.UpgradeType;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -98,12 +97,12 @@ final class FeatureDecisions {
     ClusterImage after = ImageUpdate.apply(image, image.metadataOffset(), records).image();
     checkDependencies(after);
     short release = level(after, Features.GOFKA_VERSION);
-    if (image.nextProducerId() >= ProducerIds.FIRST_HIGH_ID
+    if (level(image, Features.GOFKA_VERSION) >= Features.FIRST_GOFKA_VERSION_WITH_MIRRORS
         && release < Features.FIRST_GOFKA_VERSION_WITH_MIRRORS) {
       throw refused(
           Features.GOFKA_VERSION,
           release,
-          "the cluster has used mirrors, whose data earlier releases can't read");
+          "the cluster may have used mirrors or tiered storage, whose data earlier releases can't read");
     }
     if (!image.delegationTokens().isEmpty() && release == 0) {
       throw refused(
@@ -241,11 +240,12 @@ final class FeatureDecisions {
   }
 
   /**
-   * The records that raise gofka.version for the first mirror; none if it is raised already.
+   * The records that raise gofka.version for the first mirror or tiered topic; none if it is raised
+   * already.
    *
    * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
    */
-  static List<MetadataRecord> allowingMirrors(ClusterImage image) {
+  static List<MetadataRecord> allowing(ClusterImage image, String what) {
     short needed = Features.FIRST_GOFKA_VERSION_WITH_MIRRORS;
     if (level(image, Features.GOFKA_VERSION) >= needed) {
       return List.of();
@@ -260,8 +260,8 @@ final class FeatureDecisions {
     if (!tooOld.isEmpty()) {
       throw new ApiException(
           ErrorCode.UNSUPPORTED_VERSION,
-          "these nodes run a release without mirrors; upgrade or remove them first: "
-              + String.join(", ", tooOld));
+          "these nodes run a release without %s; upgrade or remove them first: %s"
+              .formatted(what, String.join(", ", tooOld)));
     }
     return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level(needed));
   }

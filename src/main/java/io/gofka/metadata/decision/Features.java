@@ -17,7 +17,8 @@ public final class Features {
    * read does so only from a new level of this feature on.
    *
    * <p>0: all that speak a version of the protocol between nodes which this release speaks, too. 1:
-   * only those that speak version 4 of it. 2: only those that know mirrors.
+   * only those that speak version 4 of it. 2: only those that know mirrors and tiered storage; this
+   * level is never lowered.
    *
    * <p>Unlike the other features, it isn't at its highest level in a new cluster, so that its nodes
    * can go back to an earlier release when the other features are lowered.

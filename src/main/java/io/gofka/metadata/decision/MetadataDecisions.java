@@ -29,10 +29,12 @@ import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ReplicasFailedCommand;
+import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.UpdateMirrorCommand;
+import io.gofka.protocol.message.UpdateTiersCommand;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.BiFunction;
@@ -66,7 +68,7 @@ public final class MetadataDecisions {
     topicRules = new TopicRules(clusterConfig);
     partitions = new PartitionDecisions(random);
     topics = new TopicDecisions(clusterConfig, partitions, topicIds);
-    configs = new ConfigDecisions(clusterConfig);
+    configs = new ConfigDecisions(clusterConfig, topicIds);
     leaders = new LeaderDecisions(topicRules);
     reassignments = new ReassignmentDecisions(topicRules);
     features = new FeatureDecisions(topicRules);
@@ -151,6 +153,13 @@ public final class MetadataDecisions {
           (image, command) ->
               new MirrorUpdate(topics, partitions, configs, topicRules, image, command).decide(),
           update);
+    }
+    if (asked instanceof UpdateTiersCommand update) {
+      return atOnce(TierDecisions::update, update);
+    }
+    if (asked instanceof RestoreTopicCommand restore) {
+      return atOnce(
+          (image, command) -> TierDecisions.restore(image, command, topics, random), restore);
     }
     throw new IllegalArgumentException("no decision for a " + asked.getClass().getSimpleName());
   }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
-import io.gofka.common.ProducerIds;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
@@ -19,7 +18,6 @@ import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest.DeleteTopicState;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRemovalRecord;
-import io.gofka.protocol.message.ProducerIdsRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +32,6 @@ public final class MirrorDecisions {
 
   /** Characters of all client properties together, including certificates. */
   static final int MAX_PROPERTIES_LENGTH = 1 << 20;
-
-  /** Producer ids stay exact in programs that keep numbers as doubles. */
-  private static final long END_OF_FIRST_HIGH_IDS = 1L << 52;
 
   private static final int NOT_GIVEN = -1;
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
@@ -109,12 +104,8 @@ public final class MirrorDecisions {
             false,
             MirrorImage.NO_THROTTLE,
             0);
-    List<MetadataRecord> records = new ArrayList<>(FeatureDecisions.allowingMirrors(image));
-    if (image.nextProducerId() < ProducerIds.FIRST_HIGH_ID) {
-      // Random, because the source may have made the same jump.
-      long next = random.nextLong(ProducerIds.FIRST_HIGH_ID, END_OF_FIRST_HIGH_IDS);
-      records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(next));
-    }
+    List<MetadataRecord> records = new ArrayList<>(FeatureDecisions.allowing(image, "mirrors"));
+    records.addAll(BrokerDecisions.continuingAtHighProducerId(image, random));
     records.add(changed(image, defaults, request));
     return records;
   }

@@ -8,6 +8,7 @@ import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.ConfigRecord;
+import io.gofka.protocol.message.MetadataRecord;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,13 +48,17 @@ public final class MirrorOwnership {
   }
 
   static void checkSettings(
-      ClusterImage image, ConfigResource resource, List<ConfigRecord> changes) {
+      ClusterImage image, ConfigResource resource, List<MetadataRecord> changes) {
     if (resource.type() != ConfigResource.Type.TOPIC) {
       return;
     }
     String topic = resource.name();
     List<String> copied =
-        changes.stream().map(ConfigRecord::key).filter(key -> isCopied(image, topic, key)).toList();
+        changes.stream()
+            .filter(ConfigRecord.class::isInstance)
+            .map(change -> ((ConfigRecord) change).key())
+            .filter(key -> isCopied(image, topic, key))
+            .toList();
     if (!copied.isEmpty()) {
       throw refused(topic, image.mirrored(topic).orElseThrow(), String.join(", ", copied));
     }

@@ -185,7 +185,7 @@ final class MirrorUpdate {
     Map<String, String> overrides = new TreeMap<>(image.overrides(resource));
     overrides.putAll(copied(wanted.configs()));
     overrides.values().removeIf(Objects::isNull);
-    add(List.copyOf(configs.decide(image, new Alteration.Replacement(resource, overrides))));
+    add(configs.decide(image, new Alteration.Replacement(resource, overrides)));
   }
 
   private static Map<String, String> copied(List<MirroredConfig> settings) {
@@ -291,19 +291,7 @@ final class MirrorUpdate {
   }
 
   private void requireLeader(MirroredTopicImage topic, int partition, int leaderEpoch) {
-    TopicImage local = local(topic);
-    if (partition < 0 || partition >= local.partitions().size()) {
-      throw new ApiException(
-          ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
-          "topic '" + local.name() + "' has no partition " + partition);
-    }
-    int current = local.partitions().get(partition).leaderEpoch();
-    if (leaderEpoch != current) {
-      throw new ApiException(
-          ErrorCode.FENCED_LEADER_EPOCH,
-          "%s has leader epoch %s, not %s"
-              .formatted(local.partition(partition), current, leaderEpoch));
-    }
+    TopicRules.requireLeaderEpoch(local(topic), partition, leaderEpoch);
   }
 
   private void requireState(MirroredTopicImage topic, State state) {

@@ -13,6 +13,7 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.platform.config.ConfigAlterations;
 import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfig;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.gofka.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -48,6 +49,7 @@ public final class TopicDecisions {
   private final ClusterConfig config;
   private final PartitionDecisions partitions;
   private final Supplier<UUID> topicIds;
+  private final TierSettings tiers;
 
   /**
    * @param topicIds generates unique topic ids
@@ -57,6 +59,7 @@ public final class TopicDecisions {
     this.config = config;
     this.partitions = partitions;
     this.topicIds = topicIds;
+    this.tiers = new TierSettings(topicIds);
   }
 
   /**
@@ -201,6 +204,8 @@ public final class TopicDecisions {
     ConfigResource resource = ConfigResource.topic(topic.name());
     overrides.forEach(
         (key, value) -> records.add(ToRecord.config(resource, key, Optional.of(value))));
+    records.addAll(
+        tiers.following(image, id, topic.name(), TopicConfig.of(config.under(image), overrides)));
     return records;
   }
 

@@ -49,6 +49,24 @@ public final class TopicRules {
                     ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + partition));
   }
 
+  /**
+   * @throws ApiException UNKNOWN_TOPIC_OR_PARTITION, FENCED_LEADER_EPOCH
+   */
+  static void requireLeaderEpoch(TopicImage topic, int partition, int leaderEpoch) {
+    if (partition < 0 || partition >= topic.partitions().size()) {
+      throw new ApiException(
+          ErrorCode.UNKNOWN_TOPIC_OR_PARTITION,
+          "topic '" + topic.name() + "' has no partition " + partition);
+    }
+    int current = topic.partitions().get(partition).leaderEpoch();
+    if (leaderEpoch != current) {
+      throw new ApiException(
+          ErrorCode.FENCED_LEADER_EPOCH,
+          "%s has leader epoch %s, not %s"
+              .formatted(topic.partition(partition), current, leaderEpoch));
+    }
+  }
+
   static boolean isElrEnabled(ClusterImage image) {
     return image.featureLevels().getOrDefault(Features.ELIGIBLE_LEADER_REPLICAS, (short) 0) > 0;
   }

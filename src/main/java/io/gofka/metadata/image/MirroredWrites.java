@@ -7,8 +7,8 @@ import java.util.Optional;
 
 /**
  * Which producers may write to a topic that a mirror has created: none until it is promoted, and
- * then none whose id the source may have used ({@link ProducerIds}). The others get
- * POLICY_VIOLATION.
+ * then none whose id the source may have used ({@link ProducerIds}). The latter also holds for a
+ * topic that was restored from the bucket. The others get POLICY_VIOLATION.
  */
 public final class MirroredWrites {
   private MirroredWrites() {}
@@ -28,6 +28,14 @@ public final class MirroredWrites {
         && producerId < ProducerIds.FIRST_HIGH_ID) {
       return Optional.of(
           "topic %s was mirrored from another cluster, which may have used producer id %s too;"
+                  .formatted(partition.topic(), producerId)
+              + " restart this producer, so that it gets a new id");
+    }
+    if (image.tiers().restored().contains(partition.topicId())
+        && producerId != RecordBatch.NO_PRODUCER_ID
+        && !ProducerIds.isOwnHighId(producerId, image.nextProducerId())) {
+      return Optional.of(
+          "topic %s was restored from the bucket, and producer id %s is older than that;"
                   .formatted(partition.topic(), producerId)
               + " restart this producer, so that it gets a new id");
     }

@@ -13,15 +13,15 @@ import org.pcollections.TreePSet;
  *
  * @param topics by id; a topic is tiered exactly while it is here
  * @param deletedFolders of topics that were deleted or disabled, until they are emptied
- * @param firstProducerIds by id of a restored topic, until it is deleted: its records may have any
- *     lower producer id, given out by another cluster
+ * @param restored ids of the topics with another cluster's records, also if they aren't tiered any
+ *     more
  */
 public record TiersImage(
     PSortedMap<UUID, TieredTopicImage> topics,
     PSortedSet<String> deletedFolders,
-    PSortedMap<UUID, Long> firstProducerIds) {
+    PSortedSet<UUID> restored) {
   public static final TiersImage EMPTY =
-      new TiersImage(TreePMap.empty(), TreePSet.empty(), TreePMap.empty());
+      new TiersImage(TreePMap.empty(), TreePSet.empty(), TreePSet.empty());
 
   public Optional<TieredTopicImage> topic(UUID topicId) {
     return Optional.ofNullable(topics.get(topicId));
@@ -33,20 +33,20 @@ public record TiersImage(
   }
 
   public TiersImage with(UUID topicId, TieredTopicImage topic) {
-    return new TiersImage(topics.plus(topicId, topic), deletedFolders, firstProducerIds);
+    return new TiersImage(topics.plus(topicId, topic), deletedFolders, restored);
   }
 
   /** The topic is not tiered, and its folder, if it had one, is to be emptied. */
   public TiersImage disabled(UUID topicId) {
     var folders = topic(topicId).map(it -> deletedFolders.plus(it.folder())).orElse(deletedFolders);
-    return new TiersImage(topics.minus(topicId), folders, firstProducerIds);
+    return new TiersImage(topics.minus(topicId), folders, restored);
   }
 
   public TiersImage withDeletedFolders(PSortedSet<String> folders) {
-    return new TiersImage(topics, folders, firstProducerIds);
+    return new TiersImage(topics, folders, restored);
   }
 
-  public TiersImage withFirstProducerIds(PSortedMap<UUID, Long> ids) {
+  public TiersImage withRestored(PSortedSet<UUID> ids) {
     return new TiersImage(topics, deletedFolders, ids);
   }
 }

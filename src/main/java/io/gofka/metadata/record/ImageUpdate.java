@@ -1,5 +1,6 @@
 package io.gofka.metadata.record;
 
+import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
@@ -13,6 +14,9 @@ import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.PersistentList;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
@@ -26,6 +30,7 @@ import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.ControllerRecord;
 import io.gofka.protocol.message.DelegationTokenRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
+import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRecord;
@@ -37,6 +42,8 @@ import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
 import io.gofka.protocol.message.ScramCredentialRemovalRecord;
+import io.gofka.protocol.message.TierPointerRecord;
+import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
 import java.util.ArrayList;
@@ -68,6 +75,7 @@ public final class ImageUpdate {
   private final Set<UUID> changedAcls = new HashSet<>();
   private final Set<String> changedMirrors = new HashSet<>();
   private final Set<UUID> changedMirroredTopics = new HashSet<>();
+  private final Set<TopicIdPartition> changedPointers = new HashSet<>();
   private String clusterId;
   private PSortedMap<Integer, BrokerImage> brokers;
   private PSortedMap<String, TopicImage> topicsByName;
@@ -82,6 +90,7 @@ public final class ImageUpdate {
   private PMap<UUID, AclImage> acls;
   private PSortedMap<String, DelegationTokenImage> delegationTokens;
   private MirrorsImage mirrors;
+  private TiersImage tiers;
 
   /** A topic with new or changed partitions. */
   private static final class TopicUpdate {
@@ -125,6 +134,7 @@ public final class ImageUpdate {
     acls = image.acls();
     delegationTokens = image.delegationTokens();
     mirrors = image.mirrors();
+    tiers = image.tiers();
   }
 
   /**
@@ -225,8 +235,62 @@ public final class ImageUpdate {
       mirrors = mirrors.withoutMirror(gone.name());
       changedMirrors.add(gone.name());
     } else {
+      applyToTiers(record);
+    }
+  }
+
+  private void applyToTiers(MetadataRecord record) {
+    if (record instanceof TierPointerRecord set) {
+      onTierPointer(set);
+    } else if (record instanceof TieredTopicRecord set) {
+      onTieredTopic(set);
+    } else if (record instanceof DeletedFolderRecord set) {
+      var folders = tiers.deletedFolders();
+      tiers =
+          tiers.withDeletedFolders(
+              set.emptied() ? folders.minus(set.folder()) : folders.plus(set.folder()));
+    } else {
       throw new IllegalStateException("unknown record " + record);
     }
+  }
+
+  private void onTieredTopic(TieredTopicRecord set) {
+    UUID id = set.topicId();
+    TopicImage topic = topicsById.get(id);
+    require(topic != null, set, "there is no such topic");
+    tiers = tiers.disabled(id);
+    if (!set.folder().isEmpty()) {
+      tiers = tiers.with(id, new TieredTopicImage(set.folder()));
+    }
+    if (set.restored()) {
+      tiers = tiers.withRestored(tiers.restored().plus(id));
+    }
+    for (int i = 0; i < partitionCount(topic); i++) {
+      changedPointers.add(topic.partition(i));
+    }
+  }
+
+  private void onTierPointer(TierPointerRecord set) {
+    TieredTopicImage tiered = tiers.topics().get(set.topicId());
+    require(tiered != null, set, "there is no such tiered topic");
+    TopicImage topic = topicsById.get(set.topicId());
+    require(set.partition() < partitionCount(topic), set, "there is no such partition");
+    TierPointer old = tiered.pointer(set.partition());
+    TierPointer next = ToImage.pointer(set);
+    require(
+        next.generation() >= old.generation()
+            && next.startOffset() >= old.startOffset()
+            && next.endOffset() >= old.endOffset(),
+        set,
+        "the pointer goes back");
+    tiers = tiers.with(topic.id(), tiered.with(set.partition(), next));
+    changedPointers.add(topic.partition(set.partition()));
+  }
+
+  /** Including those that this entry adds. */
+  private int partitionCount(TopicImage topic) {
+    TopicUpdate update = topics.get(topic.id());
+    return update == null ? topic.partitions().size() : update.size();
   }
 
   private void onMirroredTopic(MirroredTopicRecord set) {
@@ -335,6 +399,7 @@ public final class ImageUpdate {
       mirrors = mirrors.withoutTopic(gone.topicId());
       changedMirroredTopics.add(gone.topicId());
     }
+    tiers = tiers.disabled(topic.id()).withRestored(tiers.restored().minus(topic.id()));
     ConfigResource resource = ConfigResource.topic(topic.name());
     if (configs.containsKey(resource)) {
       configs = configs.minus(resource);
@@ -379,6 +444,7 @@ public final class ImageUpdate {
           changed.add(topic);
         });
     List<TopicImage> deleted = removed.values().stream().filter(this::wasThereBefore).toList();
+    changedPointers.removeIf(partition -> removed.containsKey(partition.topicId()));
     ClusterImage image =
         new ClusterImage(
             clusterId,
@@ -397,7 +463,7 @@ public final class ImageUpdate {
             acls,
             delegationTokens,
             mirrors,
-            before.tiers());
+            tiers);
     return new ImageChange(
         image,
         changed,
@@ -407,7 +473,7 @@ public final class ImageUpdate {
         changedAcls,
         changedMirrors,
         changedMirroredTopics,
-        Set.of());
+        changedPointers);
   }
 
   private boolean wasThereBefore(TopicImage topic) {

@@ -14,6 +14,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
@@ -29,6 +30,7 @@ import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
+import io.gofka.protocol.message.TierPointerRecord;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -92,6 +94,15 @@ public final class ToImage {
         record.inControlledShutdown(),
         record.logDirs(),
         features);
+  }
+
+  static TierPointer pointer(TierPointerRecord record) {
+    return new TierPointer(
+        record.generation(),
+        record.manifest(),
+        record.startOffset(),
+        record.endOffset(),
+        record.lastEpoch());
   }
 
   static ControllerImage controller(ControllerRecord record) {

@@ -13,6 +13,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRecord;
 import io.gofka.protocol.message.BrokerChangeRecord;
@@ -32,6 +33,7 @@ import io.gofka.protocol.message.MirroredTopicRecord;
 import io.gofka.protocol.message.PartitionChangeRecord;
 import io.gofka.protocol.message.PartitionRecord;
 import io.gofka.protocol.message.ScramCredentialRecord;
+import io.gofka.protocol.message.TierPointerRecord;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
@@ -256,5 +258,16 @@ public final class ToRecord {
         .host(acl.host())
         .operation(acl.operation())
         .permissionType(acl.permissionType());
+  }
+
+  public static TierPointerRecord pointer(UUID topicId, int partition, TierPointer pointer) {
+    return new TierPointerRecord()
+        .topicId(topicId)
+        .partition(partition)
+        .generation(pointer.generation())
+        .manifest(pointer.manifest())
+        .startOffset(pointer.startOffset())
+        .endOffset(pointer.endOffset())
+        .lastEpoch(pointer.lastEpoch());
   }
 }

@@ -168,7 +168,7 @@ final class Comparison {
   }
 
   private MirroredSettings settings(String topic, SourceView.Settings source) {
-    MirroredSettings settings = MirroredSettings.of(source, local.config());
+    MirroredSettings settings = MirroredSettings.of(topic, source, local);
     if (!settings.omitted().isEmpty()) {
       String message =
           "Topic %s is copied without settings that Gofka doesn't accept: %s."

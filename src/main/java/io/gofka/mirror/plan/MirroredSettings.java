@@ -1,7 +1,8 @@
 package io.gofka.mirror.plan;
 
 import io.gofka.metadata.decision.MirrorOwnership;
-import io.gofka.platform.config.BrokerConfig;
+import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.ConfigError;
 import io.gofka.platform.config.TopicConfigs;
 import java.util.HashMap;
@@ -45,26 +46,44 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
   private static final Map<String, String> KEEP_EVERYTHING =
       Map.of("cleanup.policy", "", "retention.ms", "-1", "retention.bytes", "-1");
 
-  static MirroredSettings of(SourceView.Settings source, BrokerConfig config) {
+  private static final String TIERED = TopicConfigs.REMOTE_STORAGE_ENABLE.name();
+
+  /**
+   * A topic that is tiered here stays so: the bucket may have records that the source still has.
+   */
+  static MirroredSettings of(String topic, SourceView.Settings source, LocalView local) {
+    ClusterImage image = local.image();
+    boolean tiered =
+        image.mirrored(topic).flatMap(it -> image.tiers().topic(it.topicId())).isPresent();
+    boolean hasBucket = tiered || BrokerBucket.whyNotShared(image).isEmpty();
     Map<String, String> values = new HashMap<>(source.effective());
     String difference = values.remove(TIMESTAMP_DIFFERENCE);
     if (difference != null) {
       TIMESTAMP_LIMITS.forEach(
           name -> values.merge(name, difference, (own, old) -> own.equals(NO_LIMIT) ? old : own));
     }
-    values.keySet().removeIf(name -> !isCopied(name, source));
+    values.keySet().removeIf(name -> !isCopied(name, source) || (!hasBucket && needsTiers(name)));
     var settings = new MirroredSettings(new TreeMap<>(values), new TreeSet<>());
+    if (tiered) {
+      settings.overrides.put(TIERED, "true");
+    } else if (!hasBucket && Boolean.parseBoolean(values.get(TIERED))) {
+      settings.omitted.add(TIERED + "=" + settings.overrides.remove(TIERED));
+    }
     // Conflicts are reported only when each value by itself is allowed.
     settings.omit(TopicConfigs.KEYS.validate(settings.overrides));
-    settings.omit(TopicConfigs.validate(settings.overrides, config));
+    settings.omit(TopicConfigs.validate(settings.overrides, local.config()));
     KEEP_EVERYTHING.forEach(settings.overrides::putIfAbsent);
     return settings;
   }
 
+  /** Without a bucket, only remote.storage.enable is named among the omitted ones. */
+  private static boolean needsTiers(String name) {
+    return name.startsWith("remote.log.")
+        || name.startsWith("local.retention.")
+        || name.startsWith("gofka.remote.");
+  }
+
   private static boolean isCopied(String name, SourceView.Settings source) {
-    if (name.startsWith("remote.log.") || name.startsWith("local.retention.")) {
-      return false; // They need remote.storage.enable, which is named among the omitted ones.
-    }
     return EFFECTIVE.contains(name)
         || (source.overridden().contains(name) && !MirrorOwnership.isLocal(name));
   }

@@ -132,6 +132,16 @@ public final class BrokerLogKeys {
           ofLong("log.retention.bytes", -1, ANY).clusterWide(),
           "Default of the topic setting retention.bytes.");
 
+  public static final ConfigKey<Long> LOG_LOCAL_RETENTION_MS =
+      CLEANUP_KEYS.add(
+          ofLong("log.local.retention.ms", -2, atLeast(-2)).clusterWide(),
+          "Default of the topic setting local.retention.ms.");
+
+  public static final ConfigKey<Long> LOG_LOCAL_RETENTION_BYTES =
+      CLEANUP_KEYS.add(
+          ofLong("log.local.retention.bytes", -2, atLeast(-2)).clusterWide(),
+          "Default of the topic setting local.retention.bytes.");
+
   public static final ConfigKey<Long> LOG_RETENTION_CHECK_INTERVAL_MS =
       CLEANUP_KEYS.add(
           ofDurationMs("log.retention.check.interval.ms", TimeUnit.MINUTES.toMillis(5), atLeast(1)),

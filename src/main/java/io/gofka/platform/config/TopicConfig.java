@@ -64,9 +64,30 @@ public final class TopicConfig implements ConfigValues {
     return find(TopicConfigs.INTERNAL_SEGMENT_BYTES).orElse(get(TopicConfigs.SEGMENT_BYTES));
   }
 
-  /** Whether the cleanup policy contains compact. */
+  public boolean tiered() {
+    return get(TopicConfigs.REMOTE_STORAGE_ENABLE);
+  }
+
+  /** How long uploaded records stay on disk; negative for no limit. */
+  public long localRetentionMs() {
+    return local(TopicConfigs.LOCAL_RETENTION_MS, TopicConfigs.RETENTION_MS);
+  }
+
+  /** Up to which size uploaded records stay on disk; negative for no limit. */
+  public long localRetentionBytes() {
+    return local(TopicConfigs.LOCAL_RETENTION_BYTES, TopicConfigs.RETENTION_BYTES);
+  }
+
+  private long local(ConfigKey<Long> local, ConfigKey<Long> total) {
+    return get(get(local) == TopicConfigs.SAME_AS_TOTAL ? total : local);
+  }
+
+  /**
+   * Whether the cleanup policy contains compact. A tiered topic is never compacted, although a
+   * broker may be started with that default.
+   */
   public boolean compacts() {
-    return get(TopicConfigs.CLEANUP_POLICY).contains("compact");
+    return get(TopicConfigs.CLEANUP_POLICY).contains("compact") && !tiered();
   }
 
   /** Whether the cleanup policy contains delete; it may contain neither. */

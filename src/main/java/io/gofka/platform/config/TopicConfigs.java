@@ -14,6 +14,7 @@ import io.gofka.platform.config.TopicConfig.TimestampType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
@@ -35,6 +36,9 @@ public final class TopicConfigs {
               value.equals(List.of("*"))
                   || ((List<?>) value)
                       .stream().allMatch(item -> REPLICAS.matcher((String) item).matches()));
+
+  /** As a local retention: the same as the total one. */
+  static final long SAME_AS_TOTAL = -2;
 
   private static final KeySection TOPIC_KEYS = new KeySection("Topics");
 
@@ -120,6 +124,39 @@ public final class TopicConfigs {
           "Size of a partition above which its oldest segments are deleted, if cleanup.policy"
               + " contains delete; a negative value means no limit. It applies to each"
               + " partition separately.");
+
+  public static final ConfigKey<Boolean> REMOTE_STORAGE_ENABLE =
+      TOPIC_KEYS.add(
+          ofBoolean("remote.storage.enable", false),
+          "Whether records are uploaded to the brokers' bucket (tiered storage). Not for"
+              + " compacted and internal topics.");
+
+  public static final ConfigKey<Long> LOCAL_RETENTION_MS =
+      TOPIC_KEYS.add(
+          inheriting("local.retention.ms", BrokerLogKeys.LOG_LOCAL_RETENTION_MS),
+          "Age up to which uploaded segments also stay on disk; -2 uses retention.ms.");
+
+  public static final ConfigKey<Long> LOCAL_RETENTION_BYTES =
+      TOPIC_KEYS.add(
+          inheriting("local.retention.bytes", BrokerLogKeys.LOG_LOCAL_RETENTION_BYTES),
+          "Size up to which uploaded segments also stay on disk; -2 uses retention.bytes.");
+
+  public static final ConfigKey<Long> GOFKA_REMOTE_UPLOAD_MS =
+      TOPIC_KEYS.add(
+          ofLong("gofka.remote.upload.ms", HOUR_MS, atLeast(1)),
+          "Time after which records are uploaded even if their segment isn't complete and less"
+              + " than 128 MiB are waiting. Not a setting of Apache Kafka.");
+
+  public static final ConfigKey<Boolean> REMOTE_LOG_COPY_DISABLE =
+      TOPIC_KEYS.add(
+          ofBoolean("remote.log.copy.disable", false),
+          "Whether uploads are stopped. The records in the bucket stay readable.");
+
+  public static final ConfigKey<Boolean> REMOTE_LOG_DELETE_ON_DISABLE =
+      TOPIC_KEYS.add(
+          ofBoolean("remote.log.delete.on.disable", false),
+          "Whether remote.storage.enable may be set to false, which deletes the topic's records"
+              + " in the bucket.");
 
   public static final ConfigKey<Long> DELETE_RETENTION_MS =
       TOPIC_KEYS.add(
@@ -250,13 +287,38 @@ public final class TopicConfigs {
               Long.toString(config.get(MIN_COMPACTION_LAG_MS)),
               "at most max.compaction.lag.ms, which is " + config.get(MAX_COMPACTION_LAG_MS)));
     }
-    if (Boolean.parseBoolean(overrides.getOrDefault("remote.storage.enable", "false").trim())) {
-      errors.add(
-          ConfigError.of(
-              "remote.storage.enable",
-              "true",
-              "false, because this release has no tiered storage"));
+    if (config.tiered()) {
+      List<String> policy = config.get(CLEANUP_POLICY);
+      if (policy.contains("compact")) {
+        errors.add(
+            ConfigError.of(
+                CLEANUP_POLICY.name(),
+                String.join(",", policy),
+                "delete or empty with remote.storage.enable=true, because compacted topics can't be tiered"));
+      }
+      localConflict(config, LOCAL_RETENTION_MS, RETENTION_MS).ifPresent(errors::add);
+      localConflict(config, LOCAL_RETENTION_BYTES, RETENTION_BYTES).ifPresent(errors::add);
     }
     return errors;
+  }
+
+  private static Optional<ConfigError> localConflict(
+      TopicConfig config, ConfigKey<Long> localKey, ConfigKey<Long> totalKey) {
+    long local = config.get(localKey);
+    long total = config.get(totalKey);
+    if (local == SAME_AS_TOTAL || local == total) {
+      return Optional.empty();
+    }
+    boolean paused = config.get(REMOTE_LOG_COPY_DISABLE);
+    if (!paused && (total < 0 || (local >= 0 && local < total))) {
+      return Optional.empty();
+    }
+    String allowed =
+        paused ? "-2 while remote.log.copy.disable is true, or equal to " : "-2, or from 0 to ";
+    return Optional.of(
+        ConfigError.of(
+            localKey.name(),
+            Long.toString(local),
+            allowed + totalKey.name() + ", which is " + total));
   }
 }

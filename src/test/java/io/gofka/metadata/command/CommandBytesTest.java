@@ -19,6 +19,9 @@ import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
+import io.gofka.protocol.message.RestoreTopicCommand;
+import io.gofka.protocol.message.RestoreTopicCommand.RestoredConfig;
+import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
 import io.gofka.protocol.message.TokenExpiryCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCompletion;
@@ -32,6 +35,10 @@ import io.gofka.protocol.message.UpdateMirrorCommand.MirroredSkip;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
 import io.gofka.protocol.message.UpdateMirrorReply;
 import io.gofka.protocol.message.UpdateMirrorReply.MirroredRefusal;
+import io.gofka.protocol.message.UpdateTiersCommand;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
+import io.gofka.protocol.message.UpdateTiersReply;
+import io.gofka.protocol.message.UpdateTiersReply.TierRefusal;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import java.util.List;
@@ -145,7 +152,40 @@ class CommandBytesTest {
                 .principal("User:r")
                 .timestampMs(5)
                 .periodMs(-1)),
-        arguments("update-mirror", Commands.UPDATE_MIRROR, mirrorUpdate()));
+        arguments("update-mirror", Commands.UPDATE_MIRROR, mirrorUpdate()),
+        arguments(
+            "update-tiers",
+            Commands.UPDATE_TIERS,
+            new UpdateTiersCommand()
+                .partitions(
+                    List.of(
+                        new TierUpdate()
+                            .topicId(TOPIC)
+                            .folder("f")
+                            .partition(1)
+                            .leaderEpoch(2)
+                            .startOffset(3)
+                            .manifest("m")
+                            .generation(4)
+                            .endOffset(5)
+                            .lastEpoch(6)))
+                .emptiedFolders(List.of("e"))),
+        arguments(
+            "restore-topic",
+            Commands.RESTORE_TOPIC,
+            new RestoreTopicCommand()
+                .name("t")
+                .folder("f")
+                .configs(List.of(new RestoredConfig().key("k").value("v")))
+                .partitions(
+                    List.of(
+                        new RestoredPartition()
+                            .manifest("m")
+                            .generation(1)
+                            .leaderEpoch(2)
+                            .startOffset(3)
+                            .endOffset(4)
+                            .lastEpoch(5)))));
   }
 
   private static UpdateMirrorCommand mirrorUpdate() {
@@ -228,6 +268,18 @@ class CommandBytesTest {
                             .partition(2)
                             .errorCode(ErrorCode.POLICY_VIOLATION.code())
                             .errorMessage("e")))),
+        arguments(
+            "update-tiers",
+            Commands.UPDATE_TIERS,
+            new UpdateTiersReply()
+                .refusals(
+                    List.of(
+                        new TierRefusal()
+                            .topicId(TOPIC)
+                            .partition(2)
+                            .errorCode(ErrorCode.FENCED_LEADER_EPOCH.code())
+                            .errorMessage("e")))),
+        arguments("none", Commands.RESTORE_TOPIC, null),
         arguments("none", Commands.REPLICAS_FAILED, null),
         arguments("none", Commands.FIRST_USERS, null),
         arguments("none", Commands.CREATE_TOKEN, null));
@@ -259,7 +311,9 @@ class CommandBytesTest {
     "1005, FirstUsers",
     "1006, CreateToken",
     "1007, TokenExpiry",
-    "1008, UpdateMirror"
+    "1008, UpdateMirror",
+    "1009, UpdateTiers",
+    "1010, RestoreTopic"
   })
   void commandHasItsReleasedNumberAndVersion(int id, String name) {
     Command<?, ?> command = Commands.of(id).orElseThrow();

@@ -74,7 +74,7 @@ class MetadataReplayTest {
     private final PartitionDecisions partitions;
     private final TopicDecisions topics;
     private final ConfigDecisions configs =
-        new ConfigDecisions(new ClusterConfig(BrokerConfig.DEFAULTS));
+        new ConfigDecisions(new ClusterConfig(BrokerConfig.DEFAULTS), UUID::randomUUID);
     private final List<ByteBuf> log = new ArrayList<>();
     private final List<ClusterImage> images = new ArrayList<>();
     private int committed;

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +42,7 @@ class ConfigDecisionsTest {
           ToRecord.config(TOPIC, "cleanup.policy", Optional.of("compact")));
 
   private final ConfigDecisions decisions =
-      new ConfigDecisions(new ClusterConfig(BrokerConfig.DEFAULTS));
+      new ConfigDecisions(new ClusterConfig(BrokerConfig.DEFAULTS), UUID::randomUUID);
 
   private static ConfigOp set(String key, String value) {
     return new ConfigOp(key, ConfigOp.Type.SET, Optional.of(value));

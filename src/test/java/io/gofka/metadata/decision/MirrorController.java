@@ -77,6 +77,7 @@ final class MirrorController {
     ImageChange compared = ImageDifference.between(image, lastChange.image());
     assertEquals(compared.changedMirrors(), lastChange.changedMirrors());
     assertEquals(compared.changedMirroredTopics(), lastChange.changedMirroredTopics());
+    assertEquals(compared.changedPointers(), lastChange.changedPointers());
     image = lastChange.image();
     assertEquals(
         image, MetadataSnapshot.decode(image.metadataOffset(), MetadataSnapshot.encode(image)));

@@ -89,7 +89,7 @@ class MirrorUpdateTest {
 
   private ErrorCode clientSets(Map<String, String> overrides) {
     var decision =
-        new ConfigDecisions(new ClusterConfig(BrokerConfig.of(Map.of())))
+        new ConfigDecisions(new ClusterConfig(BrokerConfig.of(Map.of())), UUID::randomUUID)
             .alter(controller.image, List.of(new Alteration.Replacement(ORDERS, overrides)), false);
     controller.image =
         ImageUpdate.apply(

@@ -4,6 +4,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.MetadataRecord;
@@ -11,6 +12,7 @@ import io.gofka.protocol.message.TopicRecord;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -53,5 +55,20 @@ public final class Images {
 
   public static ClusterImage apply(ClusterImage image, MetadataRecord... records) {
     return ImageUpdate.apply(image, image.metadataOffset() + 1, List.of(records)).image();
+  }
+
+  /** An active broker that has registered these features. */
+  public static BrokerRecord broker(int id, Map<String, VersionRange> features) {
+    BrokerRecord broker = broker(id, Optional.empty(), false);
+    features.forEach(
+        (name, range) ->
+            broker
+                .features()
+                .add(
+                    new BrokerRecord.BrokerRecordFeature()
+                        .name(name)
+                        .minLevel(range.min())
+                        .maxLevel(range.max())));
+    return broker;
   }
 }

@@ -13,6 +13,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -21,6 +22,7 @@ import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
+import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.message.TopicRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,8 +136,20 @@ final class RandomImages {
     for (int i = 0; i < random.nextInt(5); i++) {
       UUID topic = uuid();
       records.add(new TopicRecord().topicId(topic).name("t" + i));
+      for (int former = random.nextInt(3); former > 0; former--) {
+        records.add(
+            new TieredTopicRecord()
+                .topicId(topic)
+                .folder("old" + uuid())
+                .restored(random.nextBoolean()));
+      }
+      String folder = random.nextBoolean() ? "f" + i : "";
+      records.add(new TieredTopicRecord().topicId(topic).folder(folder));
       for (int p = 0; p < random.nextInt(70); p++) {
         records.add(ToRecord.partition(topic, p, partition()));
+        if (!folder.isEmpty() && random.nextBoolean()) {
+          records.add(ToRecord.pointer(topic, p, new TierPointer(1, "m" + p, 2, 3, 4)));
+        }
       }
       records.add(ToRecord.config(ConfigResource.topic("t" + i), "k", Optional.of("v")));
       if (random.nextBoolean()) {

@@ -20,6 +20,7 @@ import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.QuotaEntity;
 import io.gofka.metadata.image.ScramCredentialImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRemovalRecord;
@@ -27,12 +28,14 @@ import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
+import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRemovalRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
 import io.gofka.protocol.message.ScramCredentialRemovalRecord;
+import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
 import io.netty.buffer.ByteBuf;
@@ -180,7 +183,10 @@ class RecordBytesTest {
         arguments("acl.removed", new AclRemovalRecord().id(ACL.id())),
         arguments("mirror", ToRecord.mirror(MIRROR)),
         arguments("mirror.topic", ToRecord.mirroredTopic(MIRRORED)),
-        arguments("mirror.removed", new MirrorRemovalRecord().name("m")));
+        arguments("mirror.removed", new MirrorRemovalRecord().name("m")),
+        arguments("tier.topic", new TieredTopicRecord().topicId(TOPIC).folder("f").restored(true)),
+        arguments("tier.pointer", ToRecord.pointer(TOPIC, 2, new TierPointer(3, "m", 4, 5, 6))),
+        arguments("tier.folder", new DeletedFolderRecord().folder("f").emptied(true)));
   }
 
   @ParameterizedTest(name = "{0}")

@@ -8,15 +8,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.Uuids;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.AclImage;
+import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.record.Images;
 import io.gofka.metadata.record.ToRecord;
 import io.gofka.mirror.plan.MirrorPlan.Kind;
 import io.gofka.mirror.plan.MirrorPlan.Problem;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.security.ResourceType;
 import io.gofka.platform.security.acl.Acl;
+import io.gofka.protocol.message.TieredTopicRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +126,23 @@ class MirrorPlanTest {
         "Topic t is copied without settings that Gofka doesn't accept: cleanup.policy=archive,"
             + " message.format.version=2.8-IV1, remote.storage.enable=true, retention.ms=-2, segment.bytes=1024.",
         both.plan().problems().get(0).message());
+  }
+
+  @Test
+  void tieringIsCopiedWithABucketAndNeverSwitchedOff() {
+    var features = BrokerBucket.addedTo(Features.supported(), "archive");
+    both.apply(Images.broker(1, features), Images.broker(2, features));
+    both.mirrored("t", 1, "remote.storage.enable=true", "local.retention.ms=1000");
+    assertEquals("true", both.overrides("t").get("remote.storage.enable"));
+    assertEquals("1000", both.overrides("t").get("local.retention.ms"));
+    assertEquals(List.of(), problems());
+
+    both.apply(new TieredTopicRecord().topicId(both.id("t")).folder("f"));
+    both.atSource("t", 1, "remote.log.delete.on.disable=true", "cleanup.policy=compact");
+    both.carryOut(both.plan());
+    assertEquals("true", both.overrides("t").get("remote.storage.enable"));
+    assertEquals("", both.overrides("t").get("cleanup.policy"));
+    assertEquals(List.of(Kind.SETTINGS_OMITTED), problems());
   }
 
   @Test

@@ -105,16 +105,6 @@ class ConfigAlterationsTest {
   }
 
   @Test
-  void tieredStorageIsRefused() {
-    assertEquals(
-        ErrorCode.INVALID_CONFIG,
-        refused(TOPIC, Map.of(), ConfigOp.of("remote.storage.enable", SET, "true")).errorCode());
-    assertEquals(
-        Map.of("remote.storage.enable", "false"),
-        altered(TOPIC, Map.of(), ConfigOp.of("remote.storage.enable", SET, "false")));
-  }
-
-  @Test
   void whatWasStoredOnceDoesNotStandInTheWayOfOtherChanges() {
     Map<String, String> old = Map.of("gone.in.this.release", "x", "retention.ms", "bad");
     Map<String, String> altered = altered(TOPIC, old, ConfigOp.of("segment.ms", SET, "5"));

@@ -19,6 +19,7 @@ final class KafkaKeys {
   static final Set<String> ONLY_OURS =
       Set.of(
           "gofka.durability",
+          "gofka.remote.upload.ms",
           "gofka.group.rebalance.heartbeat.interval.ms",
           "errors.deadletterqueue.group.enable",
           "errors.deadletterqueue.topic.name.prefix",

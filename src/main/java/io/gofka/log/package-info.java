@@ -45,7 +45,7 @@
  *           and when the recovery point advances within the active segment</td></tr>
  *   <tr><td>{@code <offset>.producers}</td>
  *       <td>state of producers and open transactions before that offset, see {@code
- *           ProducerSnapshot}; the newest two are kept</td></tr>
+ *           ProducerSnapshot}; the newest two are kept, and in a tiered log those where a segment begins</td></tr>
  *   <tr><td>{@code leader-epoch-checkpoint}</td><td>as in Kafka, with a stamp: see {@code LeaderEpochs}</td></tr>
  *   <tr><td>{@code log-start-offset}</td>
  *       <td>decimal, with a stamp; exists once records were deleted, and is written before their

@@ -209,7 +209,12 @@ final class SimulatedFetcher {
       var query = new FindMirroredEnds(List.of(new FindMirroredEnds.Query(one.id, one.epoch)));
       return answer(
           shard(LogAddresses.LOG_FIND_MIRRORED_ENDS, query, FindMirroredEnds.End::error),
-          end -> one.rules.onLocalLog(end.logStartOffset(), end.logEndOffset(), end.lastBatch()));
+          end ->
+              one.rules.onLocalLog(
+                  end.logStartOffset(),
+                  end.localStartOffset(),
+                  end.logEndOffset(),
+                  end.lastBatch()));
     }
     return answer(change(one, step), done -> one.rules.onDone());
   }

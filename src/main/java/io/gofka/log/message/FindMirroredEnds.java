@@ -19,12 +19,14 @@ public record FindMirroredEnds(List<Query> queries) {
   /**
    * The offsets are -1 on error.
    *
-   * @param lastBatch empty when the log has no records, or ends with a filler
+   * @param localStartOffset records before it are only in the bucket
+   * @param lastBatch empty when the log has no local records, or ends with a filler
    */
   public record End(
       TopicIdPartition partition,
       ErrorCode error,
       long logStartOffset,
+      long localStartOffset,
       long highWatermark,
       long logEndOffset,
       Optional<BatchHeader> lastBatch) {}

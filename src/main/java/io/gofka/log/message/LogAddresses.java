@@ -3,6 +3,8 @@ package io.gofka.log.message;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.log.replica.LeadershipClaim;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
 import java.util.List;
@@ -235,6 +237,13 @@ public final class LogAddresses {
    */
   public static final Address<PartitionsInTransaction, List<ErrorCode>>
       TRANSACTION_PARTITIONS_ANYWHERE = new Address<>("transaction.partitions-anywhere");
+
+  /**
+   * The meta of the last piece of a pointer whose end is above its start. Served once for a broker
+   * that has a bucket. KAFKA_STORAGE_ERROR when the bucket fails.
+   */
+  public static final Address<TierPointer, PieceMeta> LOG_READ_LAST_META =
+      new Address<>("log.read-last-meta");
 
   private LogAddresses() {}
 }

@@ -119,6 +119,9 @@ public final class LogRecovery {
     long synced =
         names.contains(LogFiles.SYNCED_OFFSET) ? SyncedOffsetFile.read(disk, folder, partition) : 0;
     long storedLogStart = LogStartFile.read(disk, folder, partition);
+    if (leftovers.contains(LogFiles.TRUNCATION) && baseOffsets.isEmpty()) {
+      removeSnapshotsAbove(storedLogStart);
+    }
     Optional<LeaderEpochs> stored = storedEpochs();
     // The start file may be missing: the first epoch begins where the log began when the epochs
     // were stored.
@@ -148,6 +151,7 @@ public final class LogRecovery {
     replay(segments, snapshot, epochs, known.isPresent() ? found.provenOffset() : 0);
     epochs.beginAt(logStartOffset);
     LogSnapshots snapshots = new LogSnapshots(disk, folder, partition, snapshotOffsets);
+    snapshots.keepAlso(baseOffsets::contains); // Whether the log is tiered is not known here.
     RecoveryPoint recoveryPoint =
         new RecoveryPoint(disk, folder, partition, epochs, snapshot.state(), snapshots);
     freeSpace();
@@ -176,6 +180,17 @@ public final class LogRecovery {
         snapshot.state(),
         snapshots,
         recoveryPoint);
+  }
+
+  /** An emptied log got a snapshot, but not its new start: that snapshot proves no records. */
+  private void removeSnapshotsAbove(long logStartOffset) throws IOException {
+    for (long offset : snapshotOffsets) {
+      if (offset > logStartOffset) {
+        disk.delete(LogFiles.producers(folder, offset));
+        disk.syncFolder(folder);
+      }
+    }
+    snapshotOffsets.removeIf(offset -> offset > logStartOffset);
   }
 
   private Optional<LeaderEpochs> storedEpochs() throws IOException {

@@ -5,6 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -77,6 +78,10 @@ final class LogRetention {
 
   /** See {@link PartitionLog#enforceRetention}. */
   void enforce(long timestampMs) throws IOException {
+    Optional<TierPointer> pointer = log.tier().pointer();
+    if (pointer.isPresent()) {
+      log.syncAndDeleteBefore(Math.min(pointer.get().startOffset(), log.highWatermark()));
+    }
     LogConfig config = log.config();
     if (config.delete() && config.retentionMs() >= 0) {
       drop(countExpired(timestampMs, log.lastStableOffset()), timestampMs);

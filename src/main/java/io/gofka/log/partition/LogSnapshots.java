@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * The producer snapshots of one log: {@code <offset>.producers} has the state of all batches before
@@ -24,12 +25,21 @@ final class LogSnapshots {
   private final String folder;
   private final TopicIdPartition partition;
   private final List<Long> offsets;
+  private Predicate<Long> kept = offset -> false;
 
   LogSnapshots(Disk disk, String folder, TopicIdPartition partition, List<Long> offsets) {
     this.disk = disk;
     this.folder = folder;
     this.partition = partition;
     this.offsets = new ArrayList<>(offsets);
+  }
+
+  /**
+   * These stay besides the newest. A tiered log keeps those where its segments begin: after a
+   * truncation, it can't rebuild the state from batches that are only in the bucket.
+   */
+  void keepAlso(Predicate<Long> offset) {
+    kept = offset;
   }
 
   /** Whether there is no snapshot at {@code offset} yet. */
@@ -44,6 +54,7 @@ final class LogSnapshots {
   DiskTask take(long offset, byte[] content) {
     List<Long> old = new ArrayList<>(offsets.subList(0, Math.max(0, offsets.size() - KEPT + 1)));
     old.remove(offset);
+    old.removeIf(kept);
     return new Taking(offset, content, old);
   }
 

@@ -137,8 +137,11 @@ final class LogTruncation {
     disk.syncFolder(folder);
   }
 
-  /** Removes all records; the log then begins at {@code offset}, whatever offsets it had before. */
-  void truncateFullyAndStartAt(long offset) throws IOException {
+  /**
+   * Removes all records; the log then begins at {@code offset}, whatever offsets it had before. The
+   * producer state is durable before that start is.
+   */
+  void truncateFullyAndStartAt(long offset, Optional<byte[]> producerState) throws IOException {
     begin();
     for (long index : indexOffsets) {
       disk.delete(LogFiles.index(folder, index));
@@ -152,6 +155,10 @@ final class LogTruncation {
     deleteLastFirst(baseOffsets);
     disk.delete(LogFiles.in(folder, LogFiles.CLEANER_OFFSET));
     disk.delete(LogFiles.in(folder, LogFiles.CLEANER_REMOVALS));
+    if (producerState.isPresent()) {
+      String name = LogFiles.name(offset, LogFiles.PRODUCERS);
+      disk.replace(LogFiles.in(folder, name), Stamp.binary(partition, name, producerState.get()));
+    }
     LogStartFile.write(disk, folder, partition, offset);
     disk.delete(LogFiles.in(folder, LogFiles.TRUNCATION));
   }

@@ -45,6 +45,7 @@ public final class PartitionLog {
   private final ProducerState producers;
   private final LogSnapshots snapshots;
   private final LogReader reader;
+  private final LogTier tier = new LogTier(this);
   private final LogRetention retention;
   private final LogCompaction compaction;
   private final RecoveryPoint recoveryPoint;
@@ -75,6 +76,8 @@ public final class PartitionLog {
     this.epochs = recovered.epochs();
     this.producers = recovered.producers();
     this.snapshots = recovered.snapshots();
+    this.snapshots.keepAlso(
+        offset -> tier.pointer().isPresent() && segments.containing(offset).baseOffset() == offset);
     this.recoveryPoint = recovered.recoveryPoint();
     this.retention =
         new LogRetention(this, segments, epochs, recoveryPoint, disk, recovered.logStartOffset());
@@ -197,6 +200,10 @@ public final class PartitionLog {
   /** Answers readers of this log. */
   public LogReader reader() {
     return reader;
+  }
+
+  public LogTier tier() {
+    return tier;
   }
 
   public LogDurability durability() {
@@ -534,10 +541,19 @@ public final class PartitionLog {
    * Removes all records; the log then begins at {@code offset}. Otherwise as {@link #truncateTo}.
    */
   public PartitionLog truncateFullyAndStartAt(long offset, long timestampMs) throws IOException {
+    return truncateFullyAndStartAt(offset, Optional.empty(), timestampMs);
+  }
+
+  /**
+   * @param producerState a snapshot at {@code offset}, see {@link ProducerState#encode}. After a
+   *     crash, the log has its old start, or both the new start and this state.
+   */
+  public PartitionLog truncateFullyAndStartAt(
+      long offset, Optional<byte[]> producerState, long timestampMs) throws IOException {
     if (!appender.isOnDisk()) {
       makeFolder();
     }
-    new LogTruncation(disk, folder, partition).truncateFullyAndStartAt(offset);
+    new LogTruncation(disk, folder, partition).truncateFullyAndStartAt(offset, producerState);
     return reopened(timestampMs);
   }
 

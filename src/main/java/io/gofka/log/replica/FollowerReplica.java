@@ -10,6 +10,7 @@ import io.gofka.log.replica.LeaderMessage.Diverged;
 import io.gofka.log.replica.LeaderMessage.Pushed;
 import io.gofka.log.replica.LeaderMessage.Refused;
 import io.gofka.log.replica.LeaderMessage.Watermark;
+import io.gofka.metadata.image.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,9 @@ import java.util.function.LongSupplier;
  *   <li>An offset is acknowledged only when the records below it are part of the log under this
  *       leader epoch, and durable if the topic requires that.
  *   <li>A log that knows a later leader epoch than the image is not changed: the image is outdated.
+ *   <li>A tiered log never skips records without the producer state after them. It adopts the
+ *       bucket's end when it is empty and below it, and when the leader's log begins too late for
+ *       it, once the pointer has reached that start.
  * </ul>
  *
  * <p>States:
@@ -43,7 +47,7 @@ import java.util.function.LongSupplier;
  * <ul>
  *   <li>DISCONNECTED → PREPARING when there is a stream to the leader.
  *   <li>PREPARING (earlier appends finish, records are synced) → JOINING when {@code Follow} is
- *       sent.
+ *       sent, → TRUNCATING when it adopts.
  *   <li>JOINING → FOLLOWING when the leader accepts, → TRUNCATING when the logs have diverged, →
  *       PAUSING when it refuses.
  *   <li>TRUNCATING → PREPARING.
@@ -80,6 +84,12 @@ public final class FollowerReplica {
 
   /** Delete the whole log and let it begin at {@code offset}, then call {@link #onTruncated}. */
   public record TruncateFullyAndStartAt(long offset) implements Effect {}
+
+  /**
+   * Delete the whole log and let it begin at the pointer's next offset, with the bucket's producer
+   * state. Then call {@link #onTruncated}, also when the bucket has failed.
+   */
+  public record Adopt(TierPointer pointer) implements Effect {}
 
   /**
    * Delete the whole log, because with the leader's further records it might not give the same
@@ -134,6 +144,7 @@ public final class FollowerReplica {
   private long leaderLogStartOffset = -1;
   private long highWatermark;
   private long reportedLogStart;
+  private long adoptedOffset = -1;
   private final Backoff backoff = Backoff.withoutJitter(FIRST_BACKOFF_MS, MAX_BACKOFF_MS);
   private final Backoff joinTimeout =
       Backoff.withoutJitter(FIRST_JOIN_TIMEOUT_MS, MAX_JOIN_TIMEOUT_MS);
@@ -330,6 +341,14 @@ public final class FollowerReplica {
     if (state != State.PREPARING || appending > 0 || syncing) {
       return;
     }
+    long endOffset = log.logEndOffset();
+    // A log that has just adopted joins the leader, or it might chase the pointer forever.
+    if (endOffset == log.logStartOffset()
+        && endOffset != adoptedOffset
+        && log.pointer().filter(pointer -> endOffset < pointer.nextOffset()).isPresent()) {
+      adopt(effects);
+      return;
+    }
     if (log.durableEndOffset() < log.logEndOffset()) {
       syncing = true;
       effects.add(new Sync());
@@ -407,12 +426,27 @@ public final class FollowerReplica {
             && refused.logStartOffset() >= 0
             // Records are deleted only if the leader has none of them any more.
             && (refused.logStartOffset() >= log.logEndOffset() || log.lastRecordEpoch() < 0);
-    if (beginsElsewhere) {
+    if (beginsElsewhere && log.pointer().isEmpty()) {
       becomeTruncating();
       effects.add(new TruncateFullyAndStartAt(refused.logStartOffset()));
+    } else if (beginsElsewhere && mayAdopt(refused.logStartOffset())) {
+      adopt(effects);
     } else {
       pause(nowMs);
     }
+  }
+
+  /** A log that already begins at the pointer would only risk its producer state in a crash. */
+  private boolean mayAdopt(long leaderStartOffset) {
+    long offset = log.pointer().orElseThrow().nextOffset();
+    return offset >= leaderStartOffset && offset != log.logStartOffset();
+  }
+
+  private void adopt(List<Effect> effects) {
+    TierPointer pointer = log.pointer().orElseThrow();
+    adoptedOffset = pointer.nextOffset();
+    becomeTruncating();
+    effects.add(new Adopt(pointer));
   }
 
   // ---- within a session

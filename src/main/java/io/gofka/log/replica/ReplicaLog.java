@@ -1,6 +1,7 @@
 package io.gofka.log.replica;
 
 import io.gofka.common.OffsetAndEpoch;
+import io.gofka.metadata.image.TierPointer;
 import java.util.Optional;
 
 /**
@@ -8,7 +9,11 @@ import java.util.Optional;
  * this broker. They call it while they process an event; it answers with the log's current state.
  */
 public interface ReplicaLog {
+  /** The first offset on this broker's disk. */
   long logStartOffset();
+
+  /** What the bucket has according to this broker's image; empty if the topic is not tiered. */
+  Optional<TierPointer> pointer();
 
   /** The offset after the last record. */
   long logEndOffset();

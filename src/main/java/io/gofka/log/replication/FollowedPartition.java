@@ -2,6 +2,7 @@ package io.gofka.log.replication;
 
 import io.gofka.log.replica.FollowerReplica;
 import io.gofka.log.replica.LeaderMessage.Pushed;
+import io.gofka.metadata.image.TierPointer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
@@ -30,6 +31,8 @@ public final class FollowedPartition {
   record TruncateTo(long offset) implements Step {}
 
   record TruncateFullyAndStartAt(long offset) implements Step {}
+
+  record Adopt(TierPointer pointer) implements Step {}
 
   FollowedPartition(int leaderId, int leaderEpoch, FollowerReplica replica) {
     this.leaderId = leaderId;

@@ -5,6 +5,7 @@ import io.gofka.log.partition.LeaderEpochs;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replica.ReplicaLog;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.metadata.image.TierPointer;
 import java.util.Optional;
 
 /** The partition's current log, as the replication cores see it. */
@@ -16,6 +17,11 @@ public record PartitionReplicaLog(ShardPartition partition) implements ReplicaLo
   @Override
   public long logStartOffset() {
     return log().logStartOffset();
+  }
+
+  @Override
+  public Optional<TierPointer> pointer() {
+    return log().tier().pointer();
   }
 
   @Override

@@ -7,6 +7,7 @@ import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FollowerReplica;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.LeaderMessage.Pushed;
+import io.gofka.log.replication.FollowedPartition.Adopt;
 import io.gofka.log.replication.FollowedPartition.Append;
 import io.gofka.log.replication.FollowedPartition.Step;
 import io.gofka.log.replication.FollowedPartition.Sync;
@@ -49,6 +50,7 @@ final class ShardFollowing {
   private final int brokerId;
   private final CopyAppends copies;
   private final LogTruncations truncations;
+  private final ShardAdoptions adoptions;
   private final Set<Integer> streams = new HashSet<>();
   private final Map<Integer, List<FollowerMessage>> outgoing = new TreeMap<>();
   private final Deque<Runnable> waitingForRoom = new ArrayDeque<>();
@@ -56,12 +58,13 @@ final class ShardFollowing {
   private long queuedBytes;
   private long copiedBytes;
 
-  ShardFollowing(LogShard shard, ShardHost host, int brokerId) {
+  ShardFollowing(LogShard shard, ShardHost host, int brokerId, ShardAdoptions adoptions) {
     this.shard = shard;
     this.host = host;
     this.brokerId = brokerId;
     this.copies = new CopyAppends(shard, host);
     this.truncations = new LogTruncations(shard, host);
+    this.adoptions = adoptions;
   }
 
   /** Bytes of record batches that were received from leaders and appended, since the start. */
@@ -208,6 +211,8 @@ final class ShardFollowing {
             start.offset(),
             partition.log().logEndOffset());
         followed.steps().add(new TruncateFullyAndStartAt(start.offset()));
+      } else if (effect instanceof FollowerReplica.Adopt adopt) {
+        followed.steps().add(new Adopt(adopt.pointer()));
       } else if (effect instanceof FollowerReplica.CopyAgain) {
         LOG.warn(
             "{}: the log is deleted and copied again from leader {}: it ends at {}, and compaction"
@@ -332,6 +337,12 @@ final class ShardFollowing {
             () -> partition.isFollowedAs(followed),
             (log, timestampMs) -> log.truncateTo(cut.offset(), timestampMs),
             done -> ended(partition, followed, Ended.TRUNCATED));
+      } else if (next instanceof Adopt adopt) {
+        adoptions.adopt(
+            partition,
+            adopt.pointer(),
+            () -> partition.isFollowedAs(followed),
+            () -> ended(partition, followed, Ended.TRUNCATED));
       } else if (next instanceof TruncateFullyAndStartAt start) {
         truncations.truncate(
             partition,

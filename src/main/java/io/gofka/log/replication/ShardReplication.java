@@ -36,6 +36,7 @@ public final class ShardReplication {
   private final int brokerId;
   private final ReplicaSettings settings;
   private final ShardLeading leading;
+  private final ShardAdoptions adoptions;
   private final ShardFollowing following;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean begins;
@@ -47,7 +48,8 @@ public final class ShardReplication {
     this.brokerId = brokerId;
     this.settings = settings;
     this.leading = new ShardLeading(shard, host, brokerId, settings.lagTimeMaxMs());
-    this.following = new ShardFollowing(shard, host, brokerId);
+    this.adoptions = new ShardAdoptions(shard, host, leading, this::update);
+    this.following = new ShardFollowing(shard, host, brokerId, adoptions);
   }
 
   public ShardLeading leading() {
@@ -219,7 +221,7 @@ public final class ShardReplication {
       resign(partition);
     } else if (partition.image().leader() == brokerId) {
       following.resign(partition);
-      leading.lead(partition, image);
+      adoptions.lead(partition);
     } else if (partition.image().leader() == PartitionImage.NO_LEADER) {
       resign(partition);
     } else if (partition.state() == LogState.SERVING) {

@@ -300,11 +300,25 @@ public final class LogShard {
     image = change.image();
     replication.onImage(image);
     change.deletedTopics().forEach(this::onDeleted);
+    // Before the roles: a new leader compares its log with the pointer.
+    List<ShardPartition> repointed = updatePointers(change);
     // Before the ISR: it belongs together with the min.insync.replicas that was in force when it
     // was committed.
     updateConfigs(change);
     change.changedTopics().forEach(this::onChanged);
     replication.onImageApplied();
+    repointed.forEach(tidying::tidy);
+  }
+
+  private List<ShardPartition> updatePointers(ImageChange change) {
+    List<ShardPartition> changed =
+        change.changedPointers().stream()
+            .filter(partitions::containsKey)
+            .sorted()
+            .map(partitions::get)
+            .toList();
+    changed.forEach(each -> each.updatePointer(image.tiers().pointer(each.id())));
+    return changed;
   }
 
   private void updateConfigs(ImageChange change) {
@@ -347,8 +361,7 @@ public final class LogShard {
         replication.update(known);
         reads.wake(known);
       } else {
-        ShardPartition added =
-            new ShardPartition(id, brokerId, current, configs.apply(image, topic.name()), limits);
+        ShardPartition added = newPartition(id, current);
         partitions.put(id, added);
         opening.create(added);
       }
@@ -378,12 +391,17 @@ public final class LogShard {
       TopicIdPartition id = topic.partition(i);
       PartitionImage partition = topic.partitions().get(i);
       if (shards.of(id) == shard && partition.replicas().contains(brokerId)) {
-        assigned.add(
-            new ShardPartition(
-                id, brokerId, partition, configs.apply(image, topic.name()), limits));
+        assigned.add(newPartition(id, partition));
       }
     }
     return assigned;
+  }
+
+  private ShardPartition newPartition(TopicIdPartition id, PartitionImage state) {
+    var partition =
+        new ShardPartition(id, brokerId, state, configs.apply(image, id.topic()), limits);
+    partition.updatePointer(image.tiers().pointer(id));
+    return partition;
   }
 
   private void delete(TopicIdPartition id) {

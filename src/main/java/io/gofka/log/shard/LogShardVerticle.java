@@ -34,9 +34,11 @@ import io.gofka.log.replica.ToFollower;
 import io.gofka.log.replica.ToLeader;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
+import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
@@ -581,6 +583,12 @@ public final class LogShardVerticle extends VerticleBase {
           bus.request(LogAddresses.TRANSACTION_PARTITIONS_ANYWHERE, asked),
           answered,
           failure -> answered.accept(asked.forAll(ErrorCode.COORDINATOR_NOT_AVAILABLE)));
+    }
+
+    @Override
+    public void readLastMeta(
+        TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+      run(bus.request(LogAddresses.LOG_READ_LAST_META, asked), found, failed);
     }
 
     @Override

@@ -63,7 +63,7 @@ public final class ShardAppends {
     return verifications;
   }
 
-  void append(AppendRecords request, Consumer<List<AppendResult>> reply) {
+  public void append(AppendRecords request, Consumer<List<AppendResult>> reply) {
     if (arrived.isEmpty()) {
       checks.beginTurn();
     }

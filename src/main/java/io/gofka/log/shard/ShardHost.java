@@ -11,6 +11,8 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicasUnusable;
 import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.TierPointer;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -120,6 +122,12 @@ public interface ShardHost extends Clock {
    * @param answered always called, with one result for each partition
    */
   void askTransactionCoordinator(PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered);
+
+  /**
+   * Reads the meta of the pointer's last piece from the bucket, without any of the workers above.
+   * Ends within a deadline.
+   */
+  void readLastMeta(TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed);
 
   /** How many of these bytes to copy at once; see {@link CopyThrottles#piece}. */
   default int piece(CopyThrottles.Side side, int bytes) {

@@ -126,7 +126,7 @@ final class ShardMirrors {
 
   private void findEnd(FindMirroredEnds.Query query, Consumer<End> reply) {
     Consumer<ErrorCode> failed =
-        error -> reply.accept(new End(query.partition(), error, -1, -1, -1, Optional.empty()));
+        error -> reply.accept(new End(query.partition(), error, -1, -1, -1, -1, Optional.empty()));
     var steps = new MirrorSteps(shard, host, query.partition(), query.leaderEpoch(), 0, failed);
     steps.afterWrite(partition -> findEnd(steps, partition, reply));
   }
@@ -135,12 +135,15 @@ final class ShardMirrors {
       throws IOException {
     PartitionLog log = partition.log();
     long start = partition.visibleStartOffset();
+    long local = log.logStartOffset();
     long committed = log.highWatermark();
     long end = log.logEndOffset();
     Consumer<Optional<BatchHeader>> found =
-        last -> reply.accept(new End(partition.id(), ErrorCode.NONE, start, committed, end, last));
+        last ->
+            reply.accept(
+                new End(partition.id(), ErrorCode.NONE, start, local, committed, end, last));
     Optional<Segment> withRecords = log.lastWritten();
-    if (start == end || withRecords.isEmpty()) {
+    if (local == end || withRecords.isEmpty()) {
       found.accept(Optional.empty());
       return;
     }
@@ -153,7 +156,7 @@ final class ShardMirrors {
         .unordered(
             partition,
             () -> lastBatch(file, from, to, segment.baseOffset()),
-            last -> found.accept(last.filter(batch -> batch.lastOffset() >= start)),
+            last -> found.accept(last.filter(batch -> batch.lastOffset() >= local)),
             steps::failForStorage);
   }
 

@@ -16,6 +16,7 @@ import io.gofka.log.replication.LedPartition;
 import io.gofka.log.replication.PartitionReplicaLog;
 import io.gofka.log.replication.ShardReplication;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TierPointer;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -36,6 +37,7 @@ public final class ShardPartition {
   private final int brokerId;
   private PartitionImage image;
   private LogConfig config;
+  private Optional<TierPointer> pointer = Optional.empty();
   private final ShardLimits limits;
   private Optional<PartitionLog> log = Optional.empty();
   private Optional<LogDirectory> directory = Optional.empty();
@@ -80,6 +82,11 @@ public final class ShardPartition {
     log.ifPresent(open -> open.updateConfig(changed));
   }
 
+  void updatePointer(Optional<TierPointer> committed) {
+    pointer = committed;
+    log.ifPresent(open -> open.tier().update(committed));
+  }
+
   /** The role doesn't change here, but in {@link ShardReplication#update}. */
   void updateImage(PartitionImage changed) {
     image = changed;
@@ -111,6 +118,7 @@ public final class ShardPartition {
     log = Optional.of(opened);
     become(LogState.SERVING);
     opened.updateConfig(config);
+    opened.tier().update(pointer);
   }
 
   /** Sets the log directory of the existing or future log. */
@@ -144,6 +152,7 @@ public final class ShardPartition {
     log.ifPresent(before -> other.onCommitted(before.highWatermark()));
     log = Optional.of(other);
     other.updateConfig(config);
+    other.tier().update(pointer);
     led.ifPresent(role -> other.becomeLeader(role.leaderEpoch()));
   }
 
@@ -295,7 +304,7 @@ public final class ShardPartition {
    * is {@link PartitionLog#logStartOffset}.
    */
   public long visibleStartOffset() {
-    return log().logStartOffset();
+    return log().tier().visibleStartOffset();
   }
 
   /**

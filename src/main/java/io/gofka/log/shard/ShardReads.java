@@ -255,6 +255,7 @@ public final class ShardReads {
             List.of(),
             OptionalInt.empty());
       }
+      checkLocal(partition, read.fetchOffset());
       log.reader().checkReadable(read.fetchOffset());
       OptionalInt closer = closer(partition, read);
       if (closer.isPresent()) {
@@ -308,6 +309,26 @@ public final class ShardReads {
       case SEGMENT -> ReadResult.ENOUGH;
       case MAX_BYTES -> maxBytes <= budget ? Math.max(slice.length(), maxBytes) : ReadResult.ENOUGH;
     };
+  }
+
+  /**
+   * Records that are only in the bucket must not be out of range, which would reset the consumer. A
+   * follower's pointer may be older than its local start, so it leaves the answer to the leader.
+   */
+  private static void checkLocal(ShardPartition partition, long offset) {
+    PartitionLog log = partition.log();
+    if (log.tier().pointer().isEmpty()) {
+      return;
+    }
+    if (offset < log.logStartOffset() && !partition.leads()) {
+      throw new ApiException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "only leaders read from the bucket");
+    }
+    if (offset < partition.visibleStartOffset()) {
+      throw new ApiException(ErrorCode.OFFSET_OUT_OF_RANGE, offset + " is before the log's start");
+    }
+    if (offset < log.logStartOffset()) {
+      throw new ApiException(ErrorCode.KAFKA_STORAGE_ERROR, offset + " is only in the bucket");
+    }
   }
 
   private static PartitionLog readable(

@@ -25,16 +25,15 @@ final class ShardTidying {
 
   /** Applies retention, removes expired producers, closes idle files. */
   void tidy() {
-    if (shard.isStopping()) {
-      return;
-    }
+    shard.partitions().forEach(this::tidy);
+  }
+
+  void tidy(ShardPartition partition) {
     long timestampMs = host.timestampMs();
     long idleSinceMs = host.nowMs() - IDLE_FILE_MS;
-    for (ShardPartition partition : shard.partitions()) {
-      // A write in progress has its position at the end of the active segment, which must not be
-      // rolled meanwhile.
-      partition.appends().whenNotWriting(() -> tidy(partition, timestampMs, idleSinceMs));
-    }
+    // A write in progress has its position at the end of the active segment, which must not be
+    // rolled meanwhile.
+    partition.appends().whenNotWriting(() -> tidy(partition, timestampMs, idleSinceMs));
   }
 
   private void tidy(ShardPartition partition, long timestampMs, long idleSinceMs) {

@@ -138,7 +138,10 @@ final class LocalSteps {
 
   private static void onEndFound(PendingStep pending, FindMirroredEnds.End end) {
     if (end.error() == ErrorCode.NONE) {
-      pending.rules().onLocalLog(end.logStartOffset(), end.logEndOffset(), end.lastBatch());
+      pending
+          .rules()
+          .onLocalLog(
+              end.logStartOffset(), end.localStartOffset(), end.logEndOffset(), end.lastBatch());
     } else {
       finish(pending, end.error());
     }

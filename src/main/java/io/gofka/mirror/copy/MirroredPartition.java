@@ -75,6 +75,7 @@ public final class MirroredPartition {
   private boolean knowsLog;
   private long logStartOffset;
   private long logEndOffset;
+  private long localStartOffset;
   private Optional<BatchHeader> lastBatch = Optional.empty();
 
   // Each of these is null for none.
@@ -165,7 +166,8 @@ public final class MirroredPartition {
    * reach the log's end then, so a pause would last for ever.
    */
   private boolean endsInAGap() {
-    return logEndOffset > lastBatch.map(batch -> batch.lastOffset() + 1).orElse(logStartOffset);
+    long start = Math.max(logStartOffset, localStartOffset);
+    return logEndOffset > lastBatch.map(batch -> batch.lastOffset() + 1).orElse(start);
   }
 
   private boolean mustCompare() {
@@ -177,12 +179,14 @@ public final class MirroredPartition {
   }
 
   /**
-   * @param last empty when the log has no records, or ends with a filler
+   * @param localStart records before it are only in the bucket
+   * @param last empty when the log has no local records, or ends with a filler
    */
-  public void onLocalLog(long start, long end, Optional<BatchHeader> last) {
+  public void onLocalLog(long start, long localStart, long end, Optional<BatchHeader> last) {
     inFlight = null;
     knowsLog = true;
     logStartOffset = start;
+    localStartOffset = localStart;
     logEndOffset = end;
     lastBatch = last;
   }

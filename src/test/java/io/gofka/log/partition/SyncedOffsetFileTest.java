@@ -15,6 +15,7 @@ import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -85,7 +86,8 @@ class SyncedOffsetFileTest {
     assertEquals(4, log.endOf(disk));
     assertEquals(4, SyncedOffsetFile.read(disk, DamagedLog.FOLDER, log.partition));
     disk.restore(image);
-    new LogTruncation(disk, DamagedLog.FOLDER, log.partition).truncateFullyAndStartAt(50);
+    new LogTruncation(disk, DamagedLog.FOLDER, log.partition)
+        .truncateFullyAndStartAt(50, Optional.empty());
     assertEquals(50, log.endOf(disk));
   }
 

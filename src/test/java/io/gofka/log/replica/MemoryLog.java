@@ -1,6 +1,7 @@
 package io.gofka.log.replica;
 
 import io.gofka.common.OffsetAndEpoch;
+import io.gofka.metadata.image.TierPointer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -132,6 +133,11 @@ public final class MemoryLog implements ReplicaLog {
   @Override
   public long logStartOffset() {
     return logStartOffset;
+  }
+
+  @Override
+  public Optional<TierPointer> pointer() {
+    return Optional.empty();
   }
 
   @Override

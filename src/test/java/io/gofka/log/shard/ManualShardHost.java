@@ -12,6 +12,8 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicasUnusable;
 import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.BrokerConfig;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +24,7 @@ import java.util.PriorityQueue;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** A shard's world in one thread: work is done when the test says so, and time is the test's. */
 public class ManualShardHost implements ShardHost {
@@ -203,6 +206,18 @@ public class ManualShardHost implements ShardHost {
       PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {
     transactionQuestions.add(new TransactionQuestion(asked, answered));
   }
+
+  @Override
+  public void readLastMeta(
+      TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+    beside.add(() -> run(() -> lastMetas.apply(asked), found, failed));
+  }
+
+  /** Answers for the bucket, or throws. */
+  public Function<TierPointer, PieceMeta> lastMetas =
+      asked -> {
+        throw new IllegalStateException("there is no bucket");
+      };
 
   /** A question for the coordinator of a transaction. */
   record TransactionQuestion(PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {}

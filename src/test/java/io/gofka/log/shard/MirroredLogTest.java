@@ -264,7 +264,8 @@ class MirroredLogTest {
     assertEquals(1, leader().log(partition).latestEpoch());
     assertOnBoth(0, 100, 100);
     restartBoth();
-    assertEquals(new End(partition, ErrorCode.NONE, 0, 100, 100, header(batches[19])), findEnd());
+    assertEquals(
+        new End(partition, ErrorCode.NONE, 0, 0, 100, 100, header(batches[19])), findEnd());
     assertEquals(ErrorCode.NONE, copy(100, plain(5_000_000_000L, "far")).error());
     assertOnBoth(0, 5_000_000_001L, 5_000_000_001L);
     assertEquals(5_000_000_000L, firstOffset(await(readCommitted(leader(), 100, 0))));
@@ -484,7 +485,8 @@ class MirroredLogTest {
     assertOnBoth(start, start, start);
     restartBoth();
     assertEquals(
-        new End(partition, ErrorCode.NONE, start, start, start, Optional.empty()), findEnd());
+        new End(partition, ErrorCode.NONE, start, start, start, start, Optional.empty()),
+        findEnd());
     assertEquals(ErrorCode.NONE, copy(start, plain(start, "a")).error());
     assertOnBoth(start, start + 1, start + 1);
   }
@@ -513,7 +515,7 @@ class MirroredLogTest {
     cluster.advance(2 * TIMEOUT_MS);
 
     assertEquals(ErrorCode.REQUEST_TIMED_OUT, await(moved).error());
-    assertEquals(new End(partition, ErrorCode.NONE, 1, 1, 100, Optional.empty()), findEnd());
+    assertEquals(new End(partition, ErrorCode.NONE, 1, 1, 1, 100, Optional.empty()), findEnd());
     cluster.connect(1, 2);
     assertEquals(ErrorCode.NONE, await(moveStart(100, 100)).error());
     assertOnBoth(100, 100, 100);

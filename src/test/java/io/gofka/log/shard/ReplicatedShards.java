@@ -28,9 +28,11 @@ import io.gofka.log.segment.Segment;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -136,7 +138,7 @@ public final class ReplicatedShards {
       return shard.partition(partition).orElseThrow().log();
     }
 
-    private byte[] bytes(TopicIdPartition partition) throws IOException {
+    byte[] bytes(TopicIdPartition partition) throws IOException {
       ByteBuf all = Unpooled.buffer();
       for (Segment segment : log(partition).segments()) {
         ByteBuf bytes =
@@ -291,6 +293,14 @@ public final class ReplicatedShards {
               image, List.of(), List.of(), Set.of(), Set.of(), Set.of(), Set.of(), changed,
               Set.of()));
     }
+  }
+
+  /** All brokers hear of the pointer; without one, that the topic is not tiered. */
+  void tier(TopicIdPartition partition, Optional<TierPointer> pointer) {
+    ClusterImage before = image;
+    image = Images.tiered(image, partition, pointer);
+    ImageChange change = ImageDifference.between(before, image);
+    brokers.values().forEach(broker -> broker.shard.onChange(change));
   }
 
   /** A partition of that topic, replicated on all brokers, led by one of them. */

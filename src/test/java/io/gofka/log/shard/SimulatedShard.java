@@ -38,8 +38,10 @@ import io.gofka.log.replica.StreamChanged;
 import io.gofka.log.replication.LedPartition;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
@@ -388,6 +390,12 @@ public final class SimulatedShard {
 
   /** Its world. Work on workers is done as a whole, some time later. */
   private final class Host implements ShardHost {
+    @Override
+    public void readLastMeta(
+        TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+      soon(() -> failed.accept(new IllegalStateException("there is no bucket")));
+    }
+
     @Override
     public long timestampMs() {
       return around.timestampMs();

@@ -1,8 +1,10 @@
 package io.gofka.metadata.image;
 
+import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.platform.config.ConfigResource;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -81,8 +83,25 @@ public final class Images {
         image, image.mirrors().with(mirror).with(mirrored), image.metadataOffset() + 1);
   }
 
+  /** The partition has this pointer; without one, its topic is not tiered. */
+  public static ClusterImage tiered(
+      ClusterImage image, TopicIdPartition partition, Optional<TierPointer> pointer) {
+    UUID id = partition.topicId();
+    TieredTopicImage topic = image.tiers().topic(id).orElse(new TieredTopicImage("cluster/topic"));
+    TiersImage tiers =
+        pointer
+            .map(it -> image.tiers().with(id, topic.with(partition.partition(), it)))
+            .orElse(image.tiers().disabled(id));
+    return with(image, image.mirrors(), tiers, image.metadataOffset() + 1);
+  }
+
   public static ClusterImage withMirrors(
       ClusterImage image, MirrorsImage mirrors, long metadataOffset) {
+    return with(image, mirrors, image.tiers(), metadataOffset);
+  }
+
+  private static ClusterImage with(
+      ClusterImage image, MirrorsImage mirrors, TiersImage tiers, long metadataOffset) {
     return new ClusterImage(
         image.clusterId(),
         metadataOffset,
@@ -100,7 +119,7 @@ public final class Images {
         image.acls(),
         image.delegationTokens(),
         mirrors,
-        image.tiers());
+        tiers);
   }
 
   private static PSortedMap<ConfigResource, PMap<String, String>> configs(
@@ -118,6 +137,6 @@ public final class Images {
       PSortedMap<ConfigResource, PMap<String, String>> configs) {
     long offset = image.metadataOffset() + 1;
     var next = new ClusterImage("cluster", offset, 1, brokers, topicsByName, topicsById, configs);
-    return withMirrors(next, image.mirrors(), offset);
+    return with(next, image.mirrors(), image.tiers(), offset);
   }
 }

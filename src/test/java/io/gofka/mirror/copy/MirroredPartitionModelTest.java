@@ -164,7 +164,8 @@ class MirroredPartitionModelTest {
             .filter(latest -> !isRecreated())
             .map(latest -> () -> partition.onRange(earliest, latest, nowMs));
       } else if (step instanceof FindEnd) {
-        return Optional.of(() -> partition.onLocalLog(start, end, last().map(BatchHeader::of)));
+        return Optional.of(
+            () -> partition.onLocalLog(start, start, end, last().map(BatchHeader::of)));
       } else if (step instanceof Stop stop) {
         stop(stop.reason());
         return Optional.of(partition::onDone);

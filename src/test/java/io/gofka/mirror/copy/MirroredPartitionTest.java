@@ -135,7 +135,7 @@ class MirroredPartitionTest {
     fetched(50, 50, 50);
     partition.onFailed(assertInstanceOf(MoveStart.class, next()), "Timed out.", nowMs);
     assertEquals(new FindEnd(), next());
-    partition.onLocalLog(10, 50, Optional.empty());
+    partition.onLocalLog(10, 10, 50, Optional.empty());
     find(LEADER);
     fetched(50, 50, 50);
     assertEquals(new MoveStart(50, 50), done());
@@ -213,7 +213,7 @@ class MirroredPartitionTest {
   @Test
   void missingTopicStopsOnlyIfTheSourceKeepsSayingSo() {
     next();
-    partition.onLocalLog(0, 0, Optional.empty());
+    partition.onLocalLog(0, 0, 0, Optional.empty());
     missing();
     partition.onFailed(next(), "No broker answers.", nowMs);
     nowMs += CONFIRM_MS;
@@ -239,10 +239,18 @@ class MirroredPartitionTest {
   void logThatEndsInAGapIsContinuedDuringAPause() {
     partition.onPaused(true);
     assertEquals(new FindEnd(), next());
-    partition.onLocalLog(0, 50, Optional.empty());
+    partition.onLocalLog(0, 0, 50, Optional.empty());
     find(LEADER);
     fetched(50, 10, 60, batch(50, 59));
     assertEquals(new Append(50, batch(50, 59)), done());
+    assertEquals(Optional.empty(), partition.next(nowMs));
+  }
+
+  @Test
+  void logWhoseRecordsAreAllInTheBucketStaysPaused() {
+    partition.onPaused(true);
+    assertEquals(new FindEnd(), next());
+    partition.onLocalLog(0, 50, 50, Optional.empty());
     assertEquals(Optional.empty(), partition.next(nowMs));
   }
 
@@ -303,14 +311,14 @@ class MirroredPartitionTest {
 
   private void beginEmpty() {
     assertEquals(new FindEnd(), next());
-    partition.onLocalLog(0, 0, Optional.empty());
+    partition.onLocalLog(0, 0, 0, Optional.empty());
     find(LEADER);
   }
 
   private void beginWith(ByteBuf last) {
     RecordBatch batch = new RecordBatch(last, 0);
     assertEquals(new FindEnd(), next());
-    partition.onLocalLog(0, batch.nextOffset(), Optional.of(BatchHeader.of(batch)));
+    partition.onLocalLog(0, 0, batch.nextOffset(), Optional.of(BatchHeader.of(batch)));
     find(LEADER);
   }
 

@@ -1,0 +1,252 @@
+package io.gofka.log.replication;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
+import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.AppendRecords.PartitionAppend;
+import io.gofka.log.message.FindOpenTransactions.Open;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.shard.LogShard;
+import io.gofka.log.shard.ShardHost;
+import io.gofka.log.shard.ShardPartition;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/**
+ * Makes logs of tiered partitions continue the bucket. A log that <em>adopts</em> loses its records
+ * and begins at the bucket's end, with the producer state stored there.
+ *
+ * <p>A follower's rules are in {@link io.gofka.log.replica.FollowerReplica}. A new leader adopts
+ * before it serves, if its log ends earlier or has another history. Its image has the final
+ * pointer, because elections are in the same metadata log. It also ends the transactions that are
+ * open from below the bucket's end: they were decided, so their markers are lost.
+ */
+final class ShardAdoptions {
+  private static final Logger LOG = Loggers.of(ShardAdoptions.class);
+
+  /** Pause of a new leader after a failure of the bucket or the disk. */
+  private static final long RETRY_MS = 1_000;
+
+  /** Minimum time between two log lines about the bucket, which fails for all partitions. */
+  private static final long FAILURE_LOG_INTERVAL_MS = 60_000;
+
+  /** No marker's batch is larger. */
+  private static final int MARKER_BYTES = 100;
+
+  /** Markers must be written also while the ISR is too small. */
+  private static final short ACKS_LEADER = 1;
+
+  private final LogShard shard;
+  private final ShardHost host;
+  private final ShardLeading leading;
+  private final Consumer<ShardPartition> updateRole;
+  private final LogTruncations truncations;
+  private final Set<ShardPartition> preparing = new HashSet<>();
+  private long logFailuresFromMs = Long.MIN_VALUE;
+
+  ShardAdoptions(
+      LogShard shard, ShardHost host, ShardLeading leading, Consumer<ShardPartition> updateRole) {
+    this.shard = shard;
+    this.host = host;
+    this.leading = leading;
+    this.updateRole = updateRole;
+    this.truncations = new LogTruncations(shard, host);
+  }
+
+  /**
+   * A follower adopts.
+   *
+   * @param wanted see {@link LogTruncations#truncate}
+   * @param ended called in any case; the log shows the result
+   */
+  void adopt(
+      ShardPartition partition, TierPointer pointer, BooleanSupplier wanted, Runnable ended) {
+    readLastMeta(
+        partition,
+        pointer,
+        last -> replaceLog(partition, pointer, last, wanted, done -> ended.run()),
+        ended);
+  }
+
+  /** Gives no meta if the bucket has no records. */
+  private void readLastMeta(
+      ShardPartition partition,
+      TierPointer pointer,
+      Consumer<Optional<PieceMeta>> found,
+      Runnable failed) {
+    if (pointer.endOffset() <= pointer.startOffset()) {
+      found.accept(Optional.empty());
+      return;
+    }
+    host.readLastMeta(
+        pointer,
+        last -> found.accept(Optional.of(last)),
+        failure -> {
+          if (host.nowMs() >= logFailuresFromMs) {
+            logFailuresFromMs = host.nowMs() + FAILURE_LOG_INTERVAL_MS;
+            LOG.warn(
+                "{}: this replica waits until the bucket can be read: {}",
+                partition.id(),
+                failure.getMessage());
+          }
+          failed.run();
+        });
+  }
+
+  private void replaceLog(
+      ShardPartition partition,
+      TierPointer pointer,
+      Optional<PieceMeta> last,
+      BooleanSupplier wanted,
+      Consumer<Boolean> done) {
+    long offset = pointer.nextOffset();
+    truncations.truncate(
+        partition,
+        // Without tiered storage, the log's records may be the only ones.
+        () -> wanted.getAsBoolean() && partition.log().tier().pointer().isPresent(),
+        (log, timestampMs) -> {
+          LOG.info(
+              "{}: the log with offsets {} to {} is emptied, and continues the bucket at {}",
+              partition.id(),
+              log.logStartOffset(),
+              log.logEndOffset(),
+              offset);
+          return log.truncateFullyAndStartAt(offset, last.map(PieceMeta::producers), timestampMs);
+        },
+        done);
+  }
+
+  // ---- a new leader
+
+  /** As {@link ShardLeading#lead}, but a new role begins only when the log continues the bucket. */
+  void lead(ShardPartition partition) {
+    int epoch = partition.leaderEpoch();
+    if (partition.led().filter(led -> led.leaderEpoch() == epoch).isPresent()) {
+      leading.lead(partition, shard.image());
+    } else if (partition.log().tier().continuesBucket() && decided(partition).isEmpty()) {
+      begin(partition);
+    } else {
+      leading.resign(partition);
+      if (preparing.add(partition)) {
+        prepare(partition, epoch, partition.log().tier().pointer());
+      }
+    }
+  }
+
+  private void begin(ShardPartition partition) {
+    PartitionLog log = partition.log();
+    // The stored high watermark may be older than the pointer.
+    log.tier().pointer().ifPresent(pointer -> log.onCommitted(pointer.nextOffset()));
+    leading.lead(partition, shard.image());
+  }
+
+  /** A mirror gets the markers from its source. */
+  private List<Open> decided(ShardPartition partition) {
+    TierPointer pointer = partition.log().tier().pointer().orElse(TierPointer.EMPTY);
+    if (pointer.endOffset() <= pointer.startOffset()
+        || shard.image().mirrors().isReadOnly(partition.id().topicId())) {
+      return List.of();
+    }
+    return partition
+        .log()
+        .producers()
+        .oldestOpen(partition.id().topicPartition(), 0, Integer.MAX_VALUE)
+        .stream()
+        .filter(open -> open.firstOffset() < pointer.endOffset())
+        .toList();
+  }
+
+  private void prepare(ShardPartition partition, int epoch, Optional<TierPointer> pointer) {
+    BooleanSupplier wanted =
+        () ->
+            !shard.isStopping()
+                && partition.state().isWhole()
+                && partition.image().leader() == shard.brokerId()
+                && partition.leaderEpoch() == epoch
+                && partition.led().isEmpty()
+                && partition.log().tier().pointer().equals(pointer);
+    readLastMeta(
+        partition,
+        pointer.orElseThrow(),
+        last -> {
+          Consumer<Boolean> serve =
+              continues -> {
+                if (continues && wanted.getAsBoolean() && !partition.appends().isWriting()) {
+                  preparing.remove(partition);
+                  begin(partition);
+                  last.ifPresent(meta -> endTransactions(partition, meta));
+                } else {
+                  retry(partition);
+                }
+              };
+          if (partition.log().tier().continuesBucket()) {
+            serve.accept(true);
+          } else {
+            replaceLog(partition, pointer.get(), last, wanted, serve);
+          }
+        },
+        () -> retry(partition));
+  }
+
+  private void retry(ShardPartition partition) {
+    if (!shard.isStopping()) {
+      host.after(
+          RETRY_MS,
+          () -> {
+            preparing.remove(partition);
+            updateRole.accept(partition);
+          });
+    }
+  }
+
+  /**
+   * In the turn in which the role begins, so the markers come before all other appends: a
+   * producer's next transaction must not join the open one. If they fail, the role ends.
+   */
+  private void endTransactions(ShardPartition partition, PieceMeta last) {
+    Optional<LedPartition> led = partition.led();
+    List<Open> decided = decided(partition);
+    int perAppend = Math.max(1, partition.config().segmentBytes() / MARKER_BYTES);
+    for (int from = 0; from < decided.size(); from += perAppend) {
+      ByteBuf markers = Unpooled.buffer();
+      for (Open open : decided.subList(from, Math.min(decided.size(), from + perAppend))) {
+        ByteBuf marker = marker(partition.log(), open, last.abortsLater(open.producerId()));
+        markers.writeBytes(marker);
+        marker.release();
+      }
+      var append = new PartitionAppend(partition.id(), markers, partition.leaderEpoch());
+      shard
+          .appends()
+          .append(
+              new AppendRecords(List.of(append), Origin.MARKER, ACKS_LEADER, 0),
+              results -> {
+                if (results.get(0).error() != ErrorCode.NONE && partition.led().equals(led)) {
+                  leading.resign(partition);
+                  retry(partition);
+                }
+              });
+      markers.release();
+    }
+  }
+
+  private ByteBuf marker(PartitionLog log, Open open, boolean aborts) {
+    int coordinatorEpoch =
+        log.producers().describe(open.producerId()).orElseThrow().coordinatorEpoch();
+    var type = aborts ? EndTxnMarker.Type.ABORT : EndTxnMarker.Type.COMMIT;
+    return new EndTxnMarker(type, Math.max(0, coordinatorEpoch))
+        .batch(
+            UnpooledByteBufAllocator.DEFAULT, open.producerId(), open.epoch(), host.timestampMs());
+  }
+}

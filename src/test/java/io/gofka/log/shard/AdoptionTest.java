@@ -1,0 +1,279 @@
+package io.gofka.log.shard;
+
+import static io.gofka.protocol.record.EndTxnMarker.Type.ABORT;
+import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ErrorCode;
+import io.gofka.common.OffsetAndEpoch;
+import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.ReadResult.AbortedTransaction;
+import io.gofka.metadata.image.MirroredTopicImage;
+import io.gofka.metadata.image.TierPointer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Replicas of a tiered partition that begin at the bucket's end. */
+class AdoptionTest {
+  private static final long PRODUCER = 7;
+  private static final long OTHER = 8;
+
+  private TieredShards tiered;
+
+  @BeforeEach
+  void enable() throws IOException {
+    tiered = new TieredShards();
+    tiered.commit(TierPointer.EMPTY);
+  }
+
+  @AfterEach
+  void stop() {
+    tiered.cluster.stop();
+  }
+
+  /** Offsets 0 to 2 are a producer's, and in the bucket with 3; the log ends at 6. */
+  private void uploadFourOfSix() throws IOException {
+    for (int sequence = 0; sequence < 3; sequence++) {
+      tiered.produce(PRODUCER, sequence);
+    }
+    tiered.appendPlain(3);
+    tiered.upload(4);
+  }
+
+  private void assertRepetitionIsRecognised() {
+    long end = tiered.log(tiered.leader()).logEndOffset();
+    AppendResult repeated = tiered.produce(PRODUCER, 2);
+    assertEquals(ErrorCode.NONE, repeated.error());
+    assertEquals(2, repeated.baseOffset());
+    assertEquals(end, tiered.log(tiered.leader()).logEndOffset());
+  }
+
+  @Test
+  void newReplicaCopiesOnlyWhatIsNotInTheBucketAndRecognisesARepeatedBatch() throws IOException {
+    uploadFourOfSix();
+    tiered.connect();
+    assertEquals(List.of(4L, 6L), tiered.local(2));
+    assertEquals(List.of(1, 2), tiered.state().isr());
+
+    tiered.cluster.cut(1, 2);
+    tiered.cluster.broker(2).restart();
+    tiered.elect(2);
+    assertRepetitionIsRecognised();
+    assertEquals(
+        List.of(new OffsetAndEpoch(4, 0), new OffsetAndEpoch(6, 1)), tiered.log(2).epochStarts());
+  }
+
+  @Test
+  void newReplicaWaitsWhileTheBucketIsDown() throws IOException {
+    uploadFourOfSix();
+    tiered.isBucketDown = true;
+    tiered.connect();
+    assertEquals(List.of(0L, 0L), tiered.local(2));
+
+    tiered.isBucketDown = false;
+    tiered.cluster.advance(2_000);
+    assertEquals(List.of(4L, 6L), tiered.local(2));
+  }
+
+  @Test
+  void waitingReplicaCopiesEverythingWhenTieredStorageIsSwitchedOff() throws IOException {
+    uploadFourOfSix();
+    tiered.isBucketDown = true;
+    tiered.connect();
+    tiered.cluster.tier(tiered.id, Optional.empty());
+    tiered.cluster.advance(2_000);
+    tiered.cluster.assertEqualLogs(tiered.id);
+  }
+
+  @Test
+  void refusedFollowerKeepsItsLogUntilItsPointerHasReachedTheLeadersStart() throws IOException {
+    tiered.connect();
+    tiered.produce(PRODUCER, 0);
+    tiered.cluster.cut(1, 2);
+    tiered.elect(1);
+    tiered.produce(PRODUCER, 1);
+    tiered.produce(PRODUCER, 2);
+    tiered.appendPlain(3);
+    TierPointer pointer = tiered.put(4);
+    tiered.cluster.deleteBefore(tiered.id, 3);
+    tiered.connect();
+    assertEquals(List.of(0L, 1L), tiered.local(2));
+
+    tiered.commit(pointer);
+    tiered.cluster.advance(2_000);
+    assertEquals(List.of(4L, 6L), tiered.local(2));
+    tiered.elect(2);
+    assertRepetitionIsRecognised();
+  }
+
+  @Test
+  void replicaBeginsAtTheStartWithoutTheBucketIfThatHasNothing() {
+    tiered.isBucketDown = true;
+    tiered.appendPlain(5);
+    tiered.raiseStart(3);
+    tiered.connect();
+    assertEquals(List.of(3L, 5L), tiered.local(2));
+  }
+
+  @Test
+  void leaderWithoutRecordsServesOnlyAfterItHasAdopted() throws IOException {
+    uploadFourOfSix();
+    tiered.isBucketDown = true;
+    tiered.elect(2);
+    tiered.cluster.advance(3_000);
+    assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, tiered.produce(OTHER, 0).error());
+
+    tiered.isBucketDown = false;
+    tiered.cluster.advance(1_000);
+    assertRepetitionIsRecognised();
+    assertEquals(4, tiered.produce(PRODUCER, 3).baseOffset());
+    assertEquals(Optional.of(new OffsetAndEpoch(4, 0)), tiered.log(2).epochEnd(0));
+
+    tiered.connect();
+    assertEquals(List.of(4L, 5L), tiered.local(1));
+    tiered.cluster.assertEqualLogs(tiered.id);
+  }
+
+  @Test
+  void leaderWithALongerLogOfAnotherEpochGivesItUp() throws IOException {
+    tiered.elect(2);
+    tiered.appendPlain(9);
+    tiered.elect(1);
+    uploadFourOfSix();
+    tiered.elect(2);
+    assertEquals(List.of(4L, 4L), tiered.local(2));
+    assertRepetitionIsRecognised();
+  }
+
+  @Test
+  void leaderThatContinuesTheBucketDoesNotNeedIt() throws IOException {
+    tiered.connect();
+    uploadFourOfSix();
+    tiered.isBucketDown = true;
+    tiered.elect(2);
+    assertEquals(List.of(0L, 6L), tiered.local(2));
+    assertRepetitionIsRecognised();
+  }
+
+  /** Both are open at the bucket's end, 2; the first is aborted, the other committed. */
+  private void uploadTwoOpenTransactions() throws IOException {
+    tiered.produceInTransaction(PRODUCER, 0);
+    tiered.produceInTransaction(OTHER, 0);
+    tiered.produceInTransaction(PRODUCER, 1);
+    tiered.end(OTHER, COMMIT);
+    tiered.end(PRODUCER, ABORT);
+    tiered.upload(2);
+  }
+
+  @Test
+  void transactionThatBeganInTheBucketIsAbortedForReadersOfEachReplica() throws IOException {
+    uploadTwoOpenTransactions();
+    tiered.connect();
+    var aborted = List.of(new AbortedTransaction(PRODUCER, 0));
+    assertEquals(List.of(2L, 5L), tiered.local(2));
+    assertEquals(aborted, tiered.read(1, 2).abortedTransactions());
+    assertEquals(aborted, tiered.read(2, 2).abortedTransactions());
+
+    tiered.cluster.cut(1, 2);
+    tiered.cluster.broker(2).losePower(new Random(1));
+    tiered.connect();
+    assertEquals(aborted, tiered.read(2, 2).abortedTransactions());
+  }
+
+  @Test
+  void leaderEndsTransactionsWithLostMarkersAsTheBucketSays() throws IOException {
+    uploadTwoOpenTransactions();
+    tiered.elect(2);
+    assertEquals(4, tiered.log(2).lastStableOffset());
+    assertEquals(
+        List.of(new AbortedTransaction(PRODUCER, 0)), tiered.read(2, 2).abortedTransactions());
+  }
+
+  @Test
+  void leaderThatKeepsItsLogEndsOnlyTransactionsFromBelowTheBucketsEnd() throws IOException {
+    tiered.connect();
+    tiered.produceInTransaction(PRODUCER, 0);
+    tiered.produceInTransaction(OTHER, 0);
+    tiered.cluster.cut(1, 2);
+    tiered.elect(1);
+    tiered.end(PRODUCER, ABORT);
+    tiered.upload(1);
+    tiered.elect(2);
+    assertEquals(List.of(0L, 3L), tiered.local(2));
+    assertEquals(1, tiered.log(2).lastStableOffset());
+    assertEquals(
+        List.of(new AbortedTransaction(PRODUCER, 0)), tiered.read(2, 0).abortedTransactions());
+  }
+
+  @Test
+  void mirroredLeaderLeavesOpenTransactionsToItsSource() throws IOException {
+    uploadTwoOpenTransactions();
+    tiered.cluster.mirror(tiered.id, MirroredTopicImage.State.COPYING);
+    tiered.elect(2);
+    assertEquals(List.of(2L, 2L), tiered.local(2));
+    assertEquals(ErrorCode.NONE, tiered.read(2, 2).error());
+  }
+
+  @Test
+  void adoptedProducersSurviveATruncationBelowTheNewestSnapshots() throws IOException {
+    uploadFourOfSix();
+    tiered.cluster.configure(TieredShards.TOPIC, Map.of("internal.segment.bytes", "100"));
+    tiered.connect();
+    tiered.cluster.cut(1, 2);
+    tiered.elect(2);
+    tiered.appendPlain(5);
+    tiered.elect(1);
+    tiered.connect();
+    assertEquals(List.of(4L, 6L), tiered.local(2));
+    tiered.elect(2);
+    assertRepetitionIsRecognised();
+  }
+
+  @Test
+  void powerFailureAtAnyStepLeadsToAdoptingAgain() throws IOException {
+    int step = 0;
+    boolean hasAdopted = false;
+    while (!hasAdopted) {
+      step++;
+      for (int seed = 0; seed < 4; seed++) {
+        stop();
+        enable();
+        tiered.elect(2);
+        tiered.appendPlain(seed % 2 == 0 ? 2 : 9);
+        tiered.cluster.broker(2).restart();
+        tiered.elect(1);
+        uploadFourOfSix();
+        tiered.cluster.broker(2).disk().dieAfter(step);
+        tiered.elect(2);
+        hasAdopted = tiered.cluster.broker(2).shard().partition(tiered.id).orElseThrow().isOpen();
+        tiered.cluster.broker(2).losePower(new Random(step * 10L + seed));
+        tiered.elect(2);
+        assertEquals(List.of(4L, 4L), tiered.local(2), "step " + step + ", seed " + seed);
+        assertRepetitionIsRecognised();
+      }
+    }
+    assertTrue(step > 10, "only " + step + " steps");
+  }
+
+  @Test
+  void damagedOrMissingMetaIsNeverAdopted() throws IOException {
+    uploadFourOfSix();
+    String key = "cluster/topic/0/1-0-00000000.meta";
+    byte[] meta = tiered.bucket.bytes(key).clone();
+    meta[meta.length / 2] ^= 1;
+    tiered.bucket.put(key, meta);
+    tiered.elect(2);
+    tiered.bucket.delete(key);
+    tiered.cluster.advance(2_000);
+    assertFalse(tiered.log(2).isOnDisk());
+    assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, tiered.produce(OTHER, 0).error());
+  }
+}

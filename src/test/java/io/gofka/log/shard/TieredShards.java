@@ -1,0 +1,208 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.Batches;
+import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.AppendRecords.PartitionAppend;
+import io.gofka.log.message.AppendResult;
+import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRecords.IsolationLevel;
+import io.gofka.log.message.ReadRecords.PartitionRead;
+import io.gofka.log.message.ReadResult;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.producer.ProducerState;
+import io.gofka.log.tier.LastMetaVerticle;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.ObjectKey.Kind;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bucket.MemoryBucket;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** One partition on two brokers that are not connected yet, and a bucket. Broker 1 leads. */
+final class TieredShards {
+  static final String TOPIC = "clicks";
+
+  final ReplicatedShards cluster = new ReplicatedShards(2);
+  final TopicIdPartition id;
+  final MemoryBucket bucket =
+      new MemoryBucket() {
+        @Override
+        public synchronized long get(String key, long position, ByteBuffer target) {
+          if (isBucketDown) {
+            throw new BucketException("The bucket can't be reached.");
+          }
+          return super.get(key, position, target);
+        }
+      };
+  boolean isBucketDown;
+  private TierPointer pointer = TierPointer.EMPTY;
+  private final List<Piece> pieces = new ArrayList<>();
+  private final ProducerState producers = new ProducerState(new ProducerMemory(1_000));
+  private int leaderEpoch;
+
+  TieredShards() throws IOException {
+    for (int broker : List.of(1, 2)) {
+      cluster.broker(broker).host().lastMetas = asked -> LastMetaVerticle.read(bucket, asked);
+    }
+    cluster.start();
+    id = cluster.lead(TOPIC, 1, leaderEpoch, 1);
+    cluster.settle();
+  }
+
+  void commit(TierPointer next) {
+    pointer = next;
+    cluster.tier(id, Optional.of(next));
+    cluster.settle();
+  }
+
+  void raiseStart(long offset) {
+    commit(pointer.withStartAtLeast(offset));
+  }
+
+  /** Puts the meta and manifest of the leader's batches up to the offset, and commits them. */
+  void upload(long endOffset) throws IOException {
+    commit(put(endOffset));
+  }
+
+  /** The same without the commit. */
+  TierPointer put(long endOffset) throws IOException {
+    long from = pointer.nextOffset();
+    PartitionLog log = log(leader());
+    ByteBuf bytes = Unpooled.wrappedBuffer(cluster.broker(leader()).bytes(id));
+    while (bytes.isReadable()) {
+      RecordBatch batch = new RecordBatch(bytes, bytes.readerIndex());
+      if (batch.lastOffset() >= from && batch.lastOffset() < endOffset) {
+        producers.appended(batch, ManualShardHost.NOW);
+      }
+      bytes.skipBytes(batch.sizeInBytes());
+    }
+    long generation = pointer.generation() + 1;
+    var key = new ObjectKey("cluster/topic/0", generation, leaderEpoch, 0, Kind.LOG);
+    var chunk = new PieceMeta.Chunk(endOffset, 0, 1, ManualShardHost.NOW, 0);
+    var meta =
+        new PieceMeta(List.of(chunk), log.reader().aborted(from, endOffset), producers.encode());
+    pieces.add(meta.piece(key, from, ManualShardHost.NOW));
+    int epoch = log.epochAt(endOffset - 1);
+    var topic = new Manifest.Topic(TOPIC, 1, Map.of());
+    var manifest = new Manifest(topic, pointer.startOffset(), endOffset, epoch, pieces);
+    bucket.put(key.as(Kind.META).toString(), meta.encode(key.as(Kind.META)));
+    ObjectKey manifestKey = key.as(Kind.MANIFEST);
+    bucket.put(manifestKey.toString(), manifest.encode(manifestKey));
+    return new TierPointer(
+        generation, manifestKey.toString(), pointer.startOffset(), endOffset, epoch);
+  }
+
+  /** Whatever its log has. */
+  void elect(int broker) {
+    cluster.lead(TOPIC, broker, ++leaderEpoch, broker);
+    cluster.settle();
+  }
+
+  void connect() {
+    cluster.connect(1, 2);
+    cluster.advance(2_000);
+  }
+
+  PartitionImage state() {
+    return cluster.state(id);
+  }
+
+  int leader() {
+    return state().leader();
+  }
+
+  PartitionLog log(int broker) {
+    return cluster.broker(broker).log(id);
+  }
+
+  /** Start and end of the broker's own log. */
+  List<Long> local(int broker) {
+    return List.of(log(broker).logStartOffset(), log(broker).logEndOffset());
+  }
+
+  /** One batch of one record for each. */
+  void appendPlain(int count) {
+    for (int i = 0; i < count; i++) {
+      append(Origin.CLIENT, Batches.plain(ManualShardHost.NOW, "value"));
+    }
+  }
+
+  AppendResult produce(long producerId, int sequence) {
+    return append(
+        Origin.CLIENT, Batches.produced(producerId, 0, sequence, ManualShardHost.NOW, "value"));
+  }
+
+  AppendResult produceInTransaction(long producerId, int sequence) {
+    return append(
+        Origin.CLIENT, Batches.transactional(producerId, 0, sequence, ManualShardHost.NOW, "v"));
+  }
+
+  void end(long producerId, EndTxnMarker.Type type) {
+    append(Origin.MARKER, Batches.marker(type, producerId, 0, 3, ManualShardHost.NOW));
+  }
+
+  private AppendResult append(Origin origin, ByteBuf batch) {
+    var appends = List.of(new PartitionAppend(id, Unpooled.copiedBuffer(batch)));
+    batch.release();
+    var transaction = Optional.of(new AppendRecords.Transaction("id", Optional.empty()));
+    List<AppendResult> results = new ArrayList<>();
+    cluster
+        .broker(leader())
+        .shard()
+        .appends()
+        .append(
+            new AppendRecords(appends, origin, (short) 1, 1_000, "", transaction), results::addAll);
+    cluster.settle();
+    return results.get(0);
+  }
+
+  /** With read_committed; the records are released. */
+  ReadResult read(int broker, long offset) {
+    var request =
+        new ReadRecords(
+            1,
+            List.of(new PartitionRead(id, offset, 1 << 20, -1, -1)),
+            0,
+            1 << 20,
+            0,
+            IsolationLevel.READ_COMMITTED,
+            ReadRecords.Form.BUFFER,
+            ReadRecords.Source.ANY_REPLICA);
+    List<ReadResult> results = new ArrayList<>();
+    cluster.broker(broker).shard().reads().read(request, results::addAll);
+    cluster.settle();
+    results.get(0).records().release();
+    return results.get(0);
+  }
+
+  /** Asks the leader, as ListOffsets does. */
+  long offset(long timestamp) {
+    var query = new FindOffsets.Query(id, -1, timestamp);
+    List<FindOffsets.Found> found = new ArrayList<>();
+    cluster
+        .broker(leader())
+        .shard()
+        .queries()
+        .findOffsets(
+            new FindOffsets(List.of(query), IsolationLevel.READ_UNCOMMITTED), found::addAll);
+    cluster.settle();
+    return found.get(0).offset();
+  }
+}

@@ -27,6 +27,7 @@ public final class BrokerConfigs {
           BrokerLogKeys.CLEANUP_KEYS,
           BrokerLogKeys.RECORD_KEYS,
           BrokerLogKeys.SEGMENT_KEYS,
+          BrokerRemoteKeys.REMOTE_KEYS,
           BrokerGroupKeys.OFFSET_KEYS,
           BrokerGroupKeys.CLASSIC_GROUP_KEYS,
           BrokerNetworkKeys.REQUEST_KEYS,
@@ -71,6 +72,7 @@ public final class BrokerConfigs {
       BrokerConfig config = BrokerConfig.of(values);
       errors.addAll(BrokerRules.check(config));
       errors.addAll(BrokerAclKeys.mistakes(config));
+      errors.addAll(RemoteConfig.mistakes(config));
     }
     return errors;
   }

@@ -27,7 +27,7 @@ final class UnsupportedKeys {
   }
 
   private static ConfigKey<?> ofRemotePlugin(String name) {
-    String reason = KEYS.get("remote.log.storage.system.enable").noEffect().orElseThrow();
+    String reason = KEYS.get("remote.log.storage.manager.class.name").noEffect().orElseThrow();
     return KeyBuilder.ofPassword(name, ValueRule.ANY)
         .withoutEffect(reason)
         .build(KeysWithoutEffect.NO_MEANING);

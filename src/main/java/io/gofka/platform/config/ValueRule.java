@@ -66,6 +66,10 @@ public record ValueRule(String text, Predicate<Object> test) {
         value -> !((List<?>) value).isEmpty() && test.test(value));
   }
 
+  static ValueRule matching(String text, String regex) {
+    return new ValueRule(text, value -> ((String) value).matches(regex));
+  }
+
   static ValueRule oneOf(String... choices) {
     List<String> allowed = List.of(choices);
     return new ValueRule("one of " + String.join(", ", choices), allowed::contains);

@@ -289,7 +289,7 @@ class NodeConfigReaderTest {
           kafka.sasl.jaas.config: secret       | PlainLoginModule
           kafka.process.roles: broker          | a list with controller, unless broker.controller_address or server.cluster.peers says
           kafka.process.roles: boss            | a list of broker and controller
-          kafka.remote.log.storage.system.enable: true | there is no tiered storage
+          kafka.remote.log.storage.system.enable: true | set together with gofka.remote.bucket
           kafka.zookeeper.connect: "z:2181"    | Kafka 4 doesn't have it any more
           kafka.metric.reporters: a.B          | Gofka loads no classes
           kafka.broker.id: x                   | a whole number (32 bits), at least 0
@@ -550,8 +550,8 @@ class NodeConfigReaderTest {
             kafka:
               security.inter.broker.protocol: PLAINTEXT
               controller.socket.timeout.ms: 30000
-              remote.log.storage.system.enable: false
-              remote.log.reader.threads: 10
+              remote.log.manager.thread.pool.size: 2
+              remote.log.reader.max.pending.tasks: 100
               file.delete.delay.ms: 60000
               num.io.threads: 8
             """,
@@ -562,7 +562,7 @@ class NodeConfigReaderTest {
         List.of(
             "kafka.security.inter.broker.protocol",
             "kafka.controller.socket.timeout.ms",
-            "kafka.remote.log.storage.system.enable, kafka.remote.log.reader.threads",
+            "kafka.remote.log.manager.thread.pool.size, kafka.remote.log.reader.max.pending.tasks",
             "kafka.file.delete.delay.ms (it is a setting of topics; the default for all topics is"
                 + " log.segment.delete.delay.ms)",
             "kafka.num.io.threads",

@@ -20,6 +20,12 @@ final class KafkaKeys {
       Set.of(
           "gofka.durability",
           "gofka.remote.upload.ms",
+          "gofka.remote.bucket",
+          "gofka.remote.region",
+          "gofka.remote.endpoint",
+          "gofka.remote.prefix",
+          "gofka.remote.credentials",
+          "gofka.remote.cache.bytes",
           "gofka.group.rebalance.heartbeat.interval.ms",
           "errors.deadletterqueue.group.enable",
           "errors.deadletterqueue.topic.name.prefix",

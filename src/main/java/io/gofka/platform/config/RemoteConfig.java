@@ -1,0 +1,83 @@
+package io.gofka.platform.config;
+
+import static io.gofka.platform.config.BrokerRemoteKeys.GOFKA_REMOTE_BUCKET;
+import static io.gofka.platform.config.BrokerRemoteKeys.REMOTE_LOG_STORAGE_SYSTEM_ENABLE;
+
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A broker's settings of tiered storage. The last three can be altered while it runs.
+ *
+ * @param endpoint empty for Amazon S3
+ * @param prefix empty, or a folder with a slash at its end
+ * @param awsCredentials whether keys are looked for wherever Amazon's tools do
+ */
+public record RemoteConfig(
+    String bucket,
+    String region,
+    Optional<URI> endpoint,
+    String prefix,
+    boolean awsCredentials,
+    long cacheBytes,
+    long copyMaxBytesPerSecond,
+    int readerThreads,
+    int fetchMaxWaitMs) {
+  private static final long DEFAULT_CACHE_BYTES = 256 << 20;
+
+  private static final List<String> PLUG_IN_SETTINGS =
+      List.of(
+          "remote.log.storage.manager.class.name",
+          "remote.log.storage.manager.class.path",
+          "remote.log.metadata.manager.class.name",
+          "remote.log.metadata.manager.class.path");
+
+  /** Empty when tiered storage is off. */
+  public static Optional<RemoteConfig> of(BrokerConfig config) {
+    if (!config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        new RemoteConfig(
+            config.get(GOFKA_REMOTE_BUCKET),
+            config.get(BrokerRemoteKeys.GOFKA_REMOTE_REGION),
+            config
+                .find(BrokerRemoteKeys.GOFKA_REMOTE_ENDPOINT)
+                .filter(text -> !text.isEmpty())
+                .map(URI::create),
+            config.get(BrokerRemoteKeys.GOFKA_REMOTE_PREFIX),
+            config.get(BrokerRemoteKeys.GOFKA_REMOTE_CREDENTIALS).equals("aws"),
+            config
+                .find(BrokerRemoteKeys.GOFKA_REMOTE_CACHE_BYTES)
+                .orElse(Math.min(DEFAULT_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 4)),
+            config.get(BrokerRemoteKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND),
+            config.get(BrokerRemoteKeys.REMOTE_LOG_READER_THREADS),
+            config.get(BrokerRemoteKeys.REMOTE_FETCH_MAX_WAIT_MS)));
+  }
+
+  /** Half of what tiered storage needs, or plug-ins that it would not use. */
+  static List<ConfigError> mistakes(BrokerConfig config) {
+    List<ConfigError> errors = new ArrayList<>();
+    String enable = REMOTE_LOG_STORAGE_SYSTEM_ENABLE.name();
+    String bucket = config.get(GOFKA_REMOTE_BUCKET);
+    if (config.get(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+      if (bucket.isEmpty()) {
+        errors.add(
+            ConfigError.of(enable, "true", "set together with " + GOFKA_REMOTE_BUCKET.name()));
+      }
+      String remedy =
+          "left out: Gofka loads no plug-ins, and itself uses the bucket in gofka.remote.bucket";
+      for (String name : PLUG_IN_SETTINGS) {
+        config
+            .setText(name)
+            .filter(value -> !value.isBlank())
+            .ifPresent(value -> errors.add(ConfigError.of(name, value, remedy)));
+      }
+    } else if (!bucket.isEmpty() && !config.isSet(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
+      errors.add(ConfigError.of(GOFKA_REMOTE_BUCKET.name(), bucket, "set together with " + enable));
+    }
+    return errors;
+  }
+}

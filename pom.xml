@@ -40,6 +40,7 @@
     <mutiny.version>3.3.2</mutiny.version>
     <slf4j.version>2.0.19</slf4j.version>
     <hazelcast.version>5.7.0</hazelcast.version>
+    <aws.version>2.59.7</aws.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit.version>3.3.2</lit.version>
     <sockjs.version>1.6.1</sockjs.version>
@@ -300,6 +301,38 @@
       <groupId>com.hazelcast</groupId>
       <artifactId>hazelcast</artifactId>
       <version>${hazelcast.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <!-- For tiered storage; loaded only with a bucket. Without its Netty client, Vert.x alone decides Netty's version. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>s3</artifactId>
+      <version>${aws.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- For the role of a pod. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sts</artifactId>
+      <version>${aws.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>apache5-client</artifactId>
+      <version>${aws.version}</version>
       <optional>true</optional>
     </dependency>
     <dependency>
@@ -978,6 +1011,9 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>
                 </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE.txt</resource>
+                </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
                   <mainClass>io.gofka.Main</mainClass>
                   <manifestEntries>
@@ -1013,6 +1049,10 @@
                   <exclude>ch.qos.logback:*</exclude>
                   <exclude>info.picocli:picocli</exclude>
                   <exclude>com.hazelcast:hazelcast</exclude>
+                  <exclude>software.amazon.awssdk:*</exclude>
+                  <exclude>software.amazon.eventstream:*</exclude>
+                  <exclude>org.apache.httpcomponents.*:*</exclude>
+                  <exclude>org.reactivestreams:*</exclude>
                   <exclude>org.webjars.npm:*</exclude>
                   <exclude>io.netty:netty-transport-native-epoll</exclude>
                   <!-- With these classes, Vert.x tries to load native code, and JDK 24 and later print a warning. -->

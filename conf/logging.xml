@@ -23,6 +23,10 @@
   <!-- And one for each browser that leaves the dashboard without saying so. -->
   <logger name="io.vertx.ext.web.handler.sockjs.impl.EventBusBridgeImpl" level="OFF"/>
 
+  <!-- At DEBUG, the client of the bucket would log keys and records. Gofka reports its failures. -->
+  <logger name="software.amazon.awssdk" level="ERROR"/>
+  <logger name="org.apache.hc" level="ERROR"/>
+
   <root level="WARN">
     <appender-ref ref="STDOUT"/>
   </root>

@@ -182,7 +182,10 @@ class ArchitectureTest {
           .matching("io.gofka.platform.(*)..")
           .should()
           .notDependOnEachOther()
-          .ignoreDependency(alwaysTrue(), resideInAnyPackage("io.gofka.platform.bus"));
+          .ignoreDependency(alwaysTrue(), resideInAnyPackage("io.gofka.platform.bus"))
+          .ignoreDependency(
+              resideInAnyPackage("io.gofka.platform.bucket"),
+              JavaClass.Predicates.simpleName("RemoteConfig"));
 
   @ArchTest
   static final ArchRule METADATA_FOLDERS =
@@ -301,6 +304,16 @@ class ArchitectureTest {
           .should()
           .dependOnClassesThat()
           .resideInAPackage("com.hazelcast..");
+
+  /** Its classes are loaded only with a bucket, and the jar for tests lacks them. */
+  @ArchTest
+  static final ArchRule ONLY_ONE_CLASS_KNOWS_THE_AWS_SDK =
+      noClasses()
+          .that()
+          .haveNameNotMatching(".*\\.S3Bucket(\\$.*)?")
+          .should()
+          .dependOnClassesThat()
+          .resideInAnyPackage("software.amazon..", "org.apache.hc..");
 
   @ArchTest
   static final ArchRule ONLY_RPC_KNOWS_HOW_NODES_TALK =

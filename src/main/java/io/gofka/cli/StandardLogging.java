@@ -60,6 +60,9 @@ public final class StandardLogging extends ContextAwareBase implements Configura
     context.getLogger(REACHABILITY).setLevel(Level.INFO);
     context.getLogger(CONNECTIONS).setLevel(Level.OFF);
     context.getLogger(BROWSERS).setLevel(Level.OFF);
+    // Gofka reports the failures of the bucket itself.
+    context.getLogger("software.amazon.awssdk").setLevel(Level.ERROR);
+    context.getLogger("org.apache.hc").setLevel(Level.ERROR);
     return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
   }
 }

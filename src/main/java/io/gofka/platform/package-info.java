@@ -1,5 +1,6 @@
 /**
- * What all parts of a node stand on. The folders don't know each other, except for the bus.
+ * What all parts of a node stand on. The folders don't know each other, except for the bus, and for
+ * the bucket's settings.
  *
  * <ul>
  *   <li>{@code bus}: the event bus, with typed addresses.

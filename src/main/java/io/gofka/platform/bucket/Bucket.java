@@ -1,12 +1,14 @@
 package io.gofka.platform.bucket;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.platform.config.RemoteConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Objects by key. Keys are relative to {@code gofka.remote.prefix}, and don't begin with a slash.
@@ -83,9 +85,35 @@ public interface Bucket extends AutoCloseable {
   /** Also succeeds when there is no such object. */
   void delete(String key);
 
+  /**
+   * Tries all four calls, with a small object that it deletes again.
+   *
+   * @param key one that nobody else uses meanwhile
+   */
+  default void check(String key) {
+    list(key, Depth.ALL, NO_TOKEN); // First, because a put makes some servers create the bucket.
+    put(key, new byte[1]);
+    get(key, 0, ByteBuffer.allocate(1));
+    delete(key);
+  }
+
   /** Ends the connections, and with them the calls that are running. */
   @Override
   default void close() {}
+
+  /**
+   * Loads the AWS SDK, which takes a second; nothing is contacted yet.
+   *
+   * @param environment has the keys, unless {@link RemoteConfig#awsCredentials} is set
+   */
+  static Bucket open(RemoteConfig config, Map<String, String> environment) {
+    try {
+      return S3Bucket.open(config, environment);
+    } catch (NoClassDefFoundError missing) {
+      throw new BucketException(
+          "Tiered storage needs the AWS SDK: run gofka.jar, or add its modules s3, sts and apache5-client to the class path.");
+    }
+  }
 
   static MessageDigest newMd5() {
     try {

@@ -1,0 +1,296 @@
+package io.gofka.platform.bucket;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.platform.config.RemoteConfig;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
+import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
+import software.amazon.awssdk.awscore.exception.AwsServiceException;
+import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
+import software.amazon.awssdk.core.checksums.ResponseChecksumValidation;
+import software.amazon.awssdk.core.exception.RetryableException;
+import software.amazon.awssdk.core.sync.RequestBody;
+import software.amazon.awssdk.http.AbortableInputStream;
+import software.amazon.awssdk.http.ExecutableHttpRequest;
+import software.amazon.awssdk.http.HttpExecuteRequest;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.apache5.Apache5HttpClient;
+import software.amazon.awssdk.http.apache5.ProxyConfiguration;
+import software.amazon.awssdk.profiles.ProfileFile;
+import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+
+/**
+ * A bucket through S3's API, and the only class that uses the AWS SDK. It asks for nothing that
+ * compatible servers lack: no newer checksums, no chunked encoding, no deletes in bulk. Region and
+ * defaults mode are never discovered, which would ask a cloud's metadata service.
+ */
+final class S3Bucket implements Bucket {
+  static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final int MAX_ATTEMPTS = 3;
+  private static final int MAX_CONNECTIONS = 1024;
+
+  private final RemoteConfig config;
+  private final Duration timeout;
+  private final BucketFailures failures;
+  private final SdkHttpClient http;
+  private final S3Client s3;
+  private final ScheduledThreadPoolExecutor timer = BucketCall.newTimer();
+
+  /** The SDK prepares each request on the thread of its caller. */
+  private final Map<Thread, BucketCall> running = new ConcurrentHashMap<>();
+
+  static Bucket open(RemoteConfig config, Map<String, String> environment) {
+    return new S3Bucket(
+        config, environment, () -> DefaultCredentialsProvider.builder().build(), CALL_TIMEOUT);
+  }
+
+  S3Bucket(
+      RemoteConfig config,
+      Map<String, String> environment,
+      Supplier<AwsCredentialsProvider> awsChain,
+      Duration timeout) {
+    this.config = config;
+    this.timeout = timeout;
+    failures = new BucketFailures(config);
+    boolean mayUseProxy =
+        config
+            .endpoint()
+            .filter(uri -> uri.getHost().matches("localhost|127[.\\d]+|\\[::1]"))
+            .isEmpty();
+    http =
+        Apache5HttpClient.builder()
+            .connectionTimeout(CONNECT_TIMEOUT)
+            .socketTimeout(CALL_TIMEOUT)
+            .maxConnections(MAX_CONNECTIONS)
+            .proxyConfiguration(
+                ProxyConfiguration.builder()
+                    .useSystemPropertyValues(mayUseProxy)
+                    .useEnvironmentVariableValues(mayUseProxy)
+                    .build())
+            .build();
+    AwsCredentialsProvider keys =
+        config.awsCredentials() ? awsChain.get() : () -> keysIn(environment);
+    s3 =
+        S3Client.builder()
+            .httpClient(new AbortingClient())
+            .region(Region.of(config.region()))
+            .defaultsMode(DefaultsMode.STANDARD)
+            .endpointOverride(config.endpoint().orElse(null))
+            .forcePathStyle(config.endpoint().isPresent())
+            .credentialsProvider(() -> resolve(keys))
+            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+            .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
+            .overrideConfiguration(
+                client ->
+                    client
+                        .defaultProfileFile(ProfileFile.aggregator().build())
+                        .retryStrategy(
+                            AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                                .maxAttempts(MAX_ATTEMPTS)
+                                .build()))
+            .build();
+  }
+
+  @Override
+  public void put(String key, Source source, long position, int length, byte[] md5)
+      throws IOException {
+    SourceRange range = new SourceRange(source, position, length);
+    try {
+      call(
+          "put",
+          key,
+          call -> {
+            String tag =
+                s3.putObject(
+                        request ->
+                            request
+                                .bucket(config.bucket())
+                                .key(config.prefix() + key)
+                                .contentMD5(Base64.getEncoder().encodeToString(md5)),
+                        RequestBody.fromContentProvider(
+                            () -> range.open(call), length, "application/octet-stream"))
+                    .eTag();
+            return required(tag);
+          });
+    } catch (BucketException failed) {
+      range.rethrowFailure();
+      throw failed;
+    }
+  }
+
+  @Override
+  public long get(String key, long position, ByteBuffer target) {
+    String range = "bytes=" + position + "-" + (position + target.remaining() - 1);
+    return call(
+        "get",
+        key,
+        call ->
+            s3.getObject(
+                request -> request.bucket(config.bucket()).key(config.prefix() + key).range(range),
+                (GetObjectResponse response, AbortableInputStream body) -> {
+                  String served = required(response.contentRange());
+                  if (!served.matches("bytes " + position + "-\\d+/\\d{1,18}")) {
+                    throw failures.notS3();
+                  }
+                  long size = Long.parseLong(served.substring(served.indexOf('/') + 1));
+                  download(body, (int) Math.min(target.remaining(), size - position), target, call);
+                  return size;
+                }));
+  }
+
+  private static void download(InputStream body, int length, ByteBuffer target, BucketCall call) {
+    ByteBuffer rest = target.slice().limit(length);
+    byte[] part = new byte[Math.min(length, 64 << 10)];
+    try {
+      while (rest.hasRemaining()) {
+        int read = body.read(part, 0, Math.min(part.length, rest.remaining()));
+        if (read < 0) {
+          throw new IOException("the answer ends early");
+        }
+        rest.put(part, 0, read);
+        call.onTransferred(read);
+      }
+    } catch (IOException broken) {
+      throw RetryableException.create("download", broken);
+    }
+    target.position(target.position() + length);
+  }
+
+  @Override
+  public Page list(String prefix, Depth depth, String token) {
+    int skipped = config.prefix().length();
+    return call(
+        "list",
+        prefix,
+        call -> {
+          ListObjectsV2Response page =
+              s3.listObjectsV2(
+                  request ->
+                      request
+                          .bucket(config.bucket())
+                          .prefix(config.prefix() + prefix)
+                          .delimiter(depth == Depth.ONE_LEVEL ? "/" : null)
+                          .continuationToken(token.equals(NO_TOKEN) ? null : token));
+          return new Page(
+              page.contents().stream()
+                  .map(
+                      each ->
+                          new Entry(
+                              each.key().substring(skipped),
+                              each.size(),
+                              each.lastModified().toEpochMilli()))
+                  .toList(),
+              page.commonPrefixes().stream().map(each -> each.prefix().substring(skipped)).toList(),
+              required(page.isTruncated()) ? required(page.nextContinuationToken()) : NO_TOKEN);
+        });
+  }
+
+  @Override
+  public void delete(String key) {
+    try {
+      call(
+          "delete",
+          key,
+          call ->
+              s3.deleteObject(
+                  request -> request.bucket(config.bucket()).key(config.prefix() + key)));
+    } catch (BucketException failed) {
+      if (!failed.isMissingObject()) { // Amazon doesn't report that, but other servers do.
+        throw failed;
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    timer.shutdownNow();
+    running.values().forEach(BucketCall::expire);
+    s3.close();
+    http.close();
+  }
+
+  /** No cause is passed on: the messages of servers can contain the access key. */
+  @CanIgnoreReturnValue
+  private <T> T call(String action, String key, Function<BucketCall, T> request) {
+    BucketCall call = new BucketCall(timer, timeout);
+    running.put(Thread.currentThread(), call);
+    try (call) {
+      call.renewDeadline();
+      return request.apply(call);
+    } catch (AwsServiceException refused) {
+      var details = refused.awsErrorDetails();
+      throw failures.ofAnswer(
+          action,
+          config.prefix() + key,
+          refused.statusCode(),
+          Objects.requireNonNullElse(details.errorCode(), ""),
+          details.sdkHttpResponse().firstMatchingHeader("x-amz-bucket-region"));
+    } catch (RuntimeException failed) {
+      if (timer.isShutdown()) {
+        throw new BucketException("The call has ended because the broker is stopping.");
+      }
+      throw call.isExpired() ? failures.timeout(timeout) : failures.of(failed);
+    } finally {
+      running.remove(Thread.currentThread());
+    }
+  }
+
+  /** Any web server answers with 200, which must not pass for an upload or an empty listing. */
+  private <T> T required(T partOfAnswer) {
+    if (partOfAnswer == null) {
+      throw failures.notS3();
+    }
+    return partOfAnswer;
+  }
+
+  private AwsCredentials resolve(AwsCredentialsProvider keys) {
+    try {
+      return keys.resolveCredentials();
+    } catch (RuntimeException none) {
+      throw failures.noKeys();
+    }
+  }
+
+  /** Strips the values, because secrets from files often end with a line break. */
+  private static AwsCredentials keysIn(Map<String, String> environment) {
+    String id = environment.getOrDefault("AWS_ACCESS_KEY_ID", "").strip();
+    String secret = environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "").strip();
+    String token = environment.getOrDefault("AWS_SESSION_TOKEN", "").strip();
+    return token.isEmpty()
+        ? AwsBasicCredentials.create(id, secret)
+        : AwsSessionCredentials.create(id, secret, token);
+  }
+
+  /** Lets the deadline of a call close the connection of its request. */
+  private final class AbortingClient implements SdkHttpClient {
+    @Override
+    public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
+      ExecutableHttpRequest prepared = http.prepareRequest(request);
+      running.get(Thread.currentThread()).onAttempt(prepared::abort);
+      return prepared;
+    }
+
+    @Override
+    public void close() {}
+  }
+}

@@ -1,0 +1,177 @@
+package io.gofka.system.process;
+
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.RemoteConfig;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A real server with the API of S3, on loopback, with one empty bucket and static keys. */
+public final class S3Server implements AutoCloseable {
+  public static final String BUCKET = "archive";
+  private static final String ACCESS_KEY = "test-access-key";
+  private static final String SECRET_KEY = "test-secret-key";
+  private static final Duration START_LIMIT = Duration.ofSeconds(60);
+
+  private final Path folder = TestFolders.create("s3");
+  private final int port = Ports.free();
+  private ForkedProcess process;
+
+  private S3Server() {}
+
+  /** Skips the test if the program is missing. */
+  public static S3Server seaweedFs() throws IOException {
+    String weed = program("weed", "seaweedfs");
+    S3Server server = new S3Server();
+    Path folder = server.folder;
+    Files.writeString(
+        folder.resolve("keys.json"),
+        """
+        {"identities": [{"name": "broker", "actions": ["Admin", "Read", "Write", "List"],
+          "credentials": [{"accessKey": "%s", "secretKey": "%s"}]}]}
+        """
+            .formatted(ACCESS_KEY, SECRET_KEY));
+    List<String> command =
+        new ArrayList<>(List.of(weed, "-logtostderr=true", "server", "-dir=" + folder));
+    command.addAll(List.of("-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false"));
+    // A master that knows that it is alone holds no election.
+    command.addAll(List.of("-master.peers=none", "-master.volumeSizeLimitMB=1024"));
+    command.addAll(List.of("-volume.max=100", "-volume.minFreeSpace=0"));
+    command.addAll(List.of("-s3", "-s3.port=" + server.port, "-s3.port.iceberg=0"));
+    command.add("-s3.config=" + folder.resolve("keys.json"));
+    for (String name : List.of("master.port", "volume.port", "filer.port")) {
+      command.add("-" + name + "=" + Ports.free());
+      command.add("-" + name + ".grpc=" + Ports.free());
+    }
+    int s3GrpcPort = Ports.free();
+    command.add("-s3.port.grpc=" + s3GrpcPort);
+    return server.start(command);
+  }
+
+  /** A second implementation. Skips the test if the program is missing. */
+  public static S3Server rclone() throws IOException {
+    String rclone = program("rclone", "rclone");
+    S3Server server = new S3Server();
+    Path data = server.folder.resolve("data");
+    Files.createDirectories(data.resolve(BUCKET));
+    return server.start(
+        List.of(
+            rclone,
+            "serve",
+            "s3",
+            data.toString(),
+            "--config=",
+            "--addr=127.0.0.1:" + server.port,
+            "--auth-key=" + ACCESS_KEY + "," + SECRET_KEY));
+  }
+
+  private static String program(String name, String condaPackage) {
+    var found =
+        Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
+            .map(directory -> Path.of(directory, name))
+            .filter(Files::isExecutable)
+            .findFirst();
+    if (found.isEmpty()) {
+      String reason =
+          "SKIPPED: " + name + " is not installed; conda-forge has it in " + condaPackage;
+      System.err.println(reason);
+      assumeTrue(false, reason);
+    }
+    return found.orElseThrow().toString();
+  }
+
+  private S3Server start(List<String> command) {
+    // Without inherited keys, proxies and files of settings.
+    List<String> isolated = new ArrayList<>(List.of("env", "-i", "HOME=" + folder));
+    isolated.addAll(command);
+    process = ForkedProcess.logging(isolated, Map.of(), folder.resolve("server.log"));
+    try (Bucket bucket = open(Map.of())) {
+      String[] failure = {""};
+      Await.until(
+          () -> "the S3 server of " + folder + ": " + failure[0],
+          START_LIMIT,
+          () -> {
+            try {
+              bucket.put("ready", new byte[1]); // SeaweedFS creates the bucket for it.
+              bucket.delete("ready");
+              return true;
+            } catch (BucketException notYet) {
+              failure[0] = notYet.getMessage();
+              return false;
+            }
+          });
+    } catch (RuntimeException | AssertionError failed) {
+      process.close();
+      throw failed;
+    }
+    return this;
+  }
+
+  /** What a broker needs to use the bucket, beside {@link #environment}. */
+  public Map<String, String> settings() {
+    return Map.of(
+        "remote.log.storage.system.enable",
+        "true",
+        "gofka.remote.bucket",
+        BUCKET,
+        "gofka.remote.endpoint",
+        "http://127.0.0.1:" + port);
+  }
+
+  /** The keys for a forked node. They override inherited ones, and nothing else is looked up. */
+  public Map<String, String> environment() {
+    Map<String, String> variables = new HashMap<>();
+    System.getenv().keySet().stream()
+        .filter(name -> name.startsWith("AWS_"))
+        .forEach(name -> variables.put(name, ""));
+    variables.put("AWS_ACCESS_KEY_ID", ACCESS_KEY);
+    variables.put("AWS_SECRET_ACCESS_KEY", SECRET_KEY);
+    variables.put("AWS_EC2_METADATA_DISABLED", "true");
+    variables.put("AWS_CONFIG_FILE", "/dev/null");
+    variables.put("AWS_SHARED_CREDENTIALS_FILE", "/dev/null");
+    return variables;
+  }
+
+  /** A client in this JVM; {@code changes} replace settings and variables. */
+  public Bucket open(Map<String, String> changes) {
+    keepSdkOnThisMachine();
+    Map<String, String> settings = new HashMap<>(settings());
+    Map<String, String> variables = environment();
+    changes.forEach(
+        (name, value) -> (name.startsWith("AWS_") ? variables : settings).put(name, value));
+    return Bucket.open(RemoteConfig.of(BrokerConfig.of(settings)).orElseThrow(), variables);
+  }
+
+  /** The SDK in this JVM reads no profiles, and asks no metadata service. */
+  public static void keepSdkOnThisMachine() {
+    System.setProperty("aws.disableEc2Metadata", "true");
+    System.setProperty("aws.configFile", "/dev/null");
+    System.setProperty("aws.sharedCredentialsFile", "/dev/null");
+  }
+
+  /** Connections stay open, and nothing is answered. */
+  public void pause() {
+    process.signal("STOP");
+  }
+
+  public void resume() {
+    process.signal("CONT");
+  }
+
+  @Override
+  public void close() {
+    process.close();
+    TestFolders.delete(folder);
+  }
+}

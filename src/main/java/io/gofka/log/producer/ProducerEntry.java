@@ -73,6 +73,18 @@ final class ProducerEntry {
     timestamps[newest] = maxTimestampMs;
   }
 
+  /** Forgets the batches that end at or after {@code offset}; false if those were all it had. */
+  boolean keepBefore(long offset) {
+    while (batches > 0 && lastOffsets[newest] >= offset) {
+      consecutive = Math.max(0, consecutive - offsetDeltas[newest] - 1);
+      newest = slot(1);
+      if (--batches == 0) {
+        return false;
+      }
+    }
+    return true;
+  }
+
   int batches() {
     return batches;
   }

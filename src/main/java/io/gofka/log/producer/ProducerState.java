@@ -461,6 +461,19 @@ public final class ProducerState {
     onRemoved(before - producers.size());
   }
 
+  /**
+   * Goes back to what the batches before {@code offset} have left, as far as that is remembered,
+   * without any transaction. For a scan of a log whose records before that offset are gone.
+   */
+  public void keepBefore(long offset) {
+    int before = producers.size();
+    memory.changed(0, -transactions.openCount());
+    transactions.clear();
+    producers.values().forEach(one -> one.transactionFirstOffset = ProducerEntry.NO_TRANSACTION);
+    producers.values().removeIf(producer -> !producer.keepBefore(offset));
+    onRemoved(before - producers.size());
+  }
+
   // ---- snapshots
 
   /** Content of a snapshot file, see {@link ProducerSnapshot}. */

@@ -5,7 +5,9 @@ import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.PooledByteBufAllocator;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
 /**
@@ -91,7 +93,7 @@ public final class BatchScanner implements AutoCloseable {
    * The current batch with its records, valid until the next move or check; empty when it is larger
    * than a chunk.
    */
-  Optional<RecordBatch> whole() throws IOException {
+  public Optional<RecordBatch> whole() throws IOException {
     int size = nextPosition - position;
     return size <= chunk.capacity() && load(position, size)
         ? Optional.of(new RecordBatch(chunk, position - chunkPosition))
@@ -100,6 +102,12 @@ public final class BatchScanner implements AutoCloseable {
 
   /** Reads the whole current batch and checks its CRC. */
   public boolean crcMatches() throws IOException {
+    return crcMatches(bytes -> {});
+  }
+
+  /** The same; {@code reader} gets all bytes of the batch in order, each part during the call. */
+  public boolean crcMatches(Consumer<ByteBuffer> reader) throws IOException {
+    reader.accept(headerBytes.nioBuffer(0, RecordBatch.ATTRIBUTES_AT));
     long expected = header.crc();
     CRC32C crc = new CRC32C();
     int at = position + RecordBatch.ATTRIBUTES_AT;
@@ -108,7 +116,9 @@ public final class BatchScanner implements AutoCloseable {
         return false;
       }
       int length = Math.min(nextPosition, chunkPosition + chunkBytes) - at;
-      crc.update(chunk.nioBuffer(at - chunkPosition, length));
+      ByteBuffer part = chunk.nioBuffer(at - chunkPosition, length);
+      crc.update(part.duplicate());
+      reader.accept(part);
       at += length;
     }
     return crc.getValue() == expected;

@@ -2,7 +2,10 @@
  * Tiered storage: the older part of a partition's log is in a bucket, as pieces that a manifest
  * lists. The controllers keep a pointer to the manifest that counts.
  *
- * <p>{@link LastMetaVerticle} reads what a replica needs to begin at the end of the pieces.
+ * <p>Start with {@link TieredPartition}, the rules of a leader: it hands out each {@link TierStep}
+ * of uploads and retention, and those of {@link Orphans}, which finds the objects to delete. {@link
+ * PieceScan} reads a piece before its upload. {@link LastMetaVerticle} reads what a replica needs
+ * to begin at the end of the pieces.
  *
  * <ul>
  *   <li>{@code format}: the objects' keys and bytes.

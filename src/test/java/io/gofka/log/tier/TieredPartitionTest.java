@@ -1,0 +1,308 @@
+package io.gofka.log.tier;
+
+import static java.util.stream.Collectors.joining;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.log.tier.TierModel.Leader;
+import io.gofka.log.tier.TierStep.Commit;
+import io.gofka.log.tier.TierStep.PutPiece;
+import io.gofka.log.tier.TierStep.RaiseStart;
+import io.gofka.log.tier.TieredPartition.Figures;
+import io.gofka.log.tier.TieredPartition.Rules;
+import io.gofka.log.tier.format.Manifest.Topic;
+import io.gofka.metadata.image.TierPointer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** A piece has at most four records here, a segment ten. */
+class TieredPartitionTest {
+  private static final long MINUTE_MS = 60_000;
+  private static final long HOUR_MS = 60 * MINUTE_MS;
+  private static final String UPLOAD = "PutPiece PutMeta PutManifest Commit";
+
+  private final TierModel model = new TierModel(1);
+  private Leader leader = model.elect(10);
+
+  @BeforeEach
+  void leaderListsItsFolderFirst() {
+    assertEquals("ListPage", kinds(leader.run()));
+  }
+
+  private static String kinds(List<TierStep> steps) {
+    return steps.stream().map(step -> step.getClass().getSimpleName()).collect(joining(" "));
+  }
+
+  private String written(int records) {
+    model.write(records);
+    return kinds(leader.run());
+  }
+
+  private void rules(long retentionMs, long retentionBytes, boolean isCopyDisabled, int pieces) {
+    model.rules = new Rules(retentionMs, retentionBytes, 1000, HOUR_MS, isCopyDisabled, 40, pieces);
+  }
+
+  private Figures figures() {
+    return leader.core.figures(model.nowMs);
+  }
+
+  private TierStep step() {
+    leader.see();
+    return leader.next().orElseThrow();
+  }
+
+  private void succeed(TierStep step) {
+    leader.apply(step);
+    leader.answer(step, model.bucket.navigableKeySet());
+  }
+
+  @Test
+  void recordsAreUploadedWhenEnoughWaitTheirSegmentIsCompleteOrTheirTimeIsUp() {
+    assertEquals("", written(3));
+    assertEquals(UPLOAD, written(1));
+    assertEquals(UPLOAD, written(5));
+    assertEquals(UPLOAD, written(1));
+    assertEquals("", written(1));
+    assertEquals("Delete", kinds(leader.runAfter(HOUR_MS - 1)));
+    assertEquals(new Figures(100, 10, HOUR_MS - 1, ""), figures());
+    assertEquals(UPLOAD, kinds(leader.runAfter(1)));
+    assertEquals(new Figures(110, 0, 0, ""), figures());
+  }
+
+  @Test
+  void waitingTimeSurvivesAnElectionAndEndsWithTheUpload() {
+    written(1);
+    model.nowMs += HOUR_MS;
+    leader = model.elect(10);
+    succeed(step());
+    for (int i = 0; i < 4; i++) {
+      succeed(step());
+      model.write(i == 0 ? 1 : 0);
+    }
+    assertEquals("", kinds(leader.run()));
+    assertEquals(new Figures(10, 10, 0, ""), figures());
+  }
+
+  @Test
+  void commitIsRepeatedUnchangedUntilTheImageShowsIt() {
+    model.write(8);
+    for (int i = 0; i < 3; i++) {
+      succeed(step());
+    }
+    Commit commit = (Commit) step();
+    leader.core.onDone(model.nowMs);
+    assertEquals(Optional.empty(), leader.next());
+    model.nowMs += TieredPartition.IMAGE_WAIT_MS;
+    assertEquals(commit, step());
+    leader.core.onFailed("No answer.", model.nowMs);
+    model.nowMs += TieredPartition.FIRST_PAUSE_MS;
+    assertEquals(commit, step());
+    assertEquals(new Figures(0, 80, 5500, "No answer."), figures());
+
+    leader.apply(commit);
+    leader.see();
+    leader.core.onFailed("No answer.", model.nowMs);
+    assertEquals("", figures().problem());
+    PutPiece second = (PutPiece) step();
+    assertEquals(4, second.fromOffset());
+    assertEquals(Optional.of(model.committed().pieces().get(0)), second.previous());
+  }
+
+  @Test
+  void failedPieceGetsANewKeyAfterAGrowingPause() {
+    model.write(4);
+    TierStep failed = step();
+    for (long fullMs = 500; fullMs < 20_000; fullMs *= 2) {
+      leader.core.onFailed("The bucket is down.", model.nowMs);
+      model.nowMs += fullMs / 2 - 1;
+      assertEquals(Optional.empty(), leader.next());
+      model.nowMs += fullMs / 2 + 1;
+      TierStep again = assertInstanceOf(PutPiece.class, step());
+      assertNotEquals(failed, again);
+      failed = again;
+    }
+  }
+
+  @Test
+  void retentionByTimeRaisesTheStartThenAManifestFollowsAndThenTheObjectsGo() {
+    rules(HOUR_MS, -1, false, 100);
+    written(4);
+    model.nowMs += MINUTE_MS * 30;
+    written(4);
+    leader.runAfter(MINUTE_MS * 30);
+    assertEquals(List.of(new RaiseStart(4)), leader.runAfter(1000));
+    assertEquals("PutManifest Commit", kinds(leader.runAfter(MINUTE_MS)));
+    assertEquals("", kinds(leader.runAfter(MINUTE_MS - 1)));
+    assertEquals("Delete", kinds(leader.runAfter(1)));
+    assertEquals(3, model.bucket.size());
+    model.assertNoOrphans();
+  }
+
+  @Test
+  void retentionBySizeCountsTheBucketAndWhatWaitsAlsoWhileUploadsAreDisabled() {
+    written(8);
+    rules(-1, 70, true, 100);
+    assertEquals("", written(2));
+    model.write(1);
+    assertEquals(List.of(new RaiseStart(4)), leader.runAfter(1000));
+    model.write(6);
+    assertEquals(List.of(new RaiseStart(10)), leader.runAfter(1000));
+    assertEquals(new Figures(80, 0, 0, ""), figures());
+
+    rules(-1, 70, false, 100);
+    PutPiece put = (PutPiece) step();
+    assertEquals(10, put.fromOffset());
+    assertEquals(Optional.empty(), put.previous());
+  }
+
+  @Test
+  void retentionGoesOnWhileEachPieceFails() {
+    written(8);
+    rules(-1, 80, false, 100);
+    model.write(4);
+    for (int i = 0; i < 20; i++, model.nowMs += 10_000) {
+      leader.see();
+      for (var step = leader.next(); step.isPresent(); step = leader.next()) {
+        if (step.get() instanceof PutPiece) {
+          leader.core.onFailed("The segment is damaged.", model.nowMs);
+        } else {
+          succeed(step.get());
+        }
+      }
+    }
+    assertEquals(4, model.committed().startOffset());
+    model.assertNoOrphans();
+  }
+
+  @Test
+  void existingLogIsUploadedFromItsStart() {
+    model.localStart = 16;
+    assertEquals("RaiseStart " + UPLOAD, written(20));
+    assertEquals(16, model.committed().pieces().get(0).baseOffset());
+  }
+
+  @Test
+  void holeBetweenBucketAndLogIsNotSkipped() {
+    written(4);
+    model.localStart = 10;
+    assertEquals("", written(10));
+    assertEquals(
+        "Offsets 4 to 9 are neither in the bucket nor on the leader. Uploads continue when the"
+            + " records before 10 are deleted.",
+        figures().problem());
+    model.pointer = model.pointer.withStartAtLeast(10);
+    assertEquals(UPLOAD, kinds(leader.run()));
+  }
+
+  @Test
+  void uploadsPauseAtTheLimitOfPieces() {
+    rules(-1, -1, false, 2);
+    assertEquals(UPLOAD + " " + UPLOAD, written(10));
+    assertEquals(
+        "The partition has 2 uploads, which is the limit. Shorten its retention.",
+        figures().problem());
+    model.pointer = model.pointer.withStartAtLeast(4);
+    assertEquals(UPLOAD, kinds(leader.run()));
+    assertEquals("", figures().problem());
+  }
+
+  @Test
+  void changedSettingsReachTheManifest() {
+    written(4);
+    model.topic = new Topic("t", 3, Map.of("retention.ms", "5"));
+    leader.run();
+    leader.runAfter(MINUTE_MS);
+    assertEquals(model.topic, model.committed().topic());
+  }
+
+  @Test
+  void nextGenerationIsDeletedOnlyAfterACommitAndOtherKeysNever() {
+    written(4);
+    Set<String> others = Set.of("c/t-1/0/notes.txt", "c/t-1/0/sub/9-0-00000000.log");
+    others.forEach(key -> model.bucket.put(key, new byte[0]));
+    model.bucket.put("c/t-1/0/2-0-00000000.log", new byte[0]);
+    assertEquals("ListPage", kinds(leader.runAfter(Orphans.LIST_INTERVAL_MS)));
+    assertEquals("PutManifest Commit", kinds(leader.runAfter(MINUTE_MS)));
+    assertEquals("Delete", kinds(leader.runAfter(MINUTE_MS)));
+    assertTrue(model.bucket.keySet().containsAll(others));
+    model.bucket.keySet().removeAll(others);
+    model.assertNoOrphans();
+  }
+
+  @Test
+  void orphansBeyondTheLimitAreFoundByAnotherListing() {
+    written(4);
+    for (int i = 0; i < Orphans.MAX_KEYS + 5; i++) {
+      model.bucket.put("c/t-1/0/1-0-%08x.log".formatted(i), new byte[0]);
+    }
+    leader.runAfter(Orphans.LIST_INTERVAL_MS);
+    leader.runAfter(MINUTE_MS);
+    assertEquals(3 + 5, model.bucket.size());
+    leader.runAfter(MINUTE_MS);
+    model.assertNoOrphans();
+  }
+
+  @Test
+  void borrowedObjectsAreNeverDeleted() {
+    written(8);
+    leader.runAfter(MINUTE_MS);
+    Set<String> borrowed = Set.copyOf(model.bucket.keySet());
+    model.folder = "d/t-2/0";
+    leader = model.elect(10);
+    assertEquals("Load ListPage " + UPLOAD, written(2));
+    model.assertNothingIsLost();
+    model.pointer = model.pointer.withStartAtLeast(10);
+    for (int minute = 0; minute < 3; minute++) {
+      leader.runAfter(MINUTE_MS);
+    }
+    assertEquals(borrowed.size() + 1, model.bucket.size());
+    assertTrue(model.bucket.keySet().containsAll(borrowed));
+  }
+
+  @Test
+  void idleRestoredPartitionGetsAManifestInItsOwnFolder() {
+    written(4);
+    var restored = model.committed();
+    model.folder = "d/t-2/0";
+    leader = model.elect(10);
+    leader.run();
+    assertEquals("PutManifest Commit", kinds(leader.runAfter(MINUTE_MS)));
+    assertTrue(model.pointer.manifest().startsWith("d/t-2/0/2-"));
+    assertEquals(restored, model.committed());
+  }
+
+  @Test
+  void metadataFromABackupStopsUploadsAndDeletions() {
+    written(4);
+    TierPointer backup = model.pointer;
+    written(6);
+    model.pointer = backup;
+    leader = model.elect(10);
+    assertEquals("Load ListPage", kinds(leader.run()));
+    assertEquals("ListPage", kinds(leader.runAfter(HOUR_MS)));
+    assertTrue(figures().problem().contains("newer than the controllers' generation 1"));
+  }
+
+  @Test
+  void missingManifestIsReplacedOnlyWhenItsRecordsAreDeleted() {
+    written(4);
+    model.bucket.remove(model.pointer.manifest());
+    leader = model.elect(10);
+    assertEquals("Load ListPage", written(4));
+    assertEquals("Load", kinds(leader.runAfter(HOUR_MS)));
+    assertEquals("The manifest is missing.", figures().problem());
+
+    model.pointer = model.pointer.withStartAtLeast(4);
+    leader.runAfter(MINUTE_MS);
+    leader.runAfter(MINUTE_MS);
+    leader.runAfter(MINUTE_MS);
+    assertEquals(8, model.pointer.endOffset());
+    model.assertNoOrphans();
+  }
+}

@@ -20,6 +20,8 @@ import java.util.Optional;
  *
  * @param segmentJitterMs {@code segmentMs} is reduced by up to this time, differently for each log,
  *     so that they don't all roll at once
+ * @param localRetentionBytes with {@code localRetentionMs}, replaces the retention on the disks of
+ *     a tiered topic
  * @param delete whether old segments are deleted by age and size
  * @param compact whether only the last record of each key is kept
  * @param cleaning settings for compaction
@@ -42,6 +44,8 @@ public record LogConfig(
     int indexIntervalBytes,
     long retentionBytes,
     long retentionMs,
+    long localRetentionBytes,
+    long localRetentionMs,
     boolean delete,
     boolean compact,
     CleaningRules cleaning,
@@ -72,6 +76,8 @@ public record LogConfig(
         topic.get(TopicConfigs.INDEX_INTERVAL_BYTES),
         topic.get(TopicConfigs.RETENTION_BYTES),
         topic.get(TopicConfigs.RETENTION_MS),
+        topic.localRetentionBytes(),
+        topic.localRetentionMs(),
         topic.deletes(),
         topic.compacts(),
         new CleaningRules(

@@ -17,6 +17,10 @@ import java.util.Optional;
  * timestamps of their records, those beyond the maximum size, and those below the log's start. On
  * the thread of the log's owner.
  *
+ * <p>A tiered log deletes only what the committed pointer allows: segments that are in the bucket,
+ * by the local retention or to make room, and records below the pointer's start. The total
+ * retention takes effect by raising that start.
+ *
  * <p>During a compaction the log's start moves at once, but segments are deleted only afterwards.
  * The compaction is not interrupted for this; otherwise a log that takes long to clean would never
  * be clean. The exception is a full or failed disk, which needs the space.
@@ -82,13 +86,8 @@ final class LogRetention {
     if (pointer.isPresent()) {
       log.syncAndDeleteBefore(Math.min(pointer.get().startOffset(), log.highWatermark()));
     }
-    LogConfig config = log.config();
-    if (config.delete() && config.retentionMs() >= 0) {
-      drop(countExpired(timestampMs, log.lastStableOffset()), timestampMs);
-    }
-    if (config.delete() && config.retentionBytes() >= 0) {
-      drop(segments.countBeyond(config.retentionBytes(), log.lastStableOffset()), timestampMs);
-    }
+    drop(countExpired(timestampMs, log.lastStableOffset()), timestampMs);
+    drop(countExcess(log.lastStableOffset()), timestampMs);
     dropFirst(segments.countBelow(logStartOffset));
   }
 
@@ -97,12 +96,11 @@ final class LogRetention {
    * deleted.
    */
   void makeRoom(long timestampMs, long endOffset) {
-    LogConfig config = log.config();
-    if (config.delete() && config.retentionMs() >= 0) {
+    if (isTiered()) {
+      takeToMakeRoom(segments.countBelow(deletable(endOffset)));
+    } else {
       takeToMakeRoom(countExpired(timestampMs, endOffset));
-    }
-    if (config.delete() && config.retentionBytes() >= 0) {
-      takeToMakeRoom(segments.countBeyond(config.retentionBytes(), endOffset));
+      takeToMakeRoom(countExcess(endOffset));
     }
     takeToMakeRoom(segments.countBelow(Math.min(logStartOffset, endOffset)));
     deleteAgain().forEach(log::addDiskTask);
@@ -110,7 +108,31 @@ final class LogRetention {
 
   private int countExpired(long timestampMs, long endOffset) {
     LogConfig config = log.config();
-    return segments.countOlderThan(timestampMs - config.retentionMs(), endOffset, config.moves());
+    long keptMs = limit(config.retentionMs(), config.localRetentionMs());
+    return keptMs < 0
+        ? 0
+        : segments.countOlderThan(timestampMs - keptMs, deletable(endOffset), config.moves());
+  }
+
+  private int countExcess(long endOffset) {
+    long keptBytes = limit(log.config().retentionBytes(), log.config().localRetentionBytes());
+    return keptBytes < 0 ? 0 : segments.countBeyond(keptBytes, deletable(endOffset));
+  }
+
+  /** The one that applies to this disk; negative for none. */
+  private long limit(long total, long local) {
+    if (isTiered()) {
+      return local;
+    }
+    return log.config().delete() ? total : -1;
+  }
+
+  private long deletable(long endOffset) {
+    return isTiered() ? Math.min(endOffset, log.tier().deletableEndOffset()) : endOffset;
+  }
+
+  private boolean isTiered() {
+    return log.tier().pointer().isPresent();
   }
 
   private void takeToMakeRoom(int count) {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -26,6 +27,7 @@ final class LogSnapshots {
   private final TopicIdPartition partition;
   private final List<Long> offsets;
   private Predicate<Long> kept = offset -> false;
+  private BooleanSupplier synced = () -> false;
 
   LogSnapshots(Disk disk, String folder, TopicIdPartition partition, List<Long> offsets) {
     this.disk = disk;
@@ -40,6 +42,14 @@ final class LogSnapshots {
    */
   void keepAlso(Predicate<Long> offset) {
     kept = offset;
+  }
+
+  /**
+   * A tiered log syncs its snapshots: its segments may be deleted soon afterwards, and then a power
+   * failure would take the only state of their producers.
+   */
+  void syncWhile(BooleanSupplier tiered) {
+    synced = tiered;
   }
 
   /** Whether there is no snapshot at {@code offset} yet. */
@@ -62,6 +72,7 @@ final class LogSnapshots {
     private final long offset;
     private final byte[] content;
     private final List<Long> old;
+    private final boolean syncs = synced.getAsBoolean();
 
     Taking(long offset, byte[] content, List<Long> old) {
       this.offset = offset;
@@ -72,7 +83,12 @@ final class LogSnapshots {
     @Override
     public void run() throws IOException {
       String name = LogFiles.name(offset, LogFiles.PRODUCERS);
-      disk.write(LogFiles.producers(folder, offset), Stamp.binary(partition, name, content));
+      byte[] stamped = Stamp.binary(partition, name, content);
+      if (syncs) {
+        disk.replaceEventually(LogFiles.producers(folder, offset), stamped);
+      } else {
+        disk.write(LogFiles.producers(folder, offset), stamped);
+      }
       for (long gone : old) {
         disk.delete(LogFiles.producers(folder, gone));
       }

@@ -78,6 +78,7 @@ public final class PartitionLog {
     this.snapshots = recovered.snapshots();
     this.snapshots.keepAlso(
         offset -> tier.pointer().isPresent() && segments.containing(offset).baseOffset() == offset);
+    this.snapshots.syncWhile(() -> tier.pointer().isPresent());
     this.recoveryPoint = recovered.recoveryPoint();
     this.retention =
         new LogRetention(this, segments, epochs, recoveryPoint, disk, recovered.logStartOffset());
@@ -443,7 +444,7 @@ public final class PartitionLog {
   /**
    * Applies retention without writing anything, so that it works while the disk accepts no writes.
    * Only durable segments are deleted, and the last one with records stays. Also deletes files that
-   * an earlier deletion could not.
+   * an earlier deletion could not. A tiered log deletes all that is in the bucket.
    *
    * @param timestampMs wall clock
    */

@@ -172,6 +172,10 @@ public final class LogShard {
     return cleanings;
   }
 
+  ShardTidying tidying() {
+    return tidying;
+  }
+
   ShardOpening opening() {
     return opening;
   }

@@ -226,6 +226,9 @@ public final class ShardFailures {
             verdict -> {
               if (verdict.failure().isPresent()) {
                 onUnusable(directory, verdict.failure().get(), verdict.broken());
+                if (!verdict.broken()) {
+                  shard.tidying().onFull(directory);
+                }
                 if (verdict.takesSmallFiles()) {
                   tryWithoutRoom(inIt);
                 }

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskTask;
+import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import java.io.IOException;
@@ -28,6 +29,17 @@ final class ShardTidying {
     shard.partitions().forEach(this::tidy);
   }
 
+  /** The directory accepts no records: those that are in the bucket make room. */
+  void onFull(LogDirectory directory) {
+    shard.partitions().stream()
+        .filter(each -> each.isIn(directory) && isTiered(each))
+        .forEach(this::tidy);
+  }
+
+  private static boolean isTiered(ShardPartition partition) {
+    return partition.isOpen() && partition.log().tier().pointer().isPresent();
+  }
+
   void tidy(ShardPartition partition) {
     long timestampMs = host.timestampMs();
     long idleSinceMs = host.nowMs() - IDLE_FILE_MS;
@@ -40,6 +52,10 @@ final class ShardTidying {
     if (shard.isStopping() || !partition.isOpen()) {
       return;
     }
+    if (partition.appends().isWriting()) {
+      tidy(partition); // Another write has started meanwhile.
+      return;
+    }
     if (partition.state() == LogState.WRITES_REFUSED) {
       makeRoom(partition, timestampMs);
       return;
@@ -47,6 +63,9 @@ final class ShardTidying {
     shard.forgetDeletedTransactions(partition);
     PartitionLog log = partition.log();
     try {
+      if (isTiered(partition) && !shard.directories().isUsable(partition.directory())) {
+        log.makeRoom(timestampMs);
+      }
       log.enforceRetention(timestampMs);
       log.tidy(timestampMs, idleSinceMs);
       shard.work().runDiskTasks(partition);

@@ -34,7 +34,7 @@ public final class LastMetaVerticle extends VerticleBase {
   private static final long MAX_WORK_MINUTES = 60;
 
   /** Most manifests need no second request. */
-  private static final int FIRST_GET_BYTES = 256 << 10;
+  static final int FIRST_GET_BYTES = 256 << 10;
 
   private final BusHandlers handlers;
   private final Bucket bucket;

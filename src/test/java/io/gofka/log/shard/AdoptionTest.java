@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
+import io.gofka.log.QuietRecovery;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.metadata.image.MirroredTopicImage;
@@ -20,8 +21,10 @@ import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Replicas of a tiered partition that begin at the bucket's end. */
+@ExtendWith(QuietRecovery.class)
 class AdoptionTest {
   private static final long PRODUCER = 7;
   private static final long OTHER = 8;
@@ -102,6 +105,7 @@ class AdoptionTest {
     tiered.produce(PRODUCER, 1);
     tiered.produce(PRODUCER, 2);
     tiered.appendPlain(3);
+    tiered.upload(2);
     TierPointer pointer = tiered.put(4);
     tiered.cluster.deleteBefore(tiered.id, 3);
     tiered.connect();

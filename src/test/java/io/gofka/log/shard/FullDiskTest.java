@@ -11,6 +11,7 @@ import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
 import io.gofka.log.partition.LogState;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
@@ -23,6 +24,8 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Old records go though nothing can be written any more, not even that they are gone: on a full
@@ -190,6 +193,26 @@ class FullDiskTest {
     assertTrue(namesOfSegments().size() <= RECORDS / 2, namesOfSegments().toString());
     heal();
     assertEquals(ErrorCode.NONE, fixture.errorOfAppend(partition, "taken"));
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RECORDS", "FULL"})
+  void tieredLogMakesRoomWithExactlyWhatIsInTheBucket(Fault fault) throws IOException {
+    disk.heal();
+    fixture.tier(
+        partition, new TierPointer(1, "manifest", 0, 5, fixture.log(partition).epochAt(4)));
+    tidy();
+    assertEquals(0, fixture.log(partition).logStartOffset());
+
+    disk.fail(fault, 1, true);
+    fixture.errorOfAppend(partition, "refused");
+    pass(ShardFailures.MAX_TRIAL_MS);
+    pass(REMOVAL_DELAY_MS);
+    assertEquals("topic-0/00000000000000000005.log", namesOfSegments().get(0));
+    assertEquals(0, bytesOfDeleted());
+    restart();
+    heal();
+    assertEquals(List.of("5=value5", "6=value6", "7=value7"), fixture.records(partition));
   }
 
   /** More and more expires, and the process or the machine stops at any moment of it. */

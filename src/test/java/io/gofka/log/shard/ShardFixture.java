@@ -22,8 +22,10 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
+import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -40,6 +42,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -173,6 +176,12 @@ public final class ShardFixture {
 
   public void configure(TopicIdPartition partition, Map<String, String> settings) {
     change(image.topicsById().get(partition.topicId()), settings);
+  }
+
+  void tier(TopicIdPartition partition, TierPointer pointer) {
+    ClusterImage before = image;
+    image = Images.tiered(image, partition, Optional.of(pointer));
+    shard.onChange(ImageDifference.between(before, image));
   }
 
   public void delete(TopicIdPartition partition) {

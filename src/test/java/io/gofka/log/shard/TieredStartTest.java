@@ -8,10 +8,14 @@ import io.gofka.log.message.MeasurePartitions;
 import io.gofka.metadata.image.TierPointer;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where a tiered partition begins for clients, and on each disk. */
 class TieredStartTest {
@@ -64,6 +68,95 @@ class TieredStartTest {
     tiered.commit(TierPointer.EMPTY);
     assertClientsSeeStart(3);
     assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, tiered.read(1, 2).error());
+  }
+
+  /** Each record gets a segment of its own. */
+  private void keep(String setting, long value) {
+    tiered.cluster.configure(
+        TieredShards.TOPIC, Map.of("internal.segment.bytes", "100", setting, Long.toString(value)));
+  }
+
+  private void tidyLater() {
+    tiered.cluster.advance(1_000);
+    List.of(1, 2).forEach(broker -> tiered.cluster.broker(broker).shard().tidy());
+    tiered.cluster.settle();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"local.retention.ms", "local.retention.bytes", "retention.ms", "retention.bytes"})
+  void retentionRemovesOnlySegmentsBelowTheCommittedPointer(String setting) throws IOException {
+    tiered.commit(TierPointer.EMPTY);
+    keep(setting, 0);
+    tiered.connect();
+    tiered.appendPlain(6);
+    TierPointer uploaded = tiered.put(4);
+    tidyLater();
+    assertEquals(List.of(0L, 6L), tiered.local(1));
+    assertEquals(List.of(0L, 6L), tiered.local(2));
+
+    tiered.commit(uploaded);
+    assertEquals(List.of(4L, 6L), tiered.local(1));
+    assertEquals(List.of(4L, 6L), tiered.local(2));
+    assertClientsSeeStart(0);
+  }
+
+  @Test
+  void uploadedSegmentsStayForTheLocalRetentionOrUntilTheStartPassesThem() throws IOException {
+    tiered.commit(TierPointer.EMPTY);
+    keep("local.retention.ms", 60_000);
+    tiered.appendPlain(6);
+    tiered.upload(4);
+    tidyLater();
+    assertEquals(6, tiered.log(1).segmentCount());
+    tiered.raiseStart(5);
+    assertEquals(1, tiered.log(1).segmentCount());
+  }
+
+  @Test
+  void localRetentionHasNoEffectWithoutTieredStorage() {
+    keep("local.retention.bytes", 0);
+    tiered.appendPlain(3);
+    tidyLater();
+    assertEquals(List.of(0L, 3L), tiered.local(1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5})
+  void replicasWithoutLocalRecordsGoOnWithoutTheBucket(int seed) throws IOException {
+    tiered.commit(TierPointer.EMPTY);
+    keep("local.retention.bytes", 0);
+    tiered.connect();
+    tiered.produce(7, 0);
+    tiered.produce(7, 1);
+    tiered.upload(2);
+    tidyLater();
+    assertEquals(List.of(2L, 2L), tiered.local(2));
+
+    tiered.isBucketDown = true;
+    tiered.cluster.cut(1, 2);
+    tiered.cluster.broker(2).losePower(new Random(seed));
+    tiered.elect(2);
+    tiered.connect();
+    assertEquals(1, tiered.produce(7, 1).baseOffset());
+    assertEquals(2, tiered.produce(7, 2).baseOffset());
+    assertEquals(List.of(1, 2), tiered.state().isr());
+    assertClientsSeeStart(0);
+  }
+
+  @Test
+  void logWithAnotherHistoryKeepsTheRecordsThatRevealIt() throws IOException {
+    tiered.commit(TierPointer.EMPTY);
+    keep("local.retention.bytes", 0);
+    tiered.elect(2);
+    tiered.appendPlain(3);
+    tiered.elect(1);
+    tiered.produce(7, 0);
+    tiered.produce(7, 1);
+    tiered.upload(2);
+    tiered.elect(2);
+    assertEquals(List.of(2L, 2L), tiered.local(2));
+    assertEquals(1, tiered.produce(7, 1).baseOffset());
   }
 
   @Test

@@ -114,8 +114,8 @@ final class ShardAdoptions {
     long offset = pointer.nextOffset();
     truncations.truncate(
         partition,
-        // Without tiered storage, the log's records may be the only ones.
-        () -> wanted.getAsBoolean() && partition.log().tier().pointer().isPresent(),
+        // Tiered storage may have been switched off meanwhile, and on again with another folder.
+        () -> wanted.getAsBoolean() && committed(partition).nextOffset() >= offset,
         (log, timestampMs) -> {
           LOG.info(
               "{}: the log with offsets {} to {} is emptied, and continues the bucket at {}",
@@ -126,6 +126,10 @@ final class ShardAdoptions {
           return log.truncateFullyAndStartAt(offset, last.map(PieceMeta::producers), timestampMs);
         },
         done);
+  }
+
+  private static TierPointer committed(ShardPartition partition) {
+    return partition.log().tier().pointer().orElse(TierPointer.EMPTY);
   }
 
   // ---- a new leader
@@ -154,7 +158,7 @@ final class ShardAdoptions {
 
   /** A mirror gets the markers from its source. */
   private List<Open> decided(ShardPartition partition) {
-    TierPointer pointer = partition.log().tier().pointer().orElse(TierPointer.EMPTY);
+    TierPointer pointer = committed(partition);
     if (pointer.endOffset() <= pointer.startOffset()
         || shard.image().mirrors().isReadOnly(partition.id().topicId())) {
       return List.of();

@@ -97,6 +97,16 @@ class AdoptionTest {
   }
 
   @Test
+  void endOfAFolderThatWasGivenUpMeanwhileIsNotAdopted() throws IOException {
+    uploadFourOfSix();
+    tiered.cluster.connect(1, 2);
+    tiered.cluster.tier(tiered.id, Optional.empty());
+    tiered.commit(TierPointer.EMPTY);
+    tiered.cluster.advance(2_000);
+    tiered.cluster.assertEqualLogs(tiered.id);
+  }
+
+  @Test
   void refusedFollowerKeepsItsLogUntilItsPointerHasReachedTheLeadersStart() throws IOException {
     tiered.connect();
     tiered.produce(PRODUCER, 0);

@@ -11,9 +11,11 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
@@ -22,8 +24,10 @@ import io.gofka.node.config.NodeKeys;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.RemoteConfig;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
@@ -66,8 +70,13 @@ final class NodeRegistration {
         new RegisterBroker(
             config.server().nodeId(),
             config.server().id(),
+            Optional.empty(),
             endpoints(listeners),
-            config.kafka().find(BROKER_RACK));
+            Optional.empty(),
+            config.kafka().find(BROKER_RACK),
+            List.of(),
+            OptionalLong.empty(),
+            featuresWithBucket().orElse(Map.of()));
     return ask(
             Commands.REGISTER_BROKER,
             onlyBrokerEpoch.isEmpty() ? first : first.after(onlyBrokerEpoch.getAsLong()))
@@ -118,7 +127,8 @@ final class NodeRegistration {
             config.kafka().find(BROKER_RACK),
             logDirs,
             cleanEpoch,
-            security(listeners, config.kafka()).addedTo(Features.supported()));
+            security(listeners, config.kafka())
+                .addedTo(featuresWithBucket().orElse(Features.supported())));
     return new BrokerLifecycleVerticle(
         bus,
         command,
@@ -198,6 +208,18 @@ final class NodeRegistration {
             .map(Listener::name)
             .filter(kafka::needsLogin)
             .collect(Collectors.toSet()));
+  }
+
+  /** Empty for a broker without a bucket. */
+  private Optional<Map<String, VersionRange>> featuresWithBucket() {
+    return RemoteConfig.of(config.kafka())
+        .map(
+            at ->
+                at.endpoint().map(uri -> uri.getAuthority() + "/").orElse("")
+                    + at.bucket()
+                    + "/"
+                    + at.prefix())
+        .map(location -> BrokerBucket.addedTo(Features.supported(), location));
   }
 
   private static Endpoint unadvertised(Listener listener) {

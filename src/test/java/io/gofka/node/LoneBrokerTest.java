@@ -13,6 +13,7 @@ import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.command.MirrorAction;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.ApiKey;
@@ -20,6 +21,7 @@ import io.gofka.protocol.Wire;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorResponse;
 import io.gofka.protocol.message.RequestHeader;
+import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredEnd;
@@ -41,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
@@ -61,6 +64,7 @@ class LoneBrokerTest {
   @TempDir Path folder;
 
   private GofkaNode node;
+  private String moreSettings = "";
 
   @BeforeEach
   void start() throws Exception {
@@ -73,8 +77,9 @@ class LoneBrokerTest {
         http.port: 0
         kafka:
           listeners: PLAINTEXT://127.0.0.1:0
+        %s
         """
-            .formatted(folder.resolve("data")));
+            .formatted(folder.resolve("data"), moreSettings.indent(2)));
     node = await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
   }
 
@@ -99,6 +104,39 @@ class LoneBrokerTest {
       var remove = new AlterMirrorRequest().name("old").action(MirrorAction.REMOVE.code());
       assertEquals(ErrorCode.NONE, ask(remove));
       assertEquals(ErrorCode.RESOURCE_NOT_FOUND, ask(remove));
+    }
+  }
+
+  @Test
+  void topicIsRestoredOnlyWithABucketAndOutlastsARestart() throws Exception {
+    var restore =
+        new RestoreTopicCommand()
+            .name("clicks")
+            .folder("lost/clicks-0")
+            .partitions(List.of(new RestoreTopicCommand.RestoredPartition()));
+    Callable<Void> ask =
+        () ->
+            await(
+                ForwardingVerticle.ask(
+                    node.bus(), Commands.RESTORE_TOPIC, restore, Principal.ANONYMOUS));
+    String refusal = assertThrows(ExecutionException.class, ask::call).getMessage();
+    assertTrue(refusal.contains("gofka.remote.bucket"), refusal);
+    try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      moreSettings =
+          """
+          remote.log.storage.system.enable: true
+          gofka.remote.bucket: archive
+          gofka.remote.endpoint: http://127.0.0.1:%s
+          """
+              .formatted(silent.getLocalPort());
+      stop();
+      start();
+      ask.call();
+      TiersImage before = image().tiers();
+      assertEquals(1, before.topics().size());
+      stop();
+      start();
+      assertEquals(before, image().tiers());
     }
   }
 

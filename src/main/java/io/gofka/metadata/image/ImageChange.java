@@ -2,6 +2,8 @@ package io.gofka.metadata.image;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.platform.config.ConfigResource;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -40,7 +42,8 @@ public record ImageChange(
     changedAcls = Set.copyOf(changedAcls);
     changedMirrors = Set.copyOf(changedMirrors);
     changedMirroredTopics = Set.copyOf(changedMirroredTopics);
-    changedPointers = Set.copyOf(changedPointers);
+    // Set.copyOf takes quadratic time for partitions, whose hash codes are consecutive.
+    changedPointers = Collections.unmodifiableSet(new HashSet<>(changedPointers));
   }
 
   /** Without a change of ACLs, mirrors or pointers. */

@@ -8,6 +8,7 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import java.io.File;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +26,8 @@ public final class S3Server implements AutoCloseable {
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
   private final Path folder = TestFolders.create("s3");
-  private final int port = Ports.free();
+  private final List<Integer> ports = new ArrayList<>();
+  private final int port = newPort();
   private ForkedProcess process;
 
   private S3Server() {}
@@ -51,11 +53,10 @@ public final class S3Server implements AutoCloseable {
     command.addAll(List.of("-s3", "-s3.port=" + server.port, "-s3.port.iceberg=0"));
     command.add("-s3.config=" + folder.resolve("keys.json"));
     for (String name : List.of("master.port", "volume.port", "filer.port")) {
-      command.add("-" + name + "=" + Ports.free());
-      command.add("-" + name + ".grpc=" + Ports.free());
+      command.add("-" + name + "=" + server.newPort());
+      command.add("-" + name + ".grpc=" + server.newPort());
     }
-    int s3GrpcPort = Ports.free();
-    command.add("-s3.port.grpc=" + s3GrpcPort);
+    command.add("-s3.port.grpc=" + server.newPort());
     return server.start(command);
   }
 
@@ -74,6 +75,12 @@ public final class S3Server implements AutoCloseable {
             "--config=",
             "--addr=127.0.0.1:" + server.port,
             "--auth-key=" + ACCESS_KEY + "," + SECRET_KEY));
+  }
+
+  private int newPort() {
+    int free = Ports.free();
+    ports.add(free);
+    return free;
   }
 
   private static String program(String name, String condaPackage) {
@@ -173,5 +180,16 @@ public final class S3Server implements AutoCloseable {
   public void close() {
     process.close();
     TestFolders.delete(folder);
+    // SeaweedFS has a socket file for most ports, and no flag for the place of some.
+    for (int each : ports) {
+      try (var sockets =
+          Files.newDirectoryStream(Path.of("/tmp"), "seaweedfs-*-" + each + ".sock")) {
+        for (Path socket : sockets) {
+          Files.deleteIfExists(socket);
+        }
+      } catch (IOException failed) {
+        throw new UncheckedIOException(failed);
+      }
+    }
   }
 }

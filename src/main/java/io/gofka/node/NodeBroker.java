@@ -3,6 +3,11 @@ package io.gofka.node;
 import static io.gofka.platform.config.BrokerClusterKeys.CONTROLLED_SHUTDOWN_ENABLE;
 import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
 
+import io.gofka.log.tier.LazyBucket;
+import io.gofka.log.tier.TierVerticle;
+import io.gofka.log.tier.LastMetaVerticle;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.config.RemoteConfig;
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.common.Loggers;
@@ -163,9 +168,11 @@ final class NodeBroker {
     BrokerConfig kafka = config.kafka();
     LogDirs dirs = directories.logDirs();
     SharePartitionCount sharePartitions = new SharePartitionCount();
+    Optional<LazyBucket> bucket = RemoteConfig.of(kafka).map(it -> new LazyBucket(() -> Bucket.open(it, System.getenv())));
     return bus.listen(
             LogAddresses.LOG_DIRECTORIES_BROKEN, all -> node.broken().tryComplete(all.why()))
-        .compose(next -> startShards(brokerId, brokerEpoch, dirs))
+        .compose(next -> bucket.map(it -> startTier(brokerId, it)).orElse(Future.succeededFuture()))
+        .compose(next -> startShards(brokerId, brokerEpoch, dirs, bucket))
         .compose(next -> others.followLeaders(brokerId))
         .compose(next -> stages.control(new LogCleanerVerticle(bus, shards, brokerId, kafka)))
         .compose(next -> stages.control(new IsrVerticle(bus, brokerId, node.incarnationId())))
@@ -265,7 +272,16 @@ final class NodeBroker {
     return registry;
   }
 
-  private Future<Void> startShards(int brokerId, long brokerEpoch, LogDirs dirs) {
+  /** Before the shards, which use the bucket until they have stopped. */
+  private Future<Void> startTier(int brokerId, LazyBucket bucket) {
+    Bus bus = node.bus();
+    Stages stages = node.stages();
+    return stages
+        .control(new TierVerticle(bus, brokerId, node.shards(), bucket, node.clock()))
+        .compose(next -> stages.control(new LastMetaVerticle(bus, bucket)));
+  }
+
+  private Future<Void> startShards(int brokerId, long brokerEpoch, LogDirs dirs, Optional<LazyBucket> bucket) {
     CopyThrottles throttles = new CopyThrottles(config.kafka(), node.clock().nowMs());
     return node.stages()
         .data(
@@ -280,6 +296,7 @@ final class NodeBroker {
                     dirs,
                     config.kafka(),
                     throttles,
+                    bucket,
                     node.clock()));
   }
 

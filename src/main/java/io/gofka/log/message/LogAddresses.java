@@ -1,5 +1,6 @@
 package io.gofka.log.message;
 
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.log.replica.LeadershipClaim;
@@ -244,6 +245,23 @@ public final class LogAddresses {
    */
   public static final Address<TierPointer, PieceMeta> LOG_READ_LAST_META =
       new Address<>("log.read-last-meta");
+
+  /** The tiered partitions that one shard leads. Answered by LogShardVerticle. No errors. */
+  public static final Address<MeasureTiers, List<MeasureTiers.Partition>> LOG_MEASURE_TIERS =
+      new Address<>("log.measure-tiers");
+
+  /**
+   * Whether this broker reaches the bucket, and its tiered partitions. Answered by TierVerticle,
+   * which only a broker with a bucket has. No errors.
+   */
+  public static final Address<MeasureTiers, MeasureTiers.Status> TIER_STATUS =
+      new Address<>("tier.status");
+
+  /**
+   * Sends a change to the controller, together with others. Answered by TierVerticle. Errors: those
+   * of {@code Commands.UPDATE_TIERS}.
+   */
+  public static final Address<TierUpdate, Void> TIER_UPDATE = new Address<>("tier.update");
 
   private LogAddresses() {}
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
  *     so that they don't all roll at once
  * @param localRetentionBytes with {@code localRetentionMs}, replaces the retention on the disks of
  *     a tiered topic
+ * @param uploadMs how long records of a tiered topic wait for their upload, at most
  * @param delete whether old segments are deleted by age and size
  * @param compact whether only the last record of each key is kept
  * @param cleaning settings for compaction
@@ -46,6 +47,8 @@ public record LogConfig(
     long retentionMs,
     long localRetentionBytes,
     long localRetentionMs,
+    long uploadMs,
+    boolean copyDisabled,
     boolean delete,
     boolean compact,
     CleaningRules cleaning,
@@ -78,6 +81,8 @@ public record LogConfig(
         topic.get(TopicConfigs.RETENTION_MS),
         topic.localRetentionBytes(),
         topic.localRetentionMs(),
+        topic.get(TopicConfigs.GOFKA_REMOTE_UPLOAD_MS),
+        topic.get(TopicConfigs.REMOTE_LOG_COPY_DISABLE),
         topic.deletes(),
         topic.compacts(),
         new CleaningRules(

@@ -52,6 +52,11 @@ public final class LogReader {
     return segments.containing(offset);
   }
 
+  /** That one and all later ones; valid until the log is changed. */
+  public List<Segment> segmentsFrom(long offset) {
+    return segments.from(offset);
+  }
+
   /**
    * Finds complete batches to read. The index must be in memory.
    *

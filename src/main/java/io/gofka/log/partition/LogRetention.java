@@ -60,8 +60,8 @@ final class LogRetention {
     return logStartOffset;
   }
 
-  /** See {@link PartitionLog#deleteBefore}. */
-  void deleteBefore(long offset) {
+  /** See {@link PartitionLog#checkDeletableBefore}. */
+  void checkDeletableBefore(long offset) {
     if (offset < 0 || offset > log.highWatermark()) {
       throw new ApiException(
           ErrorCode.OFFSET_OUT_OF_RANGE,
@@ -71,6 +71,11 @@ final class LogRetention {
               + ", not up to "
               + offset);
     }
+  }
+
+  /** See {@link PartitionLog#deleteBefore}. */
+  void deleteBefore(long offset) {
+    checkDeletableBefore(offset);
     if (offset <= logStartOffset) {
       return;
     }

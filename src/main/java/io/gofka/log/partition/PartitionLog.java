@@ -421,8 +421,13 @@ public final class PartitionLog {
     retention.deleteBefore(offset);
   }
 
+  /** Throws what {@link #deleteBefore} would. */
+  public void checkDeletableBefore(long offset) {
+    retention.checkDeletableBefore(offset);
+  }
+
   /**
-   * The same, but the batch in which the new start lies is synced first. Without that batch, a
+   * As {@link #deleteBefore}, but the batch in which the new start lies is synced first. Without that batch, a
    * mirrored log would end inside one of its source's, where nothing can continue it.
    */
   public void syncAndDeleteBefore(long offset) throws IOException {

@@ -4,6 +4,7 @@ import static io.gofka.platform.config.BrokerClusterKeys.FOLLOWER_REPLICATION_TH
 import static io.gofka.platform.config.BrokerClusterKeys.LEADER_REPLICATION_THROTTLED_RATE;
 import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND;
 
+import io.gofka.platform.config.RemoteConfig;
 import io.gofka.log.compact.Throttle;
 import io.gofka.platform.config.BrokerConfig;
 import java.util.EnumMap;
@@ -14,14 +15,15 @@ import java.util.concurrent.TimeUnit;
  * that are not in sync, {@code leader.replication.throttled.rate} limits what the broker pushes,
  * and {@code follower.replication.throttled.rate} what it copies; the topics' settings list these
  * replicas (KIP-73). {@code replica.alter.log.dirs.io.max.bytes.per.second} limits moves between
- * log directories (KIP-113).
+ * log directories (KIP-113), and {@code remote.log.manager.copy.max.bytes.per.second} uploads.
  */
 public final class CopyThrottles {
   /** The kind of copying that a quota limits. */
   public enum Side {
     LEADING,
     FOLLOWING,
-    MOVING
+    MOVING,
+    UPLOADING
   }
 
   /** Copied at once even at the lowest rate. */
@@ -51,6 +53,7 @@ public final class CopyThrottles {
       case LEADING -> config.get(LEADER_REPLICATION_THROTTLED_RATE);
       case FOLLOWING -> config.get(FOLLOWER_REPLICATION_THROTTLED_RATE);
       case MOVING -> config.get(REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND);
+      case UPLOADING -> RemoteConfig.of(config).map(RemoteConfig::copyMaxBytesPerSecond).orElse(Long.MAX_VALUE);
     };
   }
 

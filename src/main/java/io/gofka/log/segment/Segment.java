@@ -101,7 +101,7 @@ public final class Segment {
   }
 
   /** Time of its newest record, or of its last write if the records have no timestamps. */
-  long newestMs(ClockMoves moves) {
+  public long newestMs(ClockMoves moves) {
     return writtenMs().orElse(maxTimestampMs() + moves.totalMs(writtenMs));
   }
 
@@ -358,6 +358,16 @@ public final class Segment {
     return new Indexed(summary(), index().frozen());
   }
 
+  /** The segment as it is now, for one worker, with a reference to the file of its own. */
+  public Segment frozen() throws IOException {
+    Segment frozen = new Segment(disk, folder, baseOffset, createdMs, summary());
+    if (isIndexed()) {
+      frozen.install(indexed());
+    }
+    frozen.opened(file());
+    return frozen;
+  }
+
   // ---- aborted transactions
 
   /** Number of transactions that are aborted by a marker in this segment. */
@@ -428,6 +438,19 @@ public final class Segment {
   /** A position at or before the batch with {@code offset}; needs no read. */
   public int searchStart(long offset) {
     return offset == tailOffset ? tailPosition : index().positionForOffset(offset - baseOffset);
+  }
+
+  /** The size of the batches between two offsets, roughly, and above 0; needs no read. */
+  public int estimateBytes(long fromOffset, long toOffset) {
+    return Math.max(1, estimatePosition(toOffset) - estimatePosition(fromOffset));
+  }
+
+  private int estimatePosition(long offset) {
+    if (offset <= baseOffset || offset >= endOffset()) {
+      return offset <= baseOffset ? 0 : sizeBytes();
+    }
+    double share = (double) (offset - baseOffset) / (endOffset() - baseOffset);
+    return isIndexed() ? searchStart(offset) : (int) (share * sizeBytes());
   }
 
   /** An upper limit for the position of the batch that a search from {@code start} finds. */

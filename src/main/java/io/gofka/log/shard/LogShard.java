@@ -62,6 +62,7 @@ public final class LogShard {
   private final ShardMoves moves;
   private final ShardTidying tidying;
   private final ShardMemory memory;
+  private final Optional<ShardUploads> uploads;
   private final Map<TopicIdPartition, ShardPartition> partitions = new HashMap<>();
   private final ShardLimits limits;
   private ClusterImage image = ClusterImage.EMPTY;
@@ -99,12 +100,13 @@ public final class LogShard {
     this.markers = new ShardMarkers(appends, host, limits.heapBytes());
     this.mirrors = new ShardMirrors(this, host);
     this.reads = new ShardReads(this, host);
-    this.queries = new ShardQueries(this);
+    this.queries = new ShardQueries(this, host);
     this.cleanings = new ShardCleaning(this, host);
     this.opening = new ShardOpening(this, host, this.directories);
     this.moves = new ShardMoves(this, host, this.directories);
     this.tidying = new ShardTidying(this, host);
     this.memory = new ShardMemory(this, host);
+    this.uploads = host.uploads().map(tier -> new ShardUploads(this, host, tier));
   }
 
   public int number() {
@@ -174,6 +176,11 @@ public final class LogShard {
 
   ShardTidying tidying() {
     return tidying;
+  }
+
+  /** Empty on a broker without a bucket. */
+  public Optional<ShardUploads> uploads() {
+    return uploads;
   }
 
   ShardOpening opening() {
@@ -258,6 +265,7 @@ public final class LogShard {
     appends.verifications().stop();
     reads.wakeAll();
     replication.stop();
+    uploads.ifPresent(all -> all.stop());
     cleanings.stop(() -> work.whenIdle(() -> close(stopped)));
   }
 
@@ -312,6 +320,7 @@ public final class LogShard {
     change.changedTopics().forEach(this::onChanged);
     replication.onImageApplied();
     repointed.forEach(tidying::tidy);
+    uploads.ifPresent(all -> repointed.forEach(all::update));
   }
 
   private List<ShardPartition> updatePointers(ImageChange change) {

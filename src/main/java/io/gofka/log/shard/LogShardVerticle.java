@@ -5,6 +5,10 @@ import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_LAG_TIME_MAX_MS
 import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_MAX_TIMEOUT_MS;
 import static io.gofka.platform.config.BrokerLogKeys.LOG_RETENTION_CHECK_INTERVAL_MS;
 
+import java.util.Optional;
+import io.gofka.log.tier.UploadHost;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
@@ -85,6 +89,11 @@ public final class LogShardVerticle extends VerticleBase {
    */
   private static final int WRITE_THREADS = 6;
 
+  /** For short calls of the bucket, and for pieces; shared by all shards of the node. */
+  private static final int BUCKET_CALL_THREADS = 8;
+
+  private static final int UPLOAD_THREADS = 4;
+
   private static final boolean UNORDERED = false;
 
   /** Vert.x warns only about worker tasks that take longer: a recovery may read many gigabytes. */
@@ -99,6 +108,7 @@ public final class LogShardVerticle extends VerticleBase {
   private final LogDirs directories;
   private final BrokerConfig config;
   private final CopyThrottles throttles;
+  private final Optional<? extends Bucket> bucket;
   private final Clock clock;
   private final List<ImageChange> beforeStart = new ArrayList<>();
   // For tasks that must run in order; most of them wait for syncs.
@@ -133,6 +143,7 @@ public final class LogShardVerticle extends VerticleBase {
         directories,
         config,
         new CopyThrottles(config, 0),
+        Optional.empty(),
         Clock.SYSTEM);
   }
 
@@ -152,6 +163,7 @@ public final class LogShardVerticle extends VerticleBase {
       LogDirs directories,
       BrokerConfig config,
       CopyThrottles throttles,
+      Optional<? extends Bucket> bucket,
       Clock clock) {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
@@ -162,6 +174,7 @@ public final class LogShardVerticle extends VerticleBase {
     this.directories = directories;
     this.config = config;
     this.throttles = throttles;
+    this.bucket = bucket;
     this.clock = clock;
   }
 
@@ -351,6 +364,9 @@ public final class LogShardVerticle extends VerticleBase {
                             query,
                             config.get(TRANSACTION_MAX_TIMEOUT_MS),
                             clock.timestampMs()))),
+            serve(
+                LogAddresses.LOG_MEASURE_TIERS,
+                (query, reply) -> reply.accept(core.uploads().map(all -> all.measure()).orElse(List.of()))),
             serve(
                 LogAddresses.LOG_MEASURE_PARTITIONS,
                 (query, reply) -> reply.accept(core.queries().measure(query)))));
@@ -589,6 +605,41 @@ public final class LogShardVerticle extends VerticleBase {
     public void readLastMeta(
         TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
       run(bus.request(LogAddresses.LOG_READ_LAST_META, asked), found, failed);
+    }
+
+    @Override
+    public Optional<UploadHost> uploads() {
+      return bucket.isEmpty() ? Optional.empty() : Optional.of(new Uploads());
+    }
+
+    /** Its pools are closed with the last shard's verticle, so after the last sync. */
+    private final class Uploads implements UploadHost {
+      private final WorkerExecutor calls = pool("tier-calls", BUCKET_CALL_THREADS);
+      private final WorkerExecutor pieces = pool("tier-uploads", UPLOAD_THREADS);
+
+      private WorkerExecutor pool(String name, int threads) {
+        return vertx.createSharedWorkerExecutor(name, threads, MAX_WORK_MINUTES, TimeUnit.MINUTES);
+      }
+
+      @Override
+      public <T> void call(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+        run(calls.executeBlocking(() -> work.run(bucket.orElseThrow()), UNORDERED), done, failed);
+      }
+
+      @Override
+      public <T> void transfer(Work<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+        run(pieces.executeBlocking(() -> work.run(bucket.orElseThrow()), UNORDERED), done, failed);
+      }
+
+      @Override
+      public void update(TierUpdate update, Runnable accepted, Consumer<Throwable> failed) {
+        run(bus.request(LogAddresses.TIER_UPDATE, update), done -> accepted.run(), failed);
+      }
+
+      @Override
+      public long retentionCheckMs() {
+        return config.get(LOG_RETENTION_CHECK_INTERVAL_MS);
+      }
     }
 
     @Override

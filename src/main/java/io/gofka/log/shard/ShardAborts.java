@@ -96,6 +96,17 @@ final class ShardAborts {
             failure -> then.run());
   }
 
+  /** Loads those of the segment in which a read at that offset begins, if any are missing. */
+  void load(ShardPartition partition, long offset, Runnable then) {
+    List<Missing> missing = new ArrayList<>();
+    addMissing(partition, offset, missing);
+    if (missing.isEmpty()) {
+      then.run();
+    } else {
+      load(missing, then);
+    }
+  }
+
   /** On a worker thread. */
   private static void load(Missing missing, List<Loaded> to) throws IOException {
     for (Part part : missing.parts()) {

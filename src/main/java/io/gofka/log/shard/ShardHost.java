@@ -1,5 +1,7 @@
 package io.gofka.log.shard;
 
+import java.util.Optional;
+import io.gofka.log.tier.UploadHost;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HeapShare;
@@ -128,6 +130,11 @@ public interface ShardHost extends Clock {
    * Ends within a deadline.
    */
   void readLastMeta(TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed);
+
+  /** Empty on a broker without a bucket. Called once. */
+  default Optional<UploadHost> uploads() {
+    return Optional.empty();
+  }
 
   /** How many of these bytes to copy at once; see {@link CopyThrottles#piece}. */
   default int piece(CopyThrottles.Side side, int bytes) {

@@ -127,11 +127,11 @@ final class ShardMirrors {
   private void findEnd(FindMirroredEnds.Query query, Consumer<End> reply) {
     Consumer<ErrorCode> failed =
         error -> reply.accept(new End(query.partition(), error, -1, -1, -1, -1, Optional.empty()));
-    var steps = new MirrorSteps(shard, host, query.partition(), query.leaderEpoch(), 0, failed);
+    var steps = new LeaderSteps(shard, host, query.partition(), query.leaderEpoch(), 0, failed);
     steps.afterWrite(partition -> findEnd(steps, partition, reply));
   }
 
-  private void findEnd(MirrorSteps steps, ShardPartition partition, Consumer<End> reply)
+  private void findEnd(LeaderSteps steps, ShardPartition partition, Consumer<End> reply)
       throws IOException {
     PartitionLog log = partition.log();
     long start = partition.visibleStartOffset();
@@ -195,8 +195,8 @@ final class ShardMirrors {
   private void move(Start start, int timeoutMs, Consumer<Moved> reply) {
     Consumer<ErrorCode> answer = error -> reply.accept(new Moved(start.partition(), error));
     var steps =
-        new MirrorSteps(shard, host, start.partition(), start.leaderEpoch(), timeoutMs, answer);
-    MirrorSteps.Step done = partition -> answer.accept(ErrorCode.NONE);
+        new LeaderSteps(shard, host, start.partition(), start.leaderEpoch(), timeoutMs, answer);
+    LeaderSteps.Step done = partition -> answer.accept(ErrorCode.NONE);
     steps.afterWrite(
         partition -> {
           long end = partition.log().logEndOffset();
@@ -211,7 +211,7 @@ final class ShardMirrors {
         });
   }
 
-  private void fill(MirrorSteps steps, Start start, MirrorSteps.Step next) {
+  private void fill(LeaderSteps steps, Start start, LeaderSteps.Step next) {
     var filler =
         new PartitionAppend(
             start.partition(),
@@ -229,15 +229,20 @@ final class ShardMirrors {
    * Doesn't wait for followers, so that one outside the ISR can't hold the mirror back. They get
    * the new start at the latest with the next batch.
    */
-  private void deleteBefore(MirrorSteps steps, long offset, MirrorSteps.Step next) {
-    steps.afterCommit(
-        offset,
+  private void deleteBefore(LeaderSteps steps, long offset, LeaderSteps.Step next) {
+    LeaderSteps.Step delete =
         partition -> {
           MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.MIRROR);
           shard.checkDeletable(partition);
           partition.log().syncAndDeleteBefore(offset);
           shard.replication().leading().onLogStartMoved(partition);
           steps.afterDiskTasks(partition, next);
+        };
+    steps.afterCommit(
+        offset,
+        partition -> {
+          MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.MIRROR);
+          steps.afterStartRaised(partition, offset, delete);
         });
   }
 
@@ -252,8 +257,8 @@ final class ShardMirrors {
     Consumer<ErrorCode> failed =
         error -> reply.accept(new Ended(ending.partition(), error, -1, aborted));
     var steps =
-        new MirrorSteps(shard, host, ending.partition(), ending.leaderEpoch(), timeoutMs, failed);
-    MirrorSteps.Step report =
+        new LeaderSteps(shard, host, ending.partition(), ending.leaderEpoch(), timeoutMs, failed);
+    LeaderSteps.Step report =
         partition ->
             reply.accept(
                 new Ended(partition.id(), ErrorCode.NONE, partition.log().logEndOffset(), aborted));
@@ -266,7 +271,7 @@ final class ShardMirrors {
   }
 
   private void abortOpen(
-      MirrorSteps steps, ShardPartition partition, List<Aborted> aborted, MirrorSteps.Step next) {
+      LeaderSteps steps, ShardPartition partition, List<Aborted> aborted, LeaderSteps.Step next) {
     ProducerState producers = partition.log().producers();
     List<Aborted> open =
         producers.oldestOpen(partition.id().topicPartition(), 0, MAX_ABORTS_AT_ONCE).stream()

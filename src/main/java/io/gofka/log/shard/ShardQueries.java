@@ -54,9 +54,11 @@ final class ShardQueries {
       Set.of(TopicImage.CONSUMER_OFFSETS, TopicImage.TRANSACTION_STATE);
 
   private final LogShard shard;
+  private final ShardHost host;
 
-  ShardQueries(LogShard shard) {
+  ShardQueries(LogShard shard, ShardHost host) {
     this.shard = shard;
+    this.host = host;
   }
 
   private ShardPartition readable(TopicIdPartition id) {
@@ -489,7 +491,30 @@ final class ShardQueries {
     TopicIdPartition id = partition.id();
     PartitionLog log = partition.log();
     long offset = deletion.offset() == HIGH_WATERMARK ? log.highWatermark() : deletion.offset();
-    log.deleteBefore(offset);
+    log.checkDeletableBefore(offset);
+    if (log.tier().pointer().isEmpty()) {
+      deleteLocally(partition, offset, timeoutMs, reply);
+      return;
+    }
+    // The records are deleted with the commit. The replicas follow, as they do for retention.
+    Consumer<ErrorCode> failed = error -> reply.accept(new Deleted(id, error, -1));
+    new LeaderSteps(shard, host, id, partition.leaderEpoch(), timeoutMs, failed)
+        .afterStartRaised(
+            partition,
+            offset,
+            raised -> {
+              if (raised.log().tier().pointer().isEmpty()) {
+                deleteLocally(deletable(id), offset, timeoutMs, reply);
+              } else {
+                reply.accept(new Deleted(id, ErrorCode.NONE, raised.visibleStartOffset()));
+              }
+            });
+  }
+
+  private void deleteLocally(
+      ShardPartition partition, long offset, int timeoutMs, Consumer<Deleted> reply) {
+    TopicIdPartition id = partition.id();
+    partition.log().deleteBefore(offset);
     long logStartOffset = partition.visibleStartOffset();
     shard.work().runDiskTasks(partition);
     shard

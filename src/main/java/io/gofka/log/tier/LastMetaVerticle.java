@@ -33,9 +33,6 @@ public final class LastMetaVerticle extends VerticleBase {
   /** Above the bucket's deadlines, so that Vert.x doesn't warn. */
   private static final long MAX_WORK_MINUTES = 60;
 
-  /** Most manifests need no second request. */
-  static final int FIRST_GET_BYTES = 256 << 10;
-
   private final BusHandlers handlers;
   private final Bucket bucket;
   private WorkerExecutor workers;
@@ -75,31 +72,19 @@ public final class LastMetaVerticle extends VerticleBase {
   public static PieceMeta read(Bucket bucket, TierPointer pointer) {
     try {
       ObjectKey key = ObjectKey.parse(pointer.manifest()).orElseThrow(() -> mismatch(pointer));
-      Manifest manifest = Manifest.decode(key, manifestBytes(bucket, pointer));
+      Manifest manifest = TierObjects.manifest(bucket, key);
       List<Piece> last = manifest.from(pointer.endOffset() - 1);
       if (last.isEmpty() || manifest.endOffset() != pointer.endOffset()) {
         throw mismatch(pointer);
       }
       Piece piece = last.get(0);
-      ByteBuffer bytes = ByteBuffer.allocate(piece.metaBytes());
-      bucket.get(piece.metaKey().toString(), 0, bytes);
-      PieceMeta meta = PieceMeta.decode(piece, bytes.flip());
+      PieceMeta meta = TierObjects.meta(bucket, piece);
       // Recovery would drop a snapshot that it can't read, and begin without producers.
       meta.producerState(piece.metaKey(), 0, new ProducerMemory(0)).release();
       return meta;
     } catch (BucketException failed) {
       throw failure(failed.getMessage());
     }
-  }
-
-  private static ByteBuffer manifestBytes(Bucket bucket, TierPointer pointer) {
-    ByteBuffer bytes = ByteBuffer.allocate(FIRST_GET_BYTES);
-    long size = bucket.get(pointer.manifest(), 0, bytes);
-    if (size > bytes.capacity()) {
-      bytes = ByteBuffer.allocate((int) Math.min(size, Manifest.MAX_BYTES)).put(bytes.flip());
-      bucket.get(pointer.manifest(), bytes.position(), bytes);
-    }
-    return bytes.flip();
   }
 
   private static ApiException mismatch(TierPointer pointer) {

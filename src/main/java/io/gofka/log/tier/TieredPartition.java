@@ -400,6 +400,17 @@ public final class TieredPartition {
             .orElse(""));
   }
 
+  /** The folders of other topics that still have records of this one. */
+  public List<String> borrowedFolders() {
+    List<Piece> kept = manifest == null ? List.of() : manifest.from(pointer.startOffset());
+    return Stream.concat(kept.stream().map(Piece::key), ObjectKey.parse(pointer.manifest()).stream())
+        .map(ObjectKey::folder)
+        .takeWhile(other -> !other.equals(folder))
+        .distinct()
+        .map(other -> other.substring(0, other.lastIndexOf('/')))
+        .toList();
+  }
+
   private long waitingBytes() {
     return waiting.stream().mapToLong(Waiting::sizeBytes).sum();
   }

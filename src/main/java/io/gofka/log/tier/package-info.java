@@ -7,6 +7,10 @@
  * PieceScan} reads a piece before its upload. {@link LastMetaVerticle} reads what a replica needs
  * to begin at the end of the pieces.
  *
+ * <p>Shards carry out the steps through an {@link UploadHost}, a piece as a {@link PieceUpload}.
+ * {@link TierVerticle} has the broker's {@link LazyBucket}, sends the commits, and empties {@link
+ * DeletedFolders}.
+ *
  * <ul>
  *   <li>{@code format}: the objects' keys and bytes.
  * </ul>

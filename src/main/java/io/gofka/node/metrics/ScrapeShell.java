@@ -1,5 +1,6 @@
 package io.gofka.node.metrics;
 
+import io.gofka.log.message.MeasureTiers;
 import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.broker.network.MeasureTraffic;
 import io.gofka.broker.network.MeasureTraffic.Errors;
@@ -61,6 +62,7 @@ final class ScrapeShell {
             lags(),
             shares(),
             mirrors(),
+            tiers(),
             quotas(),
             pushed());
     return Future.all(texts).map(all -> String.join("", all.<String>list()));
@@ -108,6 +110,13 @@ final class ScrapeShell {
   private Future<String> mirrors() {
     return bus.request(MirrorAddresses.MIRROR_PROGRESS, new DescribeMirrorsRequest())
         .map(progress -> MirrorMetrics.text(progress.mirrors()))
+        .otherwise("");
+  }
+
+  /** Empty on a node without a bucket. */
+  private Future<String> tiers() {
+    return bus.request(LogAddresses.TIER_STATUS, MeasureTiers.UNCHECKED)
+        .map(TierMetrics::text)
         .otherwise("");
   }
 

@@ -48,6 +48,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -111,6 +112,7 @@ class LogShardVerticleTest {
                     LogDirs.of(directory.getParent().toString()),
                     BrokerConfig.of(config),
                     new CopyThrottles(BrokerConfig.DEFAULTS, 0),
+                    Optional.empty(),
                     new ManualClock(0, NOW))));
   }
 

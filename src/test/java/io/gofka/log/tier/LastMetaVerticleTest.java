@@ -78,7 +78,7 @@ class LastMetaVerticleTest {
   @Test
   void lastMetaIsFoundThroughAManifestThatNeedsTwoRequests() {
     TierPointer pointer = upload(30_000, NO_PRODUCERS);
-    assertTrue(bucket.bytes(pointer.manifest()).length > LastMetaVerticle.FIRST_GET_BYTES);
+    assertTrue(bucket.bytes(pointer.manifest()).length > TierObjects.FIRST_GET_BYTES);
     assertEquals(30_000, read(pointer).chunks().get(0).endOffset());
   }
 

@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One partition's part of a mirror's request, as a chain of steps that wait for the disk or for
- * other replicas. Before each step, this broker must still lead the partition in the request's
+ * One partition's part of a request, as a chain of steps that wait for the disk, other replicas
+ * or the controller. Before each step, this broker must still lead the partition in the request's
  * leader epoch. The first error ends the chain.
  */
-final class MirrorSteps {
+final class LeaderSteps {
   private static final short ACKS_ALL = -1;
 
   /** Pause between two looks at the replicas. */
@@ -38,7 +38,7 @@ final class MirrorSteps {
   /**
    * @param timeoutMs for all waits for other replicas together
    */
-  MirrorSteps(
+  LeaderSteps(
       LogShard shard,
       ShardHost host,
       TopicIdPartition id,
@@ -87,7 +87,16 @@ final class MirrorSteps {
     once(partition -> partition.log().highWatermark() >= endOffset, next);
   }
 
-  /** Runs the step when the replicas have made the condition true. */
+  /**
+   * Runs the step when the records below the offset may be deleted from the disk: in a tiered
+   * partition, when the pointer's start has reached it. That goes on after a timeout.
+   */
+  void afterStartRaised(ShardPartition partition, long offset, Step next) {
+    shard.uploads().ifPresent(uploads -> uploads.raiseStart(partition, offset));
+    once(it -> it.log().tier().pointer().filter(at -> at.startOffset() < offset).isEmpty(), next);
+  }
+
+  /** Runs the step when other nodes have made the condition true. */
   void once(Predicate<ShardPartition> condition, Step next) {
     run(
         partition -> {

@@ -1,0 +1,340 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.Loggers;
+import io.gofka.log.message.MeasureTiers;
+import io.gofka.log.partition.LogConfig;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.replication.CopyThrottles.Side;
+import io.gofka.log.replication.LedPartition;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.tier.PieceScan.Scanned;
+import io.gofka.log.tier.PieceUpload;
+import io.gofka.log.tier.TierObjects;
+import io.gofka.log.tier.TierStep;
+import io.gofka.log.tier.TierStep.PutPiece;
+import io.gofka.log.tier.TieredPartition;
+import io.gofka.log.tier.TieredPartition.Figures;
+import io.gofka.log.tier.TieredPartition.Rules;
+import io.gofka.log.tier.TieredPartition.Waiting;
+import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.platform.config.TopicConfigs;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+
+/** Carries out the steps of one {@link TieredPartition}, for one leader's role and one folder. */
+final class PartitionUploads {
+  private static final Logger LOG = Loggers.of(PartitionUploads.class);
+
+  private final LogShard shard;
+  private final ShardHost host;
+  private final UploadHost tier;
+  private final ShardPartition partition;
+  private final LedPartition role;
+  private final String folder;
+  private final TieredPartition rules;
+
+  // Null for none.
+  private ClusterImage seen;
+  private PutPiece put;
+  private PieceUpload upload;
+
+  private TierPointer pointer = TierPointer.EMPTY;
+  private long wantedStartOffset;
+  private boolean isRaising;
+
+  /** No batch lies between the pointer's next offset and this one. */
+  private long gapEndOffset;
+
+  PartitionUploads(
+      LogShard shard,
+      ShardHost host,
+      UploadHost tier,
+      ShardPartition partition,
+      String folder,
+      RandomGenerator random) {
+    this.shard = shard;
+    this.host = host;
+    this.tier = tier;
+    this.partition = partition;
+    this.role = partition.led().orElseThrow();
+    this.folder = folder;
+    String own = ObjectKey.folderOf(folder, partition.id().partition());
+    this.rules = new TieredPartition(own, role.leaderEpoch(), random);
+  }
+
+  /** False for good once it is false. */
+  boolean isCurrent() {
+    var topic = shard.image().tiers().topic(partition.id().topicId());
+    return !shard.isStopping()
+        && partition.led().filter(led -> led == role).isPresent()
+        && topic.filter(it -> it.folder().equals(folder)).isPresent();
+  }
+
+  boolean isActive() {
+    return partition.isOpen() && isCurrent();
+  }
+
+  void proceed() {
+    if (!isActive()) {
+      return;
+    }
+    if (seen != shard.image()) {
+      onImage(shard.image());
+    }
+    maybeRaiseStart();
+    rules
+        .next(partition.log().logStartOffset(), waiting(), host.nowMs(), host.timestampMs())
+        .ifPresent(this::carryOut);
+  }
+
+  private void onImage(ClusterImage image) {
+    seen = image;
+    pointer = image.tiers().pointer(partition.id()).orElseThrow();
+    LogConfig config = partition.config();
+    String name = partition.id().topic();
+    Map<String, String> settings = new HashMap<>(image.overrides(ConfigResource.topic(name)));
+    // A cluster that restores the topic may have shorter defaults.
+    settings.put(TopicConfigs.RETENTION_MS.name(), Long.toString(config.retentionMs()));
+    settings.put(TopicConfigs.RETENTION_BYTES.name(), Long.toString(config.retentionBytes()));
+    int count = image.topic(partition.id().topicId()).orElseThrow().partitions().size();
+    rules.onImage(
+        pointer,
+        new Manifest.Topic(name, count, settings),
+        new Rules(
+            config.delete() ? config.retentionMs() : -1,
+            config.delete() ? config.retentionBytes() : -1,
+            tier.retentionCheckMs(),
+            config.uploadMs(),
+            config.copyDisabled(),
+            tier.pieceBytes(),
+            Manifest.MAX_PIECES),
+        host.nowMs());
+  }
+
+  private List<Waiting> waiting() {
+    PartitionLog log = partition.log();
+    long from = Math.max(Math.max(pointer.nextOffset(), gapEndOffset), log.logStartOffset());
+    long stable = log.lastStableOffset();
+    List<Waiting> waiting = new ArrayList<>();
+    List<Segment> segments = log.reader().segmentsFrom(from);
+    for (int i = 0; i < segments.size(); i++) {
+      Segment segment = segments.get(i);
+      long end = Math.min(stable, segment.endOffset());
+      if (Math.max(from, segment.baseOffset()) < end && segment.sizeBytes() > 0) {
+        boolean isComplete = i < segments.size() - 1 && segment.endOffset() <= stable;
+        long newestMs = segment.newestMs(partition.config().moves());
+        waiting.add(new Waiting(end, segment.estimateBytes(from, end), newestMs, isComplete));
+      }
+    }
+    return waiting;
+  }
+
+  // ---- steps
+
+  private void carryOut(TierStep step) {
+    if (step instanceof PutPiece piece) {
+      put = piece;
+      shard.uploads().orElseThrow().awaitTurn(this);
+    } else if (step instanceof TierStep.Load load) {
+      call(
+          bucket -> TierObjects.manifest(bucket, load.key()),
+          manifest -> rules.onLoaded(manifest, host.nowMs()));
+    } else if (step instanceof TierStep.ListPage list) {
+      call(
+          bucket -> bucket.list(list.prefix(), Bucket.Depth.ALL, list.token()),
+          page -> rules.onListed(page, host.nowMs()));
+    } else if (step instanceof TierStep.PutMeta it) {
+      change(bucket -> bucket.put(it.key().toString(), it.meta().encode(it.key())));
+    } else if (step instanceof TierStep.PutManifest it) {
+      change(bucket -> bucket.put(it.key().toString(), it.manifest().encode(it.key())));
+    } else if (step instanceof TierStep.Delete delete) {
+      change(bucket -> delete.keys().forEach(key -> bucket.delete(key.toString())));
+    } else if (step instanceof TierStep.RaiseStart raise) {
+      ask(update(raise.startOffset()));
+    } else {
+      TierPointer next = ((TierStep.Commit) step).pointer();
+      ask(
+          update(next.startOffset())
+              .manifest(next.manifest())
+              .generation(next.generation())
+              .endOffset(next.endOffset())
+              .lastEpoch(next.lastEpoch()));
+    }
+  }
+
+  private <T> void call(UploadHost.Work<T> work, Consumer<T> event) {
+    tier.call(work, result -> answer(() -> event.accept(result)), cause -> fail(sentence(cause)));
+  }
+
+  private void change(Consumer<Bucket> change) {
+    call(
+        bucket -> {
+          change.accept(bucket);
+          return true;
+        },
+        done -> rules.onDone(host.nowMs()));
+  }
+
+  private void ask(TierUpdate update) {
+    tier.update(
+        update,
+        () -> answer(() -> rules.onDone(host.nowMs())),
+        cause -> fail("The controllers have not accepted a change yet: " + cause.getMessage()));
+  }
+
+  private TierUpdate update(long startOffset) {
+    return new TierUpdate()
+        .topicId(partition.id().topicId())
+        .folder(folder)
+        .partition(partition.id().partition())
+        .leaderEpoch(role.leaderEpoch())
+        .startOffset(startOffset);
+  }
+
+  private void answer(Runnable event) {
+    event.run();
+    proceed();
+  }
+
+  private void fail(String problem) {
+    answer(() -> rules.onFailed(problem, host.nowMs()));
+  }
+
+  private String sentence(Throwable cause) {
+    if (cause instanceof BucketException || cause instanceof ApiException) {
+      return cause.getMessage();
+    }
+    if (cause instanceof IOException) {
+      return "The log in %s can't be read; make another replica the leader: %s"
+          .formatted(partition.directoryName(), cause.getMessage());
+    }
+    if (isCurrent()) {
+      LOG.error("{}: a step of tiered storage failed because of a bug", partition.id(), cause);
+    }
+    return cause.toString();
+  }
+
+  // ---- a piece
+
+  void onTurn() {
+    List<Waiting> waiting = isStillDue() ? waiting() : List.of();
+    pay(waiting.isEmpty() ? 0 : Math.min(waiting.get(0).sizeBytes(), put.maxBytes()));
+  }
+
+  private boolean isStillDue() {
+    return isActive()
+        && !partition.config().copyDisabled()
+        && put.fromOffset() == pointer.nextOffset()
+        && put.fromOffset() >= partition.log().logStartOffset();
+  }
+
+  /** Waits for the broker's quota, before the upload, so that no worker or connection does. */
+  private void pay(int bytes) {
+    if (bytes > 0 && isStillDue()) {
+      int part = host.piece(Side.UPLOADING, bytes);
+      await(host.reserve(Side.UPLOADING, part), bytes - part);
+    } else if (isStillDue()) {
+      new ShardAborts(shard, host).load(partition, put.fromOffset(), this::transfer);
+    } else {
+      endTurn(() -> fail(""));
+    }
+  }
+
+  private void await(long place, int restBytes) {
+    long waitMs = host.waitMs(Side.UPLOADING, place);
+    if (waitMs > 0 && isStillDue()) {
+      host.after(Math.min(waitMs, ShardUploads.TICK_MS), () -> await(place, restBytes));
+    } else {
+      pay(restBytes);
+    }
+  }
+
+  private void transfer() {
+    if (!isStillDue()) {
+      endTurn(() -> fail(""));
+      return;
+    }
+    Consumer<Throwable> failed = cause -> endTurn(() -> fail(sentence(cause)));
+    try {
+      upload = new PieceUpload(put, partition.log(), host.timestampMs());
+    } catch (IOException | ApiException cause) {
+      failed.accept(cause);
+      return;
+    }
+    tier.transfer(upload::run, scanned -> endTurn(() -> onTransferred(scanned)), failed);
+  }
+
+  private void onTransferred(Optional<Scanned> scanned) {
+    if (scanned.isPresent()) {
+      answer(() -> rules.onPiecePut(scanned.get(), host.nowMs(), host.timestampMs()));
+    } else {
+      gapEndOffset = put.stableOffset();
+      fail("");
+    }
+  }
+
+  private void endTurn(Runnable then) {
+    release();
+    shard.uploads().orElseThrow().endTurn(this);
+    then.run();
+  }
+
+  void cancel() {
+    if (upload != null) {
+      upload.cancel();
+    }
+  }
+
+  void release() {
+    if (upload != null) {
+      upload.release();
+      upload = null;
+    }
+  }
+
+  // ---- deletion of records
+
+  /** Beside the steps, so that it doesn't wait for the bucket. */
+  void raiseStart(long offset) {
+    wantedStartOffset = Math.max(wantedStartOffset, offset);
+    maybeRaiseStart();
+  }
+
+  private void maybeRaiseStart() {
+    if (wantedStartOffset > pointer.startOffset() && !isRaising) {
+      isRaising = true;
+      tier.update(update(wantedStartOffset), () -> isRaising = false, cause -> isRaising = false);
+    }
+  }
+
+  MeasureTiers.Partition measure() {
+    Figures figures = rules.figures(host.nowMs());
+    return new MeasureTiers.Partition(
+        partition.id(),
+        partition.visibleStartOffset(),
+        partition.log().logStartOffset(),
+        pointer.endOffset(),
+        figures.bucketBytes(),
+        partition.log().sizeBytes(),
+        figures.waitingBytes(),
+        figures.oldestWaitingMs(),
+        figures.problem(),
+        rules.borrowedFolders());
+  }
+}

@@ -1,0 +1,131 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.Loggers;
+import io.gofka.log.message.MeasureTiers;
+import io.gofka.log.tier.UploadHost;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+
+/**
+ * The tiered partitions that a {@link LogShard} leads, each with a {@link PartitionUploads}. They
+ * take turns with their pieces. Without such partitions, there is no timer.
+ */
+public final class ShardUploads {
+  private static final Logger LOG = Loggers.of(ShardUploads.class);
+
+  /** Pieces in progress; each keeps a file open. */
+  static final int MAX_PIECES = 4;
+
+  static final long TICK_MS = 1_000;
+
+  /** Minimum time between two log lines: the bucket fails for all partitions. */
+  private static final long PROBLEM_LOG_INTERVAL_MS = 60_000;
+
+  private final LogShard shard;
+  private final ShardHost host;
+  private final UploadHost tier;
+  private final RandomGenerator random;
+  private final Map<ShardPartition, PartitionUploads> led = new LinkedHashMap<>();
+  private final Set<PartitionUploads> queue = new LinkedHashSet<>();
+  private final Set<PartitionUploads> inTurn = new LinkedHashSet<>();
+  private boolean isTickDue;
+  private long logProblemsFromMs = Long.MIN_VALUE;
+
+  ShardUploads(LogShard shard, ShardHost host, UploadHost tier) {
+    this.shard = shard;
+    this.host = host;
+    this.tier = tier;
+    this.random = new SplittableRandom(host.unique().getLeastSignificantBits());
+  }
+
+  /** The partition's role, folder or pointer may have changed. */
+  public void update(ShardPartition partition) {
+    PartitionUploads uploads = led.get(partition);
+    if (uploads != null && !uploads.isCurrent()) {
+      led.remove(partition);
+      queue.remove(uploads);
+      uploads.cancel();
+    }
+    if (!led.containsKey(partition) && !shard.isStopping() && partition.led().isPresent()) {
+      shard
+          .image()
+          .tiers()
+          .topic(partition.id().topicId())
+          .map(it -> new PartitionUploads(shard, host, tier, partition, it.folder(), random))
+          .ifPresent(begun -> led.put(partition, begun));
+    }
+    if (led.containsKey(partition)) {
+      led.get(partition).proceed();
+      if (!isTickDue) {
+        isTickDue = true;
+        host.after(TICK_MS, this::tick);
+      }
+    }
+  }
+
+  private void tick() {
+    isTickDue = false;
+    List.copyOf(led.keySet()).forEach(this::update);
+    if (host.nowMs() >= logProblemsFromMs) {
+      var failing = measure().stream().filter(each -> !each.problem().isEmpty()).toList();
+      if (!failing.isEmpty()) {
+        logProblemsFromMs = host.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+        LOG.warn(
+            "Tiered storage fails for {} partition(s), such as {}: {}",
+            failing.size(),
+            failing.get(0).id(),
+            failing.get(0).problem());
+      }
+    }
+  }
+
+  /** Asks the controller until the image shows that start, or the role ends. */
+  void raiseStart(ShardPartition partition, long offset) {
+    PartitionUploads uploads = led.get(partition);
+    if (uploads != null) {
+      uploads.raiseStart(offset);
+    }
+  }
+
+  /** {@link PartitionUploads#onTurn} follows, and has to end with {@link #endTurn}. */
+  void awaitTurn(PartitionUploads uploads) {
+    queue.add(uploads);
+    giveTurn();
+  }
+
+  void endTurn(PartitionUploads uploads) {
+    inTurn.remove(uploads);
+    giveTurn();
+  }
+
+  private void giveTurn() {
+    if (!queue.isEmpty() && inTurn.size() < MAX_PIECES) {
+      PartitionUploads first = queue.iterator().next();
+      queue.remove(first);
+      inTurn.add(first);
+      host.soon(first::onTurn);
+    }
+  }
+
+  List<MeasureTiers.Partition> measure() {
+    return led.values().stream()
+        .filter(PartitionUploads::isActive)
+        .map(PartitionUploads::measure)
+        .toList();
+  }
+
+  /** The shard doesn't wait for workers that wait for the bucket. */
+  void stop() {
+    queue.clear();
+    for (PartitionUploads uploads : inTurn) {
+      uploads.cancel();
+      uploads.release();
+    }
+  }
+}

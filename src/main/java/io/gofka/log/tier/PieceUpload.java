@@ -1,0 +1,104 @@
+package io.gofka.log.tier;
+
+import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.producer.ProducerState;
+import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.segment.Segment;
+import io.gofka.log.partition.LogConfig;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.tier.PieceScan.Scanned;
+import io.gofka.log.tier.TierStep.PutPiece;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.disk.DiskFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Finds, scans and puts one piece. Made on the log's thread, and run on a worker. It retains the
+ * segment's file, so the log may be moved or deleted meanwhile.
+ */
+public final class PieceUpload {
+  private final PutPiece put;
+  private final TopicIdPartition id;
+  private final LogConfig config;
+  private final long timestampMs;
+  private final long endOffset;
+  private final List<AbortedTransaction> aborted;
+  private final ProducerMemory memory;
+  private final byte[] logProducers;
+  private final Segment segment;
+  private final DiskFile file;
+  private volatile boolean isCancelled;
+
+  /** The aborted transactions of the piece's segment must be in memory. */
+  public PieceUpload(PutPiece put, PartitionLog log, long timestampMs) throws IOException {
+    Segment first = log.reader().segmentFor(put.fromOffset());
+    this.put = put;
+    this.id = log.partition();
+    this.config = log.config();
+    this.timestampMs = timestampMs;
+    this.endOffset = Math.min(put.stableOffset(), first.endOffset());
+    this.aborted = log.reader().aborted(put.fromOffset(), endOffset);
+    this.memory = log.producers().memory().forWorker();
+    this.logProducers = put.previous().isEmpty() ? log.producers().encode() : new byte[0];
+    this.segment = first.frozen();
+    this.file = segment.file();
+  }
+
+  /** Empty if the offsets up to the stable one are a gap. */
+  public Optional<Scanned> run(Bucket bucket) throws IOException {
+    checkWanted();
+    if (!segment.isIndexed()) {
+      segment.install(segment.loadIndex(id, file, config.indexIntervalBytes()));
+    }
+    int start = segment.positionOf(put.fromOffset());
+    int end = segment.positionOf(endOffset);
+    if (end <= start) {
+      return Optional.empty();
+    }
+    if (end - start > put.maxBytes()) {
+      end = Math.max(segment.batchEnd(start), segment.lastWholeBatch(start, start + put.maxBytes()));
+    }
+    Scanned scanned =
+        new PieceScan(file, start, end - start, aborted, timestampMs)
+            .run(producers(bucket), config.producerIdExpirationMs(), PieceScan.CHUNK_BYTES);
+    bucket.put(put.key().toString(), this::read, start, end - start, scanned.md5());
+    return Optional.of(scanned);
+  }
+
+  private ProducerState producers(Bucket bucket) {
+    if (put.previous().isPresent()) {
+      Piece previous = put.previous().get();
+      return TierObjects.meta(bucket, previous)
+          .producerState(previous.metaKey(), timestampMs, memory);
+    }
+    ProducerState state = ProducerState.decode(logProducers, timestampMs, memory).orElseThrow();
+    state.keepBefore(put.fromOffset());
+    return state;
+  }
+
+  private void read(ByteBuffer target, long position) throws IOException {
+    checkWanted();
+    file.read(target, position);
+  }
+
+  private void checkWanted() throws IOException {
+    if (isCancelled) {
+      throw new IOException("the upload is cancelled");
+    }
+  }
+
+  /** Makes the worker fail at its next read. */
+  public void cancel() {
+    isCancelled = true;
+  }
+
+  /** To be called once, when it has run. */
+  public void release() {
+    file.release();
+  }
+}

@@ -1,0 +1,35 @@
+package io.gofka.log.tier;
+
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.platform.bucket.Bucket;
+import java.nio.ByteBuffer;
+
+/**
+ * Gets whole objects, on a worker. A failure is a BucketException, damage an ApiException with
+ * KAFKA_STORAGE_ERROR.
+ */
+public final class TierObjects {
+  /** Most manifests need no second request. */
+  static final int FIRST_GET_BYTES = 256 << 10;
+
+  private TierObjects() {}
+
+  public static Manifest manifest(Bucket bucket, ObjectKey key) {
+    ByteBuffer bytes = ByteBuffer.allocate(FIRST_GET_BYTES);
+    long size = bucket.get(key.toString(), 0, bytes);
+    if (size > bytes.capacity()) {
+      bytes = ByteBuffer.allocate((int) Math.min(size, Manifest.MAX_BYTES)).put(bytes.flip());
+      bucket.get(key.toString(), bytes.position(), bytes);
+    }
+    return Manifest.decode(key, bytes.flip());
+  }
+
+  public static PieceMeta meta(Bucket bucket, Piece piece) {
+    ByteBuffer bytes = ByteBuffer.allocate(piece.metaBytes());
+    bucket.get(piece.metaKey().toString(), 0, bytes);
+    return PieceMeta.decode(piece, bytes.flip());
+  }
+}

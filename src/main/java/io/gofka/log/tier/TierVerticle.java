@@ -1,0 +1,272 @@
+package io.gofka.log.tier;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
+import io.gofka.common.Principal;
+import io.gofka.log.message.LogAddresses;
+import io.gofka.log.message.LogShards;
+import io.gofka.log.message.MeasureTiers;
+import io.gofka.log.message.MeasureTiers.Partition;
+import io.gofka.log.message.MeasureTiers.Status;
+import io.gofka.metadata.command.CommandRequest;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
+import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
+import io.gofka.protocol.message.UpdateTiersCommand;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
+import io.gofka.protocol.message.UpdateTiersReply;
+import io.gofka.protocol.message.UpdateTiersReply.TierRefusal;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.WorkerExecutor;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+
+/**
+ * What a broker with a bucket does once for all shards: it checks the bucket, sends their commits
+ * together, runs {@link DeletedFolders}, and gives the status. Its stop closes the bucket.
+ */
+public final class TierVerticle extends VerticleBase {
+  private static final Logger LOG = Loggers.of(TierVerticle.class);
+
+  /** The controller gets at most one command in this time. */
+  private static final long TICK_MS = 1_000;
+
+  private static final int COMMAND_TIMEOUT_MS = 5_000;
+
+  /** Of partitions, and of folders: half of what a command may have. */
+  private static final int MAX_CHANGES = 5_000;
+
+  /** Further ones are refused. */
+  private static final int MAX_WAITING_UPDATES = 100_000;
+
+  /** While the check fails. */
+  private static final long CHECK_INTERVAL_MS = 30_000;
+
+  private static final long CHECK_WAIT_MS = 3_000;
+  private static final long FAILURE_LOG_INTERVAL_MS = 60_000;
+
+  /** One for the check, and one for deleted folders. */
+  private static final int THREADS = 2;
+
+  /** Above the bucket's deadlines, so that Vert.x doesn't warn. */
+  private static final long MAX_WORK_MINUTES = 60;
+
+  private record Asked(TierUpdate update, Promise<Void> answer) {}
+
+  private record Key(UUID topicId, int partition) {}
+
+  private final Bus bus;
+  private final BusHandlers handlers;
+  private final int brokerId;
+  private final LogShards shards;
+  private final LazyBucket bucket;
+  private final Clock clock;
+  private final DeletedFolders folders;
+  private final List<Asked> waiting = new ArrayList<>();
+  private WorkerExecutor workers;
+  private ClusterImage image = ClusterImage.EMPTY;
+  private boolean isStopped;
+  private boolean isAsking;
+  private boolean hasAskedInTick;
+  private Future<?> check = Future.succeededFuture();
+  private long checkedAtMs;
+  private String problem = "";
+  private long logFailuresFromMs = Long.MIN_VALUE;
+
+  public TierVerticle(Bus bus, int brokerId, LogShards shards, LazyBucket bucket, Clock clock) {
+    this.bus = bus;
+    this.handlers = new BusHandlers(bus);
+    this.brokerId = brokerId;
+    this.shards = shards;
+    this.bucket = bucket;
+    this.clock = clock;
+    this.folders = new DeletedFolders(brokerId);
+  }
+
+  @Override
+  public Future<?> start() {
+    workers = vertx.createSharedWorkerExecutor("tier", THREADS, MAX_WORK_MINUTES, TimeUnit.MINUTES);
+    return bus.listen(ImageAddresses.METADATA_CHANGED, change -> onImage(change.image()))
+        .compose(v -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
+        .onSuccess(this::onImage)
+        .compose(v -> handlers.serve(LogAddresses.TIER_UPDATE, this::update))
+        .compose(v -> handlers.serve(LogAddresses.TIER_STATUS, this::status))
+        .onSuccess(
+            v -> {
+              check();
+              vertx.setPeriodic(TICK_MS, id -> tick());
+            });
+  }
+
+  @Override
+  public Future<?> stop() {
+    isStopped = true;
+    return handlers
+        .withdraw()
+        .eventually(() -> vertx.executeBlocking(Executors.callable(bucket::close)))
+        .eventually(() -> workers.close());
+  }
+
+  private void onImage(ClusterImage next) {
+    if (next.metadataOffset() >= image.metadataOffset()) {
+      image = next;
+    }
+  }
+
+  private void tick() {
+    hasAskedInTick = false;
+    maybeAsk();
+    folders.onImage(image, clock.nowMs());
+    emptyFolders();
+    if (!problem.isEmpty() && clock.nowMs() - checkedAtMs >= CHECK_INTERVAL_MS) {
+      check();
+    }
+  }
+
+  // ---- commits
+
+  private Future<Void> update(TierUpdate update) {
+    if (waiting.size() >= MAX_WAITING_UPDATES) {
+      throw new ApiException(ErrorCode.REQUEST_TIMED_OUT, "too many changes are waiting");
+    }
+    var asked = new Asked(update, Promise.promise());
+    waiting.add(asked);
+    maybeAsk();
+    return asked.answer().future();
+  }
+
+  private void maybeAsk() {
+    if (isAsking || hasAskedInTick) {
+      return;
+    }
+    List<Asked> first = waiting.subList(0, Math.min(waiting.size(), MAX_CHANGES));
+    List<Asked> sent = List.copyOf(first);
+    first.clear();
+    List<String> emptied = folders.emptied(MAX_CHANGES);
+    if (sent.isEmpty() && emptied.isEmpty()) {
+      return;
+    }
+    isAsking = true;
+    hasAskedInTick = true;
+    var command =
+        new UpdateTiersCommand()
+            .partitions(sent.stream().map(Asked::update).toList())
+            .emptiedFolders(emptied);
+    ForwardingVerticle.ask(
+            bus,
+            new CommandRequest<>(
+                Commands.UPDATE_TIERS, command, Principal.ANONYMOUS, COMMAND_TIMEOUT_MS))
+        .andThen(done -> isAsking = false)
+        .onComplete(
+            reply -> answer(sent, reply), cause -> sent.forEach(it -> it.answer().fail(cause)));
+  }
+
+  private static void answer(List<Asked> sent, UpdateTiersReply reply) {
+    Map<Key, TierRefusal> refusals = new HashMap<>();
+    reply.refusals().forEach(it -> refusals.put(new Key(it.topicId(), it.partition()), it));
+    for (Asked asked : sent) {
+      TierRefusal it = refusals.get(new Key(asked.update().topicId(), asked.update().partition()));
+      if (it == null) {
+        asked.answer().complete();
+      } else {
+        asked.answer().fail(new ApiException(ErrorCode.of(it.errorCode()), it.errorMessage()));
+      }
+    }
+  }
+
+  // ---- deleted folders
+
+  private void emptyFolders() {
+    folders.next(clock.nowMs()).filter(step -> !isStopped).ifPresent(this::empty);
+  }
+
+  private void empty(DeletedFolders.EmptyPage step) {
+    workers
+        .executeBlocking(() -> step.run(bucket), false)
+        .onSuccess(
+            token -> {
+              folders.onDone(step, token, clock.nowMs());
+              emptyFolders();
+            })
+        .onFailure(
+            cause -> {
+              folders.onFailed(step, clock.nowMs());
+              if (!isStopped && clock.nowMs() >= logFailuresFromMs) {
+                logFailuresFromMs = clock.nowMs() + FAILURE_LOG_INTERVAL_MS;
+                LOG.warn("Folder {} can't be emptied yet: {}", step.folder(), cause.getMessage());
+              }
+            });
+  }
+
+  // ---- the status
+
+  private void check() {
+    if (!check.isComplete()) {
+      return;
+    }
+    String key = image.clusterId() + "/check-" + brokerId;
+    check =
+        workers
+            .executeBlocking(Executors.callable(() -> bucket.check(key), ""), false)
+            .otherwise(cause -> cause instanceof BucketException ? cause.getMessage() : cause.toString())
+            .andThen(done -> onChecked(done.result()));
+  }
+
+  private void onChecked(String found) {
+    if (!isStopped && !found.equals(problem)) {
+      if (found.isEmpty()) {
+        LOG.info("The bucket can be used again");
+      } else {
+        LOG.warn("{}", found);
+      }
+    }
+    problem = found;
+    checkedAtMs = clock.nowMs();
+  }
+
+  private Future<Status> status(MeasureTiers query) {
+    if (clock.nowMs() - checkedAtMs > query.maxCheckAgeMs()) {
+      check();
+    }
+    Future<?> checked =
+        query.equals(MeasureTiers.UNCHECKED)
+            ? Future.succeededFuture()
+            : check.timeout(CHECK_WAIT_MS, TimeUnit.MILLISECONDS);
+    String silent = "The bucket doesn't answer within 3 seconds: check its server and the network.";
+    return checked.transform(
+        done -> {
+          String sentence = done.failed() && problem.isEmpty() ? silent : problem;
+          return partitions(query).map(led -> new Status(sentence, bucket.failedCalls(), led));
+        });
+  }
+
+  private Future<List<Partition>> partitions(MeasureTiers query) {
+    List<Future<List<Partition>>> parts =
+        IntStream.range(0, shards.count())
+            .mapToObj(shard -> bus.request(LogAddresses.LOG_MEASURE_TIERS.at(shard), query))
+            .toList();
+    return Future.all(parts)
+        .map(
+            all ->
+                parts.stream()
+                    .flatMap(part -> part.result().stream())
+                    .sorted(Comparator.comparing(Partition::id))
+                    .toList());
+  }
+}

@@ -1,0 +1,45 @@
+package io.gofka.node.metrics;
+
+import io.gofka.log.message.MeasureTiers;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** What waits for its upload in the partitions that this broker leads, and the bucket's errors. */
+final class TierMetrics {
+  /** Topics that get series: those that have waited longest. */
+  static final int MAX_TOPICS = 1_000;
+
+  private record Lag(String topic, long bytes, long ms) {
+    Lag plus(Lag other) {
+      return new Lag(topic, bytes + other.bytes, Math.max(ms, other.ms));
+    }
+  }
+
+  private TierMetrics() {}
+
+  static String text(MeasureTiers.Status status) {
+    Map<String, Lag> all = new TreeMap<>();
+    for (MeasureTiers.Partition each : status.partitions()) {
+      Lag lag = new Lag(each.id().topic(), each.waitingBytes(), each.oldestWaitingMs());
+      all.merge(lag.topic, lag, Lag::plus);
+    }
+    List<Lag> kept =
+        all.values().stream()
+            .sorted(Comparator.comparingLong(Lag::ms).reversed())
+            .limit(MAX_TOPICS)
+            .toList();
+    MetricsText text = new MetricsText();
+    text.gauge(
+        "gofka_remote_upload_lag_bytes",
+        "Committed records of the partitions led by this broker that are not in the bucket yet.");
+    kept.forEach(lag -> text.sample("topic", lag.topic, (double) lag.bytes));
+    text.gauge("gofka_remote_upload_lag_seconds", "How long the oldest of them has waited.");
+    kept.forEach(lag -> text.sample("topic", lag.topic, lag.ms / 1e3));
+    text.gauge("gofka_metrics_omitted_remote_lags", "Tiered topics that were left out by a limit.");
+    text.sample(all.size() - kept.size());
+    text.counter("gofka_remote_errors_total", "Calls of the bucket that have failed.");
+    return text.sample((double) status.failedCalls()).toString();
+  }
+}

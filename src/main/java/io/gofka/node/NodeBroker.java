@@ -3,11 +3,6 @@ package io.gofka.node;
 import static io.gofka.platform.config.BrokerClusterKeys.CONTROLLED_SHUTDOWN_ENABLE;
 import static io.gofka.platform.config.BrokerNetworkKeys.TELEMETRY_MAX_BYTES;
 
-import io.gofka.log.tier.LazyBucket;
-import io.gofka.log.tier.TierVerticle;
-import io.gofka.log.tier.LastMetaVerticle;
-import io.gofka.platform.bucket.Bucket;
-import io.gofka.platform.config.RemoteConfig;
 import io.gofka.broker.api.BrokerApis;
 import io.gofka.broker.telemetry.TelemetryVerticle;
 import io.gofka.common.Loggers;
@@ -35,6 +30,9 @@ import io.gofka.log.replica.LeadershipVerticle;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.shard.LogCleanerVerticle;
 import io.gofka.log.shard.LogShardVerticle;
+import io.gofka.log.tier.LastMetaVerticle;
+import io.gofka.log.tier.LazyBucket;
+import io.gofka.log.tier.TierVerticle;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
@@ -46,9 +44,11 @@ import io.gofka.mirror.MirrorsVerticle;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.metrics.InitialSync;
+import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.RemoteConfig;
 import io.gofka.schema.Registry;
 import io.gofka.schema.language.Languages;
 import io.vertx.core.Future;
@@ -168,7 +168,8 @@ final class NodeBroker {
     BrokerConfig kafka = config.kafka();
     LogDirs dirs = directories.logDirs();
     SharePartitionCount sharePartitions = new SharePartitionCount();
-    Optional<LazyBucket> bucket = RemoteConfig.of(kafka).map(it -> new LazyBucket(() -> Bucket.open(it, System.getenv())));
+    Optional<LazyBucket> bucket =
+        RemoteConfig.of(kafka).map(it -> new LazyBucket(() -> Bucket.open(it, System.getenv())));
     return bus.listen(
             LogAddresses.LOG_DIRECTORIES_BROKEN, all -> node.broken().tryComplete(all.why()))
         .compose(next -> bucket.map(it -> startTier(brokerId, it)).orElse(Future.succeededFuture()))
@@ -281,7 +282,8 @@ final class NodeBroker {
         .compose(next -> stages.control(new LastMetaVerticle(bus, bucket)));
   }
 
-  private Future<Void> startShards(int brokerId, long brokerEpoch, LogDirs dirs, Optional<LazyBucket> bucket) {
+  private Future<Void> startShards(
+      int brokerId, long brokerEpoch, LogDirs dirs, Optional<LazyBucket> bucket) {
     CopyThrottles throttles = new CopyThrottles(config.kafka(), node.clock().nowMs());
     return node.stages()
         .data(

@@ -1,6 +1,5 @@
 package io.gofka.log.message;
 
-import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.log.replica.LeadershipClaim;
@@ -8,6 +7,7 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -427,8 +427,8 @@ public final class PartitionLog {
   }
 
   /**
-   * As {@link #deleteBefore}, but the batch in which the new start lies is synced first. Without that batch, a
-   * mirrored log would end inside one of its source's, where nothing can continue it.
+   * As {@link #deleteBefore}, but the batch in which the new start lies is synced first. Without
+   * that batch, a mirrored log would end inside one of its source's, where nothing can continue it.
    */
   public void syncAndDeleteBefore(long offset) throws IOException {
     if (offset > Math.max(flushedOffset(), logStartOffset())) {

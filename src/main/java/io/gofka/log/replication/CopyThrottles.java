@@ -4,9 +4,9 @@ import static io.gofka.platform.config.BrokerClusterKeys.FOLLOWER_REPLICATION_TH
 import static io.gofka.platform.config.BrokerClusterKeys.LEADER_REPLICATION_THROTTLED_RATE;
 import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND;
 
-import io.gofka.platform.config.RemoteConfig;
 import io.gofka.log.compact.Throttle;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.RemoteConfig;
 import java.util.EnumMap;
 import java.util.concurrent.TimeUnit;
 
@@ -53,7 +53,8 @@ public final class CopyThrottles {
       case LEADING -> config.get(LEADER_REPLICATION_THROTTLED_RATE);
       case FOLLOWING -> config.get(FOLLOWER_REPLICATION_THROTTLED_RATE);
       case MOVING -> config.get(REPLICA_ALTER_LOG_DIRS_IO_MAX_BYTES_PER_SECOND);
-      case UPLOADING -> RemoteConfig.of(config).map(RemoteConfig::copyMaxBytesPerSecond).orElse(Long.MAX_VALUE);
+      case UPLOADING ->
+          RemoteConfig.of(config).map(RemoteConfig::copyMaxBytesPerSecond).orElse(Long.MAX_VALUE);
     };
   }
 

@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * One partition's part of a request, as a chain of steps that wait for the disk, other replicas
- * or the controller. Before each step, this broker must still lead the partition in the request's
+ * One partition's part of a request, as a chain of steps that wait for the disk, other replicas or
+ * the controller. Before each step, this broker must still lead the partition in the request's
  * leader epoch. The first error ends the chain.
  */
 final class LeaderSteps {

@@ -5,10 +5,6 @@ import static io.gofka.platform.config.BrokerClusterKeys.REPLICA_LAG_TIME_MAX_MS
 import static io.gofka.platform.config.BrokerGroupKeys.TRANSACTION_MAX_TIMEOUT_MS;
 import static io.gofka.platform.config.BrokerLogKeys.LOG_RETENTION_CHECK_INTERVAL_MS;
 
-import java.util.Optional;
-import io.gofka.log.tier.UploadHost;
-import io.gofka.platform.bucket.Bucket;
-import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
@@ -38,18 +34,21 @@ import io.gofka.log.replica.ToFollower;
 import io.gofka.log.replica.ToLeader;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
+import io.gofka.log.tier.UploadHost;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.PlatformAddresses;
+import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.FileBreakableDisk;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.netty.util.NettyRuntime;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -60,6 +59,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -366,7 +366,8 @@ public final class LogShardVerticle extends VerticleBase {
                             clock.timestampMs()))),
             serve(
                 LogAddresses.LOG_MEASURE_TIERS,
-                (query, reply) -> reply.accept(core.uploads().map(all -> all.measure()).orElse(List.of()))),
+                (query, reply) ->
+                    reply.accept(core.uploads().map(all -> all.measure()).orElse(List.of()))),
             serve(
                 LogAddresses.LOG_MEASURE_PARTITIONS,
                 (query, reply) -> reply.accept(core.queries().measure(query)))));

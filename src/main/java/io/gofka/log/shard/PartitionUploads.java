@@ -50,7 +50,6 @@ final class PartitionUploads {
   private final TieredPartition rules;
 
   // Null for none.
-  private ClusterImage seen;
   private PutPiece put;
   private PieceUpload upload;
 
@@ -94,9 +93,7 @@ final class PartitionUploads {
     if (!isActive()) {
       return;
     }
-    if (seen != shard.image()) {
-      onImage(shard.image());
-    }
+    onImage(shard.image());
     maybeRaiseStart();
     rules
         .next(partition.log().logStartOffset(), waiting(), host.nowMs(), host.timestampMs())
@@ -104,7 +101,6 @@ final class PartitionUploads {
   }
 
   private void onImage(ClusterImage image) {
-    seen = image;
     pointer = image.tiers().pointer(partition.id()).orElseThrow();
     LogConfig config = partition.config();
     String name = partition.id().topic();

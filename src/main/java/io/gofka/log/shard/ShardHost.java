@@ -1,7 +1,5 @@
 package io.gofka.log.shard;
 
-import java.util.Optional;
-import io.gofka.log.tier.UploadHost;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HeapShare;
@@ -13,9 +11,11 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicasUnusable;
 import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.tier.UploadHost;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;

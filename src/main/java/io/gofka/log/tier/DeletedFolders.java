@@ -4,7 +4,6 @@ import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.bucket.Bucket;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -94,6 +93,9 @@ final class DeletedFolders {
 
   /** Those whose records are to be dropped, until the image shows that. */
   List<String> emptied(int most) {
-    return folders.keySet().stream().filter(it -> folders.get(it).passes() >= 2).limit(most).toList();
+    return folders.keySet().stream()
+        .filter(it -> folders.get(it).passes() >= 2)
+        .limit(most)
+        .toList();
   }
 }

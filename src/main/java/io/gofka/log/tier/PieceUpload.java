@@ -1,15 +1,15 @@
 package io.gofka.log.tier;
 
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.partition.LogConfig;
+import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
-import io.gofka.log.partition.LogConfig;
-import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.PutPiece;
 import io.gofka.log.tier.format.Piece;
-import io.gofka.common.TopicIdPartition;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
@@ -61,7 +61,8 @@ public final class PieceUpload {
       return Optional.empty();
     }
     if (end - start > put.maxBytes()) {
-      end = Math.max(segment.batchEnd(start), segment.lastWholeBatch(start, start + put.maxBytes()));
+      end =
+          Math.max(segment.batchEnd(start), segment.lastWholeBatch(start, start + put.maxBytes()));
     }
     Scanned scanned =
         new PieceScan(file, start, end - start, aborted, timestampMs)

@@ -224,7 +224,8 @@ public final class TierVerticle extends VerticleBase {
     check =
         workers
             .executeBlocking(Executors.callable(() -> bucket.check(key), ""), false)
-            .otherwise(cause -> cause instanceof BucketException ? cause.getMessage() : cause.toString())
+            .otherwise(
+                cause -> cause instanceof BucketException ? cause.getMessage() : cause.toString())
             .andThen(done -> onChecked(done.result()));
   }
 

@@ -403,7 +403,8 @@ public final class TieredPartition {
   /** The folders of other topics that still have records of this one. */
   public List<String> borrowedFolders() {
     List<Piece> kept = manifest == null ? List.of() : manifest.from(pointer.startOffset());
-    return Stream.concat(kept.stream().map(Piece::key), ObjectKey.parse(pointer.manifest()).stream())
+    return Stream.concat(
+            kept.stream().map(Piece::key), ObjectKey.parse(pointer.manifest()).stream())
         .map(ObjectKey::folder)
         .takeWhile(other -> !other.equals(folder))
         .distinct()

@@ -1,6 +1,5 @@
 package io.gofka.node.metrics;
 
-import io.gofka.log.message.MeasureTiers;
 import io.gofka.broker.api.cluster.MirrorAddresses;
 import io.gofka.broker.network.MeasureTraffic;
 import io.gofka.broker.network.MeasureTraffic.Errors;
@@ -20,6 +19,7 @@ import io.gofka.log.message.FindOpenTransactions;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureLogs;
 import io.gofka.log.message.MeasureLogs.LogMeasures;
+import io.gofka.log.message.MeasureTiers;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.RaftReport;

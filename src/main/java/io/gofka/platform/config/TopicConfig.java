@@ -70,16 +70,16 @@ public final class TopicConfig implements ConfigValues {
 
   /** How long uploaded records stay on disk; negative for no limit. */
   public long localRetentionMs() {
-    return local(TopicConfigs.LOCAL_RETENTION_MS, TopicConfigs.RETENTION_MS);
+    return local(get(TopicConfigs.LOCAL_RETENTION_MS), TopicConfigs.RETENTION_MS);
   }
 
   /** Up to which size uploaded records stay on disk; negative for no limit. */
   public long localRetentionBytes() {
-    return local(TopicConfigs.LOCAL_RETENTION_BYTES, TopicConfigs.RETENTION_BYTES);
+    return local(get(TopicConfigs.LOCAL_RETENTION_BYTES), TopicConfigs.RETENTION_BYTES);
   }
 
-  private long local(ConfigKey<Long> local, ConfigKey<Long> total) {
-    return get(get(local) == TopicConfigs.SAME_AS_TOTAL ? total : local);
+  private long local(long local, ConfigKey<Long> total) {
+    return local == TopicConfigs.SAME_AS_TOTAL ? get(total) : local;
   }
 
   /**

@@ -117,7 +117,7 @@ class AdoptionTest {
     tiered.appendPlain(3);
     tiered.upload(2);
     TierPointer pointer = tiered.put(4);
-    tiered.cluster.deleteBefore(tiered.id, 3);
+    tiered.log(1).deleteBefore(3); // As if only the leader had seen that commit.
     tiered.connect();
     assertEquals(List.of(0L, 1L), tiered.local(2));
 

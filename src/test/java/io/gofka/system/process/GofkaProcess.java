@@ -5,13 +5,25 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /** The node under test: {@code java -jar target/gofka.jar server --config FILE}. */
 public final class GofkaProcess extends BrokerProcess {
+  private final Map<String, String> environment;
   private Path jar = jar();
 
   public GofkaProcess(BrokerSettings settings) {
+    this(settings, Map.of());
+  }
+
+  GofkaProcess(BrokerSettings settings, Map<String, String> environment) {
     super(settings);
+    this.environment = environment;
+  }
+
+  @Override
+  Map<String, String> environment() {
+    return environment;
   }
 
   /**

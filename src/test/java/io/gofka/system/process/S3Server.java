@@ -150,6 +150,15 @@ public final class S3Server implements AutoCloseable {
     return variables;
   }
 
+  /** A node that uses the bucket; not started. */
+  public Broker node(BrokerSettings others) {
+    BrokerSettings all = others.withJvmOption("-Daws.disableEc2Metadata=true");
+    for (Map.Entry<String, String> setting : settings().entrySet()) {
+      all = all.with(setting.getKey(), setting.getValue());
+    }
+    return new GofkaProcess(all, environment());
+  }
+
   /** A client in this JVM; {@code changes} replace settings and variables. */
   public Bucket open(Map<String, String> changes) {
     keepSdkOnThisMachine();

@@ -30,9 +30,9 @@ import io.gofka.log.replica.LeadershipVerticle;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.shard.LogCleanerVerticle;
 import io.gofka.log.shard.LogShardVerticle;
-import io.gofka.log.tier.LastMetaVerticle;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TierVerticle;
+import io.gofka.log.tier.read.RemoteReadsVerticle;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
@@ -279,7 +279,10 @@ final class NodeBroker {
     Stages stages = node.stages();
     return stages
         .control(new TierVerticle(bus, brokerId, node.shards(), bucket, node.clock()))
-        .compose(next -> stages.control(new LastMetaVerticle(bus, bucket)));
+        .compose(
+            next ->
+                stages.control(
+                    new RemoteReadsVerticle(bus, brokerId, config.kafka(), bucket, node.clock())));
   }
 
   private Future<Void> startShards(

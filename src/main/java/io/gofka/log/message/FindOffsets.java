@@ -19,13 +19,13 @@ public record FindOffsets(List<Query> queries, IsolationLevel isolationLevel) {
   /** The record with the greatest timestamp (KIP-734). */
   public static final long MAX_TIMESTAMP = -3;
 
-  /** The first offset on this node's disk (KIP-405); the log start offset here. */
+  /** The first offset on this node's disk (KIP-405). */
   public static final long EARLIEST_LOCAL = -4;
 
-  /** The last offset in remote storage (KIP-1005); none here. */
+  /** The last offset in remote storage (KIP-1005); none before the first upload. */
   public static final long LATEST_TIERED = -5;
 
-  /** The first offset not yet in remote storage (KIP-1023); none here, as in Kafka without it. */
+  /** The first offset not yet in remote storage (KIP-1023); none unless the topic is tiered. */
   public static final long EARLIEST_PENDING_UPLOAD = -6;
 
   /** Which replica may answer, and up to which offset. */

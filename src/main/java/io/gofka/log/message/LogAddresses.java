@@ -246,6 +246,21 @@ public final class LogAddresses {
   public static final Address<TierPointer, PieceMeta> LOG_READ_LAST_META =
       new Address<>("log.read-last-meta");
 
+  /**
+   * Answered at once with what the cache has, for each part; downloads of the rest begin. Served
+   * once for a broker that has a bucket, like the next two.
+   */
+  public static final Address<ReadRemote, List<ReadRemote.Result>> LOG_READ_REMOTE =
+      new Address<>("log.read-remote");
+
+  /** True when one part has records or a failure; false after {@code remote.fetch.max.wait.ms}. */
+  public static final Address<ReadRemote, Boolean> LOG_AWAIT_REMOTE =
+      new Address<>("log.await-remote");
+
+  /** KAFKA_STORAGE_ERROR when the bucket fails. */
+  public static final Address<FindRemote, Optional<FindOffsets.Found>> LOG_FIND_REMOTE =
+      new Address<>("log.find-remote");
+
   /** The tiered partitions that one shard leads. Answered by LogShardVerticle. No errors. */
   public static final Address<MeasureTiers, List<MeasureTiers.Partition>> LOG_MEASURE_TIERS =
       new Address<>("log.measure-tiers");

@@ -10,6 +10,10 @@ import java.util.List;
  * when a partition has an error or a diverging epoch; otherwise when enough was appended, after
  * {@code maxWaitMs}, or on {@link CompleteRead}.
  *
+ * <p>Records that are only in the bucket are missing until they are downloaded. A read that has
+ * nothing else waits for them whatever its minimum: in the form SENDABLE, no longer than {@code
+ * remote.fetch.max.wait.ms}.
+ *
  * @param readId identifies this read for {@link CompleteRead}; unique in the process
  * @param maxBytes for all partitions together; the first partition with records returns at least
  *     one batch
@@ -86,6 +90,9 @@ public record ReadRecords(
       this(partition, fetchOffset, maxBytes, currentLeaderEpoch, lastFetchedEpoch, List.of());
     }
   }
+
+  /** For a read in this node with a minimum of 0, which waits only for the bucket. */
+  public static final int BUCKET_WAIT_MS = 10_000;
 
   public ReadRecords {
     partitions = List.copyOf(partitions);

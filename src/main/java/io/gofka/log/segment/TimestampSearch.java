@@ -93,10 +93,18 @@ public record TimestampSearch(
   private Optional<Found> within(int position, int size) throws IOException {
     ByteBuf bytes = LogSlice.read(file, position, size, PooledByteBufAllocator.DEFAULT);
     RecordBatch batch = new RecordBatch(bytes, 0);
-    if (!batch.crcMatches()) {
+    try {
+      if (!batch.crcMatches()) {
+        throw new LogCorruptException("the batch at position " + position + " has changed");
+      }
+      return firstIn(batch, timestampMs, minOffset);
+    } finally {
       bytes.release();
-      throw new LogCorruptException("the batch at position " + position + " has changed");
     }
+  }
+
+  /** The same search in one batch whose checksum is right. */
+  public static Optional<Found> firstIn(RecordBatch batch, long timestampMs, long minOffset) {
     try (RecordReader reader = new RecordReader(batch)) {
       while (reader.next()) {
         if (reader.timestampMs() >= timestampMs && reader.offset() >= minOffset) {
@@ -107,8 +115,6 @@ public record TimestampSearch(
     } catch (ApiException unreadable) {
       // The records are invalid, so the batch's beginning is the best answer.
       return Optional.of(new Found(Math.max(batch.baseOffset(), minOffset), batch.maxTimestamp()));
-    } finally {
-      bytes.release();
     }
   }
 }

@@ -2,9 +2,13 @@ package io.gofka.log.shard;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRemote;
+import io.gofka.log.message.ReadRemote.Part;
 import io.gofka.log.message.ReadResult;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -19,6 +23,7 @@ final class ActiveRead {
   private long timer = NO_TIMER;
   private OptionalLong waitsUntilMs = OptionalLong.empty();
   private Set<TopicIdPartition> unreadable = Set.of();
+  private Map<Part, ReadRemote.Result> remote = Map.of();
   private boolean parked;
   private boolean mustAnswerNow;
 
@@ -32,7 +37,34 @@ final class ActiveRead {
   }
 
   void answer(List<ReadResult> results) {
+    releaseRemote();
     reply.accept(results);
+  }
+
+  /** Held until this read is answered or parked. */
+  void onRemote(Part part, ReadRemote.Result result) {
+    if (remote.isEmpty()) {
+      remote = new HashMap<>();
+    }
+    if (remote.putIfAbsent(part, result) != null) {
+      result.records().release(); // The partition was named twice.
+    }
+  }
+
+  boolean hasAskedRemote() {
+    return !remote.isEmpty();
+  }
+
+  /** Nothing if the pointer has changed since this read asked. */
+  ReadRemote.Result remote(Part part) {
+    return remote.getOrDefault(part, ReadRemote.Result.NOT_YET);
+  }
+
+  private void releaseRemote() {
+    if (hasAskedRemote()) {
+      remote.values().forEach(result -> result.records().release());
+      remote = Map.of();
+    }
   }
 
   /** The partition's data could not be loaded from disk for this read. */
@@ -49,6 +81,7 @@ final class ActiveRead {
 
   /** Waits for appends; {@code available} bytes can be read already. */
   void park(long available, long itsTimer) {
+    releaseRemote();
     parked = true;
     availableBytes = available;
     timer = itsTimer;

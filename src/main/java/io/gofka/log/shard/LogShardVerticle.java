@@ -15,11 +15,14 @@ import io.gofka.log.disk.FileWriteBack;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.WriteBack;
 import io.gofka.log.message.CleanLog;
+import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogDirs;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.PartitionsInTransaction;
+import io.gofka.log.message.ReadRemote;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.TopicLogConfigs;
 import io.gofka.log.replica.ChangeIsrs;
@@ -606,6 +609,23 @@ public final class LogShardVerticle extends VerticleBase {
     public void readLastMeta(
         TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
       run(bus.request(LogAddresses.LOG_READ_LAST_META, asked), found, failed);
+    }
+
+    @Override
+    public void readRemote(
+        ReadRemote asked, Consumer<List<ReadRemote.Result>> read, Consumer<Throwable> failed) {
+      run(bus.request(LogAddresses.LOG_READ_REMOTE, asked), read, failed);
+    }
+
+    @Override
+    public void awaitRemote(ReadRemote asked, Consumer<Boolean> ended) {
+      run(bus.request(LogAddresses.LOG_AWAIT_REMOTE, asked), ended, failure -> ended.accept(false));
+    }
+
+    @Override
+    public void findRemote(
+        FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed) {
+      run(bus.request(LogAddresses.LOG_FIND_REMOTE, asked), found, failed);
     }
 
     @Override

@@ -4,8 +4,11 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HeapShare;
 import io.gofka.log.disk.WriteBack;
+import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.PartitionsInTransaction;
+import io.gofka.log.message.ReadRemote;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
@@ -130,6 +133,19 @@ public interface ShardHost extends Clock {
    * Ends within a deadline.
    */
   void readLastMeta(TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed);
+
+  /** What the cache of the bucket has; downloads of the rest begin. */
+  void readRemote(
+      ReadRemote asked, Consumer<List<ReadRemote.Result>> read, Consumer<Throwable> failed);
+
+  /**
+   * @param ended always called: with true when one part has records or a failure
+   */
+  void awaitRemote(ReadRemote asked, Consumer<Boolean> ended);
+
+  /** Searches the bucket. Ends within a deadline. */
+  void findRemote(
+      FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed);
 
   /** Empty on a broker without a bucket. Called once. */
   default Optional<UploadHost> uploads() {

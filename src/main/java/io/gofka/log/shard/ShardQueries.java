@@ -16,6 +16,8 @@ import io.gofka.log.message.FindEpochEnds.EpochEnd;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.FindOffsets.Found;
 import io.gofka.log.message.FindOffsets.Replica;
+import io.gofka.log.message.FindRemote;
+import io.gofka.log.message.FindRemote.Goal;
 import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.MeasureDirectories.Directory;
 import io.gofka.log.message.MeasureDirectories.Used;
@@ -31,6 +33,7 @@ import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TimestampSearch;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.record.RecordBatch;
@@ -221,15 +224,19 @@ final class ShardQueries {
     } else if (timestamp == FindOffsets.EARLIEST_LOCAL) {
       long start = log.logStartOffset();
       reply.accept(at(query, start, -1, log.epochAt(start)));
-    } else if (timestamp == FindOffsets.LATEST_TIERED
-        || timestamp == FindOffsets.EARLIEST_PENDING_UPLOAD) {
-      reply.accept(notFound(query, ErrorCode.NONE));
+    } else if (timestamp == FindOffsets.LATEST_TIERED) {
+      TierPointer pointer = log.tier().pointer().orElse(TierPointer.EMPTY);
+      reply.accept(at(query, pointer.endOffset() - 1, -1, pointer.lastEpoch()));
+    } else if (timestamp == FindOffsets.EARLIEST_PENDING_UPLOAD) {
+      long start = partition.visibleStartOffset();
+      long next = log.tier().pointer().map(one -> Math.max(start, one.nextOffset())).orElse(-1L);
+      reply.accept(at(query, next, -1, log.epochAt(next)));
     } else if (timestamp == FindOffsets.MAX_TIMESTAMP) {
-      findLatest(partition, query, end, reply);
+      findHighest(partition, query, end, reply);
     } else if (timestamp < 0) {
       reply.accept(notFound(query, ErrorCode.UNSUPPORTED_VERSION));
     } else {
-      search(partition, query, timestamp, end, reply);
+      search(partition, query, timestamp, partition.visibleStartOffset(), end, reply);
     }
   }
 
@@ -255,9 +262,67 @@ final class ShardQueries {
         || partition.led().filter(led -> led.replica().isHighWatermarkKnown()).isPresent();
   }
 
+  /** The record with the highest timestamp is in the bucket if no local one is later. */
+  private void findHighest(
+      ShardPartition partition, FindOffsets.Query query, long end, Consumer<Found> reply)
+      throws IOException {
+    PartitionLog log = partition.log();
+    long localStart = log.logStartOffset();
+    if (!needsBucket(partition, query, 0)) {
+      findLatest(partition, query, end, reply);
+      return;
+    }
+    long localMaxMs = Math.max(0, log.reader().maxTimestampMs(localStart));
+    Step again = () -> findHighest(partition, query, end, reply);
+    Step local = () -> findLatest(partition, query, end, reply);
+    searchBucket(
+        query,
+        inBucket(partition, 0, localMaxMs, Goal.HIGHEST),
+        again,
+        () -> (log.logStartOffset() == localStart ? local : again).run(),
+        reply);
+  }
+
+  /** A search of one replica's own log leaves the bucket out. */
+  private static boolean needsBucket(ShardPartition partition, FindOffsets.Query query, long from) {
+    return query.replica() == Replica.LEADER
+        && Math.max(from, partition.visibleStartOffset()) < partition.log().logStartOffset();
+  }
+
+  private static FindRemote inBucket(
+      ShardPartition partition, long from, long timestampMs, Goal goal) {
+    return new FindRemote(
+        partition.id(),
+        partition.log().tier().pointer().orElseThrow(),
+        Math.max(from, partition.visibleStartOffset()),
+        partition.log().logStartOffset(),
+        timestampMs,
+        goal);
+  }
+
   /**
-   * Finds the record with the highest timestamp. A segment's latest record may lie before the log
-   * start offset; then the rest of the segment is searched.
+   * @param again when the search has to be repeated with a newer pointer
+   * @param otherwise when the bucket has no such record
+   */
+  private void searchBucket(
+      FindOffsets.Query query,
+      FindRemote asked,
+      Step again,
+      Step otherwise,
+      Consumer<Found> reply) {
+    shard
+        .reads()
+        .remote()
+        .find(
+            asked,
+            found -> found.ifPresentOrElse(reply, () -> goOn(query, otherwise, reply)),
+            () -> goOn(query, again, reply),
+            () -> reply.accept(notFound(query, ErrorCode.KAFKA_STORAGE_ERROR)));
+  }
+
+  /**
+   * Finds the local record with the highest timestamp. A segment's latest record may lie before the
+   * log start offset; then the rest of the segment is searched.
    */
   private void findLatest(
       ShardPartition partition, FindOffsets.Query query, long end, Consumer<Found> reply)
@@ -289,17 +354,8 @@ final class ShardQueries {
                 file.release();
               }
             },
-            found -> {
-              try {
-                askedLog(readable(query.partition()), query);
-                searchMax(partition, query, firstEnd, found, end, reply);
-              } catch (ApiException refused) {
-                reply.accept(notFound(query, refused.errorCode()));
-              } catch (IOException failure) {
-                shard.failures().onReadFailure(partition, failure);
-                reply.accept(notFound(query, ErrorCode.KAFKA_STORAGE_ERROR));
-              }
-            },
+            found ->
+                goOn(query, () -> searchMax(partition, query, firstEnd, found, end, reply), reply),
             () -> reply.accept(notFound(query, ErrorCode.KAFKA_STORAGE_ERROR)));
   }
 
@@ -327,21 +383,21 @@ final class ShardQueries {
       ShardPartition partition,
       FindOffsets.Query query,
       long timestampMs,
-      long end,
-      Consumer<Found> reply)
-      throws IOException {
-    search(partition, query, timestampMs, partition.log().logStartOffset(), end, reply);
-  }
-
-  private void search(
-      ShardPartition partition,
-      FindOffsets.Query query,
-      long timestampMs,
       long from,
       long end,
       Consumer<Found> reply)
       throws IOException {
     PartitionLog log = partition.log();
+    if (needsBucket(partition, query, from)) {
+      FindRemote asked = inBucket(partition, from, timestampMs, Goal.FIRST);
+      searchBucket(
+          query,
+          asked,
+          () -> search(partition, query, timestampMs, from, end, reply),
+          () -> search(partition, query, timestampMs, asked.endOffset(), end, reply),
+          reply);
+      return;
+    }
     Optional<Segment> candidate = log.reader().segmentForTimestamp(timestampMs, from);
     if (candidate.isEmpty()) {
       reply.accept(notFound(query, ErrorCode.NONE));
@@ -373,7 +429,7 @@ final class ShardQueries {
             segment.sizeBytes(),
             segment.baseOffset(),
             timestampMs,
-            log.logStartOffset());
+            Math.max(log.logStartOffset(), partition.visibleStartOffset()));
     shard
         .work()
         .unordered(
@@ -406,13 +462,24 @@ final class ShardQueries {
       long from,
       long end,
       Consumer<Found> reply) {
+    goOn(query, () -> search(partition, query, timestampMs, from, end, reply), reply);
+  }
+
+  private interface Step {
+    void run() throws IOException;
+  }
+
+  /** Takes the next step of a search, if this broker may still answer it. */
+  private void goOn(FindOffsets.Query query, Step step, Consumer<Found> reply) {
     try {
       askedLog(readable(query.partition()), query);
-      search(partition, query, timestampMs, from, end, reply);
+      step.run();
     } catch (ApiException refused) {
       reply.accept(notFound(query, refused.errorCode()));
     } catch (IOException failure) {
-      shard.failures().onReadFailure(partition, failure);
+      shard
+          .partition(query.partition())
+          .ifPresent(partition -> shard.failures().onReadFailure(partition, failure));
       reply.accept(notFound(query, ErrorCode.KAFKA_STORAGE_ERROR));
     }
   }

@@ -11,10 +11,12 @@ import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadRecords.Source;
+import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.shard.ShardAborts.Missing;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -31,7 +33,8 @@ import org.slf4j.Logger;
 /**
  * Serves the read requests of a {@link LogShard}: answers at once, or parks a read until enough
  * records are available. Data that isn't in memory is loaded by a worker first; the shard's thread
- * never reads from disk.
+ * never reads from disk. Records below a tiered log's local start come from {@link
+ * ShardRemoteReads}.
  */
 public final class ShardReads {
   private static final Logger LOG = Loggers.of(ShardReads.class);
@@ -56,6 +59,7 @@ public final class ShardReads {
   private final LogShard shard;
   private final ShardHost host;
   private final ShardAborts aborts;
+  private final ShardRemoteReads remote;
   private final Map<Long, ActiveRead> active = new HashMap<>();
   private final Set<ActiveRead> enough = new LinkedHashSet<>();
   private final Set<ActiveRead> released = new LinkedHashSet<>();
@@ -66,6 +70,11 @@ public final class ShardReads {
     this.shard = shard;
     this.host = host;
     this.aborts = new ShardAborts(shard, host);
+    this.remote = new ShardRemoteReads(shard, host);
+  }
+
+  ShardRemoteReads remote() {
+    return remote;
   }
 
   void read(ReadRecords request, Consumer<List<ReadResult>> reply) {
@@ -166,7 +175,47 @@ public final class ShardReads {
       LogSlice slice,
       int countedBytes,
       List<ReadResult.AbortedTransaction> aborted,
-      OptionalInt elsewhere) {
+      OptionalInt elsewhere,
+      ByteBuf remote) {
+
+    Finding(
+        PartitionRead read,
+        ErrorCode error,
+        Optional<PartitionLog> log,
+        Optional<OffsetAndEpoch> diverging,
+        LogSlice slice,
+        int countedBytes,
+        List<ReadResult.AbortedTransaction> aborted,
+        OptionalInt elsewhere) {
+      this(
+          read,
+          error,
+          log,
+          diverging,
+          slice,
+          countedBytes,
+          aborted,
+          elsewhere,
+          Unpooled.EMPTY_BUFFER);
+    }
+
+    /** Records from the bucket are enough for any minimum: their reader is far behind. */
+    static Finding remote(PartitionRead read, PartitionLog log, ReadRemote.Result found) {
+      return new Finding(
+          read,
+          found.failure().isPresent() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NONE,
+          Optional.of(log).filter(unused -> found.failure().isEmpty()),
+          Optional.empty(),
+          LogSlice.NOTHING,
+          found.records().isReadable() ? ReadResult.ENOUGH : 0,
+          found.aborted(),
+          OptionalInt.empty(),
+          found.records());
+    }
+
+    int length() {
+      return slice.length() + remote.readableBytes();
+    }
 
     /** Nothing was read. */
     static Finding of(PartitionRead read, ErrorCode error, Optional<PartitionLog> log) {
@@ -214,30 +263,59 @@ public final class ShardReads {
     boolean conclusive = read.mustAnswerNow() || request.maxWaitMs() <= 0;
     int budget = request.maxBytes();
     int withRecords = 0;
+    List<ReadRemote.Part> inBucket = new ArrayList<>();
     for (PartitionRead partition : request.partitions()) {
       Finding finding =
           read.isUnreadable(partition.partition())
               ? unreadable(partition)
-              : find(partition, request, budget, foundBytes == 0);
+              : find(partition, read, budget, foundBytes == 0, inBucket);
       findings.add(finding);
       conclusive |= finding.isConclusive();
-      foundBytes += finding.slice().length();
+      foundBytes += finding.length();
       countedBytes += finding.countedBytes();
-      budget = Math.max(0, budget - finding.slice().length());
-      if (finding.slice().length() > 0 && ++withRecords == MAX_PARTITIONS_WITH_RECORDS) {
+      budget = Math.max(0, budget - finding.length());
+      if (finding.length() > 0 && ++withRecords == MAX_PARTITIONS_WITH_RECORDS) {
         budget = 0;
         conclusive = true;
       }
     }
-    if (conclusive || countedBytes >= request.minBytes() || parked >= MAX_PARKED_READS) {
+    boolean isEnough = countedBytes >= request.minBytes() && (foundBytes > 0 || inBucket.isEmpty());
+    if (!inBucket.isEmpty() && !read.hasAskedRemote()) {
+      active.put(request.readId(), read);
+      remote.read(
+          read, new ReadRemote(inBucket, request.maxBytes()), () -> attempt(read, preparations));
+    } else if (conclusive || isEnough || parked >= MAX_PARKED_READS) {
       answer(read, findings);
     } else {
       park(read, countedBytes);
+      if (!inBucket.isEmpty()) {
+        awaitBucket(read, inBucket);
+      }
     }
   }
 
+  private void awaitBucket(ActiveRead read, List<ReadRemote.Part> parts) {
+    host.awaitRemote(
+        new ReadRemote(parts, read.request().maxBytes()),
+        arrived -> {
+          if (arrived || read.request().form() == Form.BUFFER) {
+            tryAgain(read);
+          } else {
+            answerNow(read);
+          }
+        });
+  }
+
+  /**
+   * @param inBucket gets the partition if its records are only there
+   */
   private Finding find(
-      PartitionRead read, ReadRecords request, int budget, boolean atLeastOneBatch) {
+      PartitionRead read,
+      ActiveRead of,
+      int budget,
+      boolean atLeastOneBatch,
+      List<ReadRemote.Part> inBucket) {
+    ReadRecords request = of.request();
     try {
       ShardPartition partition =
           shard.partition(read.partition()).orElseThrow(() -> shard.unknown(read.partition()));
@@ -255,7 +333,16 @@ public final class ShardReads {
             List.of(),
             OptionalInt.empty());
       }
-      checkLocal(partition, read.fetchOffset());
+      if (isOnlyInBucket(partition, read.fetchOffset())) {
+        var part =
+            new ReadRemote.Part(
+                read.partition(),
+                log.tier().pointer().orElseThrow(),
+                read.fetchOffset(),
+                read.maxBytes());
+        inBucket.add(part);
+        return Finding.remote(read, log, of.remote(part).within(budget, atLeastOneBatch));
+      }
       log.reader().checkReadable(read.fetchOffset());
       OptionalInt closer = closer(partition, read);
       if (closer.isPresent()) {
@@ -315,10 +402,10 @@ public final class ShardReads {
    * Records that are only in the bucket must not be out of range, which would reset the consumer. A
    * follower's pointer may be older than its local start, so it leaves the answer to the leader.
    */
-  private static void checkLocal(ShardPartition partition, long offset) {
+  private static boolean isOnlyInBucket(ShardPartition partition, long offset) {
     PartitionLog log = partition.log();
     if (log.tier().pointer().isEmpty()) {
-      return;
+      return false;
     }
     if (offset < log.logStartOffset() && !partition.leads()) {
       throw new ApiException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "only leaders read from the bucket");
@@ -326,9 +413,7 @@ public final class ShardReads {
     if (offset < partition.visibleStartOffset()) {
       throw new ApiException(ErrorCode.OFFSET_OUT_OF_RANGE, offset + " is before the log's start");
     }
-    if (offset < log.logStartOffset()) {
-      throw new ApiException(ErrorCode.KAFKA_STORAGE_ERROR, offset + " is only in the bucket");
-    }
+    return offset < log.logStartOffset();
   }
 
   private static PartitionLog readable(
@@ -401,12 +486,12 @@ public final class ShardReads {
     active.remove(read.request().readId(), read);
     List<ReadResult> results = new ArrayList<>(findings.size());
     for (Finding finding : findings) {
-      results.add(result(finding, read.request().form()));
+      results.add(result(finding, read.request()));
     }
     read.answer(results);
   }
 
-  private ReadResult result(Finding finding, Form form) {
+  private ReadResult result(Finding finding, ReadRecords request) {
     TopicIdPartition id = finding.read().partition();
     if (finding.log().isEmpty()) {
       return new ReadResult(id, finding.error(), -1, -1, -1, EMPTY, List.of(), Optional.empty());
@@ -417,7 +502,11 @@ public final class ShardReads {
     try {
       if (finding.slice().length() > 0) {
         records =
-            form == Form.BUFFER ? Payload.of(finding.slice().buffer()) : finding.slice().sendable();
+            request.form() == Form.BUFFER
+                ? Payload.of(finding.slice().buffer())
+                : finding.slice().sendable();
+      } else if (finding.remote().isReadable()) {
+        records = Payload.of(finding.remote().retain());
       }
     } catch (IOException failure) {
       onReadFailure(id, failure);
@@ -430,7 +519,7 @@ public final class ShardReads {
         log.lastStableOffset(),
         shard.partition(id).orElseThrow().visibleStartOffset(),
         records,
-        error == ErrorCode.NONE ? finding.aborted() : List.of(),
+        error == ErrorCode.NONE && readsCommitted(request) ? finding.aborted() : List.of(),
         finding.diverging(),
         finding.elsewhere(),
         finding.countedBytes());
@@ -512,7 +601,7 @@ public final class ShardReads {
           || visibleEnd(partition.get().log(), active.request()) <= read.fetchOffset()) {
         continue; // The usual case, a reader that keeps up: nothing to read, nothing to prepare.
       }
-      withRecords++;
+      withRecords += read.fetchOffset() < partition.get().log().logStartOffset() ? 0 : 1;
       try {
         Optional<ReadPreparation> preparation =
             ReadPreparation.of(

@@ -13,7 +13,7 @@ import java.nio.ByteBuffer;
  */
 public final class TierObjects {
   /** Most manifests need no second request. */
-  static final int FIRST_GET_BYTES = 256 << 10;
+  public static final int FIRST_GET_BYTES = 64 << 10;
 
   private TierObjects() {}
 

@@ -4,8 +4,7 @@
  *
  * <p>Start with {@link TieredPartition}, the rules of a leader: it hands out each {@link TierStep}
  * of uploads and retention, and those of {@link Orphans}, which finds the objects to delete. {@link
- * PieceScan} reads a piece before its upload. {@link LastMetaVerticle} reads what a replica needs
- * to begin at the end of the pieces.
+ * PieceScan} reads a piece before its upload.
  *
  * <p>Shards carry out the steps through an {@link UploadHost}, a piece as a {@link PieceUpload}.
  * {@link TierVerticle} has the broker's {@link LazyBucket}, sends the commits, and empties {@link
@@ -13,6 +12,7 @@
  *
  * <ul>
  *   <li>{@code format}: the objects' keys and bytes.
+ *   <li>{@code read}: what consumers and new replicas read from the bucket, through a cache.
  * </ul>
  */
 package io.gofka.log.tier;

@@ -5,16 +5,22 @@ import io.gofka.common.HeapShare;
 import io.gofka.common.ManualClock;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.WriteBack;
+import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.PartitionsInTransaction;
+import io.gofka.log.message.ReadRemote;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicasUnusable;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.RemoteConfig;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -24,7 +30,6 @@ import java.util.PriorityQueue;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** A shard's world in one thread: work is done when the test says so, and time is the test's. */
 public class ManualShardHost implements ShardHost {
@@ -210,14 +215,66 @@ public class ManualShardHost implements ShardHost {
   @Override
   public void readLastMeta(
       TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-    beside.add(() -> run(() -> lastMetas.apply(asked), found, failed));
+    beside.add(() -> remote.lastMeta(asked, found, failed));
   }
 
-  /** Answers for the bucket, or throws. */
-  public Function<TierPointer, PieceMeta> lastMetas =
-      asked -> {
-        throw new IllegalStateException("there is no bucket");
-      };
+  @Override
+  public void readRemote(
+      ReadRemote asked, Consumer<List<ReadRemote.Result>> read, Consumer<Throwable> failed) {
+    soon.add(() -> read.accept(remote.read(asked)));
+  }
+
+  @Override
+  public void awaitRemote(ReadRemote asked, Consumer<Boolean> ended) {
+    soon.add(() -> remote.await(asked, ended));
+  }
+
+  @Override
+  public void findRemote(
+      FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed) {
+    soon.add(() -> remote.find(asked, found, failed));
+  }
+
+  private RemoteReads remote;
+
+  /** Work for the bucket that was begun while it hung. */
+  public final Deque<Runnable> downloads = new ArrayDeque<>();
+
+  public boolean downloadsHang;
+
+  /** With ten reader threads, and half a second of {@code remote.fetch.max.wait.ms}. */
+  public void readFrom(Bucket bucket, long cacheBytes) {
+    var config = new RemoteConfig("b", "r", Optional.empty(), "", false, cacheBytes, 1, 10, 500);
+    var host =
+        new RemoteReads.Host() {
+          @Override
+          public long nowMs() {
+            return clock.nowMs();
+          }
+
+          @Override
+          public <T> void work(Callable<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+            (downloadsHang ? downloads : beside).add(() -> run(work, done, failed));
+          }
+
+          @Override
+          public void after(long delayMs, Runnable action) {
+            ManualShardHost.this.after(delayMs, action);
+          }
+        };
+    remote = new RemoteReads(bucket, () -> config, host);
+  }
+
+  /** Frees the cache, if there is one. */
+  public void closeRemote() {
+    if (remote != null) {
+      remote.close();
+    }
+  }
+
+  public RemoteReads remote() {
+    return remote;
+  }
 
   /** A question for the coordinator of a transaction. */
   record TransactionQuestion(PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered) {}

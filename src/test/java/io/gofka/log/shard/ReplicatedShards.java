@@ -375,6 +375,7 @@ public final class ReplicatedShards {
   /** All stop, and what is under way between them is lost. */
   public void stop() {
     brokers.values().forEach(each -> each.shard.stop(() -> {}));
+    brokers.values().forEach(each -> each.host.closeRemote());
     work();
     while (brokers.values().stream().anyMatch(each -> !each.outbox.isEmpty())) {
       for (Broker broker : brokers.values()) {

@@ -16,12 +16,14 @@ import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindMirroredEnds;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MoveMirroredStarts;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.partition.Cleanings;
@@ -393,6 +395,23 @@ public final class SimulatedShard {
     @Override
     public void readLastMeta(
         TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
+      soon(() -> failed.accept(new IllegalStateException("there is no bucket")));
+    }
+
+    @Override
+    public void readRemote(
+        ReadRemote asked, Consumer<List<ReadRemote.Result>> read, Consumer<Throwable> failed) {
+      soon(() -> failed.accept(new IllegalStateException("there is no bucket")));
+    }
+
+    @Override
+    public void awaitRemote(ReadRemote asked, Consumer<Boolean> ended) {
+      soon(() -> ended.accept(false));
+    }
+
+    @Override
+    public void findRemote(
+        FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed) {
       soon(() -> failed.accept(new IllegalStateException("there is no bucket")));
     }
 

@@ -12,14 +12,7 @@ import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.producer.ProducerMemory;
-import io.gofka.log.producer.ProducerState;
-import io.gofka.log.tier.LastMetaVerticle;
-import io.gofka.log.tier.format.Manifest;
-import io.gofka.log.tier.format.ObjectKey;
-import io.gofka.log.tier.format.ObjectKey.Kind;
-import io.gofka.log.tier.format.Piece;
-import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.log.tier.read.Pieces;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.BucketException;
@@ -32,7 +25,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** One partition on two brokers that are not connected yet, and a bucket. Broker 1 leads. */
@@ -53,13 +45,12 @@ final class TieredShards {
       };
   boolean isBucketDown;
   private TierPointer pointer = TierPointer.EMPTY;
-  private final List<Piece> pieces = new ArrayList<>();
-  private final ProducerState producers = new ProducerState(new ProducerMemory(1_000));
+  private final Pieces pieces = new Pieces(bucket, "cluster/topic/0", 170);
   private int leaderEpoch;
 
   TieredShards() throws IOException {
     for (int broker : List.of(1, 2)) {
-      cluster.broker(broker).host().lastMetas = asked -> LastMetaVerticle.read(bucket, asked);
+      cluster.broker(broker).host().readFrom(bucket, 1 << 20);
     }
     cluster.start();
     id = cluster.lead(TOPIC, 1, leaderEpoch, 1);
@@ -76,7 +67,7 @@ final class TieredShards {
     commit(pointer.withStartAtLeast(offset));
   }
 
-  /** Puts the meta and manifest of the leader's batches up to the offset, and commits them. */
+  /** Puts a piece with the leader's batches up to the offset, and commits them. */
   void upload(long endOffset) throws IOException {
     commit(put(endOffset));
   }
@@ -84,29 +75,15 @@ final class TieredShards {
   /** The same without the commit. */
   TierPointer put(long endOffset) throws IOException {
     long from = pointer.nextOffset();
-    PartitionLog log = log(leader());
     ByteBuf bytes = Unpooled.wrappedBuffer(cluster.broker(leader()).bytes(id));
     while (bytes.isReadable()) {
       RecordBatch batch = new RecordBatch(bytes, bytes.readerIndex());
+      ByteBuf whole = bytes.readSlice(batch.sizeInBytes());
       if (batch.lastOffset() >= from && batch.lastOffset() < endOffset) {
-        producers.appended(batch, ManualShardHost.NOW);
+        pieces.add(whole);
       }
-      bytes.skipBytes(batch.sizeInBytes());
     }
-    long generation = pointer.generation() + 1;
-    var key = new ObjectKey("cluster/topic/0", generation, leaderEpoch, 0, Kind.LOG);
-    var chunk = new PieceMeta.Chunk(endOffset, 0, 1, ManualShardHost.NOW, 0);
-    var meta =
-        new PieceMeta(List.of(chunk), log.reader().aborted(from, endOffset), producers.encode());
-    pieces.add(meta.piece(key, from, ManualShardHost.NOW));
-    int epoch = log.epochAt(endOffset - 1);
-    var topic = new Manifest.Topic(TOPIC, 1, Map.of());
-    var manifest = new Manifest(topic, pointer.startOffset(), endOffset, epoch, pieces);
-    bucket.put(key.as(Kind.META).toString(), meta.encode(key.as(Kind.META)));
-    ObjectKey manifestKey = key.as(Kind.MANIFEST);
-    bucket.put(manifestKey.toString(), manifest.encode(manifestKey));
-    return new TierPointer(
-        generation, manifestKey.toString(), pointer.startOffset(), endOffset, epoch);
+    return pieces.put(pointer, leaderEpoch, log(leader()).reader().aborted(from, endOffset));
   }
 
   /** Whatever its log has. */
@@ -194,6 +171,10 @@ final class TieredShards {
 
   /** Asks the leader, as ListOffsets does. */
   long offset(long timestamp) {
+    return find(timestamp).offset();
+  }
+
+  FindOffsets.Found find(long timestamp) {
     var query = new FindOffsets.Query(id, -1, timestamp);
     List<FindOffsets.Found> found = new ArrayList<>();
     cluster
@@ -203,6 +184,6 @@ final class TieredShards {
         .findOffsets(
             new FindOffsets(List.of(query), IsolationLevel.READ_UNCOMMITTED), found::addAll);
     cluster.settle();
-    return found.get(0).offset();
+    return found.get(0);
   }
 }

@@ -56,7 +56,7 @@ class TieredStartTest {
     assertClientsSeeStart(2);
     assertEquals(4, tiered.offset(FindOffsets.EARLIEST_LOCAL));
     assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, tiered.read(2, 1).error());
-    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, tiered.read(2, 3).error());
+    assertEquals(ErrorCode.NONE, tiered.read(2, 3).error());
     assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, tiered.read(1, 3).error());
     assertEquals(ErrorCode.NONE, tiered.read(1, 4).error());
   }

@@ -38,7 +38,7 @@ import java.util.Set;
  * ListOffsets, key 2, versions 1 to 11: the offset at a time, or one with a name. v2 isolation
  * level; v4 leader epochs; v5 OFFSET_NOT_AVAILABLE while a new leader doesn't know yet how much is
  * committed (KIP-207); v7 the record with the greatest timestamp (KIP-734); v8, v9 and v11 names of
- * tiered storage, which is local here; v10 timeout.
+ * tiered storage; v10 timeout.
  *
  * <p>A partition that is named more than once is refused, and answered once, as in Kafka. The
  * leader answers; with the replica id of a debugging consumer each broker does for its own copy.

@@ -133,9 +133,9 @@ final class DeadLetterWriteShell {
         new ReadRecords(
             READ_IDS.incrementAndGet(),
             List.of(from),
-            1,
-            READ_BYTES,
             0,
+            READ_BYTES,
+            ReadRecords.BUCKET_WAIT_MS,
             IsolationLevel.READ_UNCOMMITTED,
             ReadRecords.Form.BUFFER);
     return bus.request(LogAddresses.LOG_READ.at(shards.of(request.source())), read)

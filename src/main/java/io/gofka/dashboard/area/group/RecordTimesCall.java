@@ -104,7 +104,7 @@ final class RecordTimesCall {
             List.of(new PartitionRead(partition, offset, 1, -1, -1)),
             0,
             1,
-            0,
+            ReadRecords.BUCKET_WAIT_MS,
             IsolationLevel.READ_UNCOMMITTED,
             ReadRecords.Form.BUFFER);
     return context

@@ -166,7 +166,7 @@ final class BatchFactsShell {
             List.of(new PartitionRead(partition, offset, maxBytes, -1, -1)),
             0,
             maxBytes,
-            0,
+            ReadRecords.BUCKET_WAIT_MS,
             IsolationLevel.READ_UNCOMMITTED,
             ReadRecords.Form.BUFFER);
     int shard = context.shards().of(partition.topic(), partition.partition());

@@ -1,22 +1,28 @@
-package io.gofka.log.tier;
+package io.gofka.log.tier.read;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
+import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(60)
-class LastMetaVerticleTest {
+class RemoteReadsVerticleTest {
   private static final byte[] NO_PRODUCERS = new ProducerState(new ProducerMemory(0)).encode();
 
   private final Vertx vertx = Vertx.vertx();
@@ -36,7 +42,17 @@ class LastMetaVerticleTest {
 
   @BeforeEach
   void start() {
-    vertx.deployVerticle(new LastMetaVerticle(bus, bucket)).await();
+    var config =
+        BrokerConfig.of(
+            Map.of("remote.log.storage.system.enable", "true", "gofka.remote.bucket", "archive"));
+    vertx
+        .deployVerticle(
+            context ->
+                bus.serve(
+                    ImageAddresses.METADATA_IMAGE,
+                    asked -> Future.succeededFuture(ClusterImage.EMPTY)))
+        .await();
+    vertx.deployVerticle(new RemoteReadsVerticle(bus, 1, config, bucket, Clock.SYSTEM)).await();
   }
 
   @AfterEach

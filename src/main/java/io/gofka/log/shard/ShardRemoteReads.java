@@ -1,0 +1,88 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.Loggers;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.FindOffsets.Found;
+import io.gofka.log.message.FindRemote;
+import io.gofka.log.message.ReadRemote;
+import io.gofka.log.message.ReadRemote.Part;
+import io.gofka.log.message.ReadRemote.Result;
+import io.gofka.metadata.image.TierPointer;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+
+/**
+ * Asks the broker's reader of the bucket for a shard, and logs what fails. A failure doesn't count
+ * if the pointer has changed meanwhile: retention or a newer manifest may have removed the object.
+ */
+final class ShardRemoteReads {
+  private static final Logger LOG = Loggers.of(ShardRemoteReads.class);
+
+  /** A failure is logged once in this time, however many fetches meet it. */
+  private static final long LOG_INTERVAL_MS = 600_000;
+
+  private static final int MAX_LOGGED = 1_000;
+
+  private final LogShard shard;
+  private final ShardHost host;
+  private final Set<String> logged = new HashSet<>();
+  private long loggedSinceMs;
+
+  ShardRemoteReads(LogShard shard, ShardHost host) {
+    this.shard = shard;
+    this.host = host;
+  }
+
+  /** Gives the read what is in the cache. */
+  void read(ActiveRead read, ReadRemote request, Runnable then) {
+    Consumer<List<Result>> received =
+        results -> {
+          for (int i = 0; i < results.size(); i++) {
+            Part part = request.parts().get(i);
+            Result result = results.get(i);
+            boolean isOutdated =
+                result.failure().isPresent()
+                    && !report(part.partition(), part.pointer(), result.failure().get());
+            read.onRemote(part, isOutdated ? Result.NOT_YET : result);
+          }
+          then.run();
+        };
+    host.readRemote(
+        request,
+        received,
+        failure ->
+            received.accept(
+                Collections.nCopies(request.parts().size(), Result.failed(failure.toString()))));
+  }
+
+  void find(FindRemote asked, Consumer<Optional<Found>> found, Runnable again, Runnable failed) {
+    host.findRemote(
+        asked,
+        found,
+        failure ->
+            (report(asked.partition(), asked.pointer(), failure.getMessage()) ? failed : again)
+                .run());
+  }
+
+  /** Whether the failure counts. */
+  private boolean report(TopicIdPartition id, TierPointer asked, String sentence) {
+    Optional<TierPointer> current =
+        shard.partition(id).flatMap(ShardPartition::openLog).flatMap(log -> log.tier().pointer());
+    if (!current.equals(Optional.of(asked))) {
+      return false;
+    }
+    if (logged.isEmpty() || host.nowMs() - loggedSinceMs >= LOG_INTERVAL_MS) {
+      logged.clear();
+      loggedSinceMs = host.nowMs();
+    }
+    if (logged.size() < MAX_LOGGED && logged.add(sentence)) {
+      LOG.error("Records of {} can't be read from the bucket. {}", id, sentence);
+    }
+    return true;
+  }
+}

@@ -1291,7 +1291,7 @@
                     <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|Envelope|StreamsGroupHeartbeat|UpdateRaftVoter|Vote)Re(quest|sponse).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|DescribeTiers|Envelope|RestoreTopic|StreamsGroupHeartbeat|UpdateRaftVoter|Vote)Re(quest|sponse).*]</exclude>
                   </excludes>
                 </filter>
                 <!-- Only for the text of the Apache License, which the jars of Vert.x and Netty lack. -->

@@ -18,6 +18,7 @@ import io.gofka.cli.profile.ProfilesCommand;
 import io.gofka.cli.record.ProduceCommand;
 import io.gofka.cli.schema.SchemasCommand;
 import io.gofka.cli.streams.StreamsCommand;
+import io.gofka.cli.tiered.TieredCommand;
 import io.gofka.cli.topic.RecordsCommand;
 import io.gofka.cli.topic.TopicsCommand;
 import io.gofka.cli.transaction.TransactionsCommand;
@@ -43,6 +44,7 @@ enum CommandList {
   TRANSACTIONS(TransactionsCommand.class, TransactionsCommand.SUMMARY),
   STREAMS(StreamsCommand.class, StreamsCommand.SUMMARY),
   MIRROR(MirrorCommand.class, MirrorCommand.SUMMARY),
+  TIERED(TieredCommand.class, TieredCommand.SUMMARY),
   CONFIGS(ConfigsCommand.class, ConfigsCommand.SUMMARY),
   USERS(UsersCommand.class, UsersCommand.SUMMARY),
   ACLS(AclsCommand.class, AclsCommand.SUMMARY),

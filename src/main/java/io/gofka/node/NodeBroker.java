@@ -33,6 +33,7 @@ import io.gofka.log.shard.LogShardVerticle;
 import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TierVerticle;
 import io.gofka.log.tier.read.RemoteReadsVerticle;
+import io.gofka.log.tier.restore.RestoreVerticle;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
@@ -282,7 +283,8 @@ final class NodeBroker {
         .compose(
             next ->
                 stages.control(
-                    new RemoteReadsVerticle(bus, brokerId, config.kafka(), bucket, node.clock())));
+                    new RemoteReadsVerticle(bus, brokerId, config.kafka(), bucket, node.clock())))
+        .compose(next -> stages.control(new RestoreVerticle(bus, bucket, node.clock())));
   }
 
   private Future<Void> startShards(

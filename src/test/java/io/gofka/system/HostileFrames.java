@@ -4,7 +4,9 @@ import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.WireWriter;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
+import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
+import io.gofka.protocol.message.RestoreTopicRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -131,6 +133,8 @@ final class HostileFrames {
         List.of(
             Map.entry(
                 ApiKey.ALTER_MIRROR, new AlterMirrorRequest().name(name).action(step).topics(name)),
+            Map.entry(ApiKey.DESCRIBE_TIERS, new DescribeTiersRequest().topic(name)),
+            Map.entry(ApiKey.RESTORE_TOPIC, new RestoreTopicRequest().source(name).timeoutMs(step)),
             Map.entry(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsRequest().name(name)),
             Map.entry(
                 ApiKey.PROMOTE_MIRROR,

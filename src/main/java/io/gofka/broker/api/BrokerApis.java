@@ -5,8 +5,10 @@ import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_S
 
 import io.gofka.broker.api.cluster.AlterMirrorHandler;
 import io.gofka.broker.api.cluster.DescribeMirrorsHandler;
+import io.gofka.broker.api.cluster.DescribeTiersHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
 import io.gofka.broker.api.cluster.PromoteMirrorHandler;
+import io.gofka.broker.api.cluster.RestoreTopicHandler;
 import io.gofka.broker.api.data.DeleteRecordsHandler;
 import io.gofka.broker.api.data.DescribeProducersHandler;
 import io.gofka.broker.api.data.FetchHandler;
@@ -118,6 +120,8 @@ public final class BrokerApis {
     apis.register(ApiKey.ALTER_MIRROR, new AlterMirrorHandler(broker));
     apis.register(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsHandler(broker));
     apis.register(ApiKey.PROMOTE_MIRROR, new PromoteMirrorHandler(broker));
+    apis.register(ApiKey.DESCRIBE_TIERS, new DescribeTiersHandler(broker));
+    apis.register(ApiKey.RESTORE_TOPIC, new RestoreTopicHandler(broker));
     ControllerApis.register(apis, broker, ControllerApis.loggers());
     registerGroups(apis, broker);
     return apis;

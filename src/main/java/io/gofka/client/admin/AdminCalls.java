@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
@@ -35,6 +36,9 @@ final class AdminCalls {
 
   private static final long RETRY_MS = 20;
   private static final long MAX_RETRY_MS = 1_000;
+
+  /** How long the other brokers may take once one has answered. */
+  private static final long MAX_STRAGGLE_MS = 3_000;
 
   private final Cluster cluster;
   private final NodeConnections connections;
@@ -61,6 +65,27 @@ final class AdminCalls {
   /** The brokers that are running. */
   Future<List<MetadataResponseBroker>> brokers() {
     return metadata().map(MetadataResponse::brokers);
+  }
+
+  /** The answers of the running brokers, without those that are late. Fails if none answers. */
+  <R extends ApiMessage> Future<List<R>> askBrokers(Call<R> call) {
+    return brokers()
+        .compose(
+            brokers -> {
+              if (brokers.isEmpty()) {
+                throw new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "no broker is running");
+              }
+              var asked = brokers.stream().map(broker -> send(broker.nodeId(), call)).toList();
+              long waitMs = call.waitMs() + MAX_STRAGGLE_MS;
+              return Future.any(asked)
+                  .compose(
+                      first ->
+                          Future.join(asked)
+                              .timeout(waitMs, TimeUnit.MILLISECONDS)
+                              .otherwiseEmpty())
+                  .map(
+                      all -> asked.stream().filter(Future::succeeded).map(Future::result).toList());
+            });
   }
 
   /** Without topics. */

@@ -15,6 +15,7 @@ import io.gofka.client.Plan;
 import io.gofka.client.Position;
 import io.gofka.client.Setting;
 import io.gofka.client.TopicDescription;
+import io.gofka.client.connection.Call;
 import io.gofka.client.connection.ClientException;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.Cluster;
@@ -25,6 +26,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.Scram;
 import io.gofka.common.TopicPartition;
+import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.GofkaField;
 import io.gofka.protocol.PromotionStep;
 import io.gofka.protocol.message.AlterMirrorRequest;
@@ -532,5 +534,17 @@ public final class ClientAdmin implements Admin {
   public Uni<PromoteMirrorResponse> promoteMirror(
       PromotionStep step, PromoteMirrorRequest request) {
     return loop.untranslated(() -> new MirrorPromotions(calls).take(step, request));
+  }
+
+  // ---- Requests that the client's jar leaves out; the caller checks their error codes
+
+  /** The answers of the running brokers; one that takes some seconds longer is missing. */
+  public <R extends ApiMessage> Uni<List<R>> askBrokers(Call<R> call) {
+    return loop.untranslated(() -> calls.repeat(call.key(), () -> calls.askBrokers(call)));
+  }
+
+  /** Sends a request to any broker. It tries only once. */
+  public <R extends ApiMessage> Uni<R> askOnce(Call<R> call) {
+    return loop.untranslated(() -> calls.cluster().askOnce(call));
   }
 }

@@ -13,6 +13,7 @@
  * <ul>
  *   <li>{@code format}: the objects' keys and bytes.
  *   <li>{@code read}: what consumers and new replicas read from the bucket, through a cache.
+ *   <li>{@code restore}: finds the manifests from which a topic is restored.
  * </ul>
  */
 package io.gofka.log.tier;

@@ -571,3 +571,13 @@ PromoteMirror:
   request: {name: old, step: 2}
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+DescribeTiers:
+  request: {}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
+RestoreTopic:
+  request: {source: clicks}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}

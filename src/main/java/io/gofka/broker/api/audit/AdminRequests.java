@@ -34,6 +34,7 @@ import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.OffsetDeleteRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.RemoveRaftVoterRequest;
+import io.gofka.protocol.message.RestoreTopicRequest;
 import io.gofka.protocol.message.UnregisterBrokerRequest;
 import io.gofka.protocol.message.UpdateFeaturesRequest;
 import io.gofka.protocol.message.WriteTxnMarkersRequest;
@@ -101,6 +102,7 @@ final class AdminRequests {
           case ALTER_CLIENT_QUOTAS -> quotas((AlterClientQuotasRequest) request);
           case ALTER_MIRROR -> mirror((AlterMirrorRequest) request);
           case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
+          case RESTORE_TOPIC -> restore((RestoreTopicRequest) request);
           default -> null;
         });
   }
@@ -229,6 +231,13 @@ final class AdminRequests {
                 })
         .map(step -> with(request.name(), step + " " + list(request.topicIds(), Uuids::toBase64)))
         .orElse(null);
+  }
+
+  /** Null for the list of folders. */
+  private static String restore(RestoreTopicRequest request) {
+    String target = request.source() + (request.name() == null ? "" : " as " + request.name());
+    String keys = list(request.configs(), setting -> setting.key());
+    return request.source().isEmpty() ? null : keys.isEmpty() ? target : with(target, keys);
   }
 
   /** What isn't an address may be a URL with a password. */

@@ -44,6 +44,18 @@ class AdminRequestsTest {
   }
 
   @Test
+  void restoreNamesItsSourceAndTheListIsNoChange() throws Exception {
+    ApiKey key = ApiKey.RESTORE_TOPIC;
+    var request = MessageText.tree("{source: c/t-1, name: u, configs: [{key: k, value: hush}]}");
+    assertEquals(
+        Optional.of("c/t-1 as u (k)"),
+        AdminRequests.target(key, MessageText.request(key, request)));
+    assertEquals(
+        Optional.empty(),
+        AdminRequests.target(key, MessageText.request(key, MessageText.tree("{}"))));
+  }
+
+  @Test
   void changesOfShareGroupOffsetsNameTheGroupAndWhatIsChanged() throws Exception {
     var request =
         MessageText.tree(

@@ -1,0 +1,150 @@
+package io.gofka.cli.tiered;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.text.Ages;
+import io.gofka.cli.text.Bytes;
+import io.gofka.cli.text.Counts;
+import io.gofka.cli.text.Printable;
+import io.gofka.cli.text.SettingText;
+import io.gofka.cli.text.TextTable;
+import io.gofka.cli.text.Times;
+import io.gofka.client.connection.Call;
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.RestoreTopicRequest;
+import io.gofka.protocol.message.RestoreTopicRequest.ReplacedConfig;
+import io.gofka.protocol.message.RestoreTopicResponse;
+import io.gofka.protocol.message.RestoreTopicResponse.RestorableFolder;
+import io.vertx.core.json.JsonObject;
+import java.io.PrintWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gofka tiered restore}. */
+@Command(
+    name = "restore",
+    description =
+        "Create a topic from another cluster's folder in the bucket, or list the folders.",
+    abbreviateSynopsis = true,
+    optionListHeading = "%nOptions:%n")
+final class RestoreTopic implements Callable<Integer> {
+  @Mixin private ClientConnection connection;
+
+  @Parameters(paramLabel = "TOPIC|FOLDER", arity = "0..1", description = "What to restore.")
+  private String source = "";
+
+  @Option(names = "--as", paramLabel = "NAME", description = "Name of the new topic.")
+  private String name;
+
+  @Option(
+      names = {"-c", "--config"},
+      paramLabel = "NAME=VALUE",
+      description = "A setting in place of the stored one. May be repeated.")
+  private List<String> settings = List.of();
+
+  @Override
+  public Integer call() {
+    if (source.isEmpty() && (name != null || !settings.isEmpty())) {
+      throw connection.mistake("--as and --config need a topic or folder to restore");
+    }
+    int timeoutMs = (int) connection.timeout().toMillis();
+    var request = new RestoreTopicRequest().source(source).name(name).timeoutMs(timeoutMs);
+    SettingText.parseAll(settings, connection::mistake)
+        .forEach((key, value) -> request.configs().add(new ReplacedConfig().key(key).value(value)));
+    var call =
+        new Call<>(ApiKey.RESTORE_TOPIC, version -> request, RestoreTopicResponse.class, timeoutMs);
+    return connection.ask(admin -> admin.askOnce(call), this::print);
+  }
+
+  private void print(RestoreTopicResponse answer) {
+    ErrorCode error = ErrorCode.of(answer.errorCode());
+    if (error != ErrorCode.NONE) {
+      String remedy =
+          switch (error) {
+            case TOPIC_ALREADY_EXISTS, INVALID_TOPIC_EXCEPTION ->
+                ". Choose another name with --as.";
+            case INVALID_REPLICATION_FACTOR ->
+                ". A restored topic gets default.replication.factor.";
+            case INVALID_CONFIG -> ". Give another value with --config.";
+            default -> "";
+          };
+      String message = String.valueOf(answer.errorMessage());
+      throw new ApiException(
+          error, remedy.isEmpty() ? message : message.replaceFirst("\\.$", "") + remedy);
+    }
+    PrintWriter out = connection.out();
+    if (connection.json()) {
+      var folders = answer.folders().stream().map(RestoreTopic::json).toList();
+      var list = new JsonObject().put("folders", folders).put("unexamined", answer.unexamined());
+      out.println((source.isEmpty() ? list : folders.get(0)).encodePrettily());
+    } else if (source.isEmpty()) {
+      printList(answer, out);
+    } else {
+      RestorableFolder it = answer.folders().get(0);
+      String latest = Times.text(Instant.ofEpochMilli(it.latestMs()), ZoneId.systemDefault());
+      out.printf(
+          "Topic '%s' is restored with its settings: %s, %s%s.%n",
+          it.topic(),
+          Counts.of(it.partitionCount(), "partition"),
+          Counts.of(it.records(), "record"),
+          it.latestMs() < 0
+              ? ""
+              : ", the latest from " + latest.substring(0, latest.lastIndexOf(':')));
+      it.notes().forEach(note -> out.println(Printable.of(note)));
+    }
+  }
+
+  private static void printList(RestoreTopicResponse answer, PrintWriter out) {
+    if (answer.folders().isEmpty()) {
+      out.println("The bucket has no uploads that this cluster doesn't own.");
+      return;
+    }
+    TextTable table =
+        new TextTable("TOPIC", "FOLDER", "PARTITIONS", "SIZE", "LAST UPLOAD")
+            .numbers("PARTITIONS", "SIZE");
+    List<String> notes = new ArrayList<>();
+    for (RestorableFolder it : answer.folders()) {
+      long ageSeconds = (Clock.SYSTEM.timestampMs() - it.uploadedMs()) / 1_000;
+      table.add(
+          it.topic().isEmpty() ? "-" : it.topic(),
+          it.folder(),
+          Counts.text(it.partitionCount()),
+          Bytes.text(it.sizeBytes()),
+          it.uploadedMs() < 0 ? "-" : Ages.text(Duration.ofSeconds(ageSeconds)) + " ago");
+      it.borrowed().forEach(older -> notes.add(it.folder() + " continues " + older + "."));
+      it.notes().forEach(note -> notes.add(it.folder() + ": " + note));
+    }
+    if (answer.unexamined() > 0) {
+      notes.add(
+          "The list lacks "
+              + Counts.of(answer.unexamined(), "folder")
+              + ": give a larger --timeout.");
+    }
+    table.print(out);
+    out.print(notes.isEmpty() ? "" : System.lineSeparator());
+    notes.forEach(note -> out.println(Printable.of(note)));
+  }
+
+  private static JsonObject json(RestorableFolder it) {
+    return new JsonObject()
+        .put("topic", TierReport.orNull(it.topic()))
+        .put("folder", it.folder())
+        .put("partitions", it.partitionCount())
+        .put("records", it.records())
+        .put("sizeBytes", it.sizeBytes())
+        .put("latestTimestampMs", it.latestMs() < 0 ? null : it.latestMs())
+        .put("lastUploadTimestampMs", it.uploadedMs() < 0 ? null : it.uploadedMs())
+        .put("borrowedFolders", it.borrowed())
+        .put("notes", it.notes());
+  }
+}

@@ -1,0 +1,54 @@
+package io.gofka.cli.tiered;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.cli.HelpCommand;
+import io.gofka.client.connection.Call;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.DescribeTiersRequest;
+import io.gofka.protocol.message.DescribeTiersResponse;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+
+/** {@code gofka tiered}: the bucket and all tiered topics, or the partitions of one. */
+@Command(
+    name = "tiered",
+    description = TieredCommand.SUMMARY,
+    abbreviateSynopsis = true,
+    optionListHeading = "%nOptions:%n",
+    commandListHeading = "%nCommands:%n",
+    subcommands = {RestoreTopic.class, HelpCommand.class},
+    footer = {"", "Examples:", "  gofka tiered clicks", "  gofka tiered restore clicks"})
+public final class TieredCommand implements Callable<Integer> {
+  public static final String SUMMARY = "Show what topics have in the bucket, and restore them.";
+
+  /** How long a broker waits for its check of the bucket. */
+  private static final int CHECK_MS = 3_000;
+
+  @Mixin private ClientConnection connection;
+
+  @Parameters(
+      paramLabel = "TOPIC",
+      arity = "0..1",
+      description = "Show the partitions of this one.")
+  private String topic;
+
+  @Override
+  public Integer call() {
+    var request = new DescribeTiersRequest().topic(topic);
+    var call =
+        new Call<>(
+            ApiKey.DESCRIBE_TIERS, version -> request, DescribeTiersResponse.class, CHECK_MS);
+    return connection.ask(
+        admin -> admin.askBrokers(call),
+        answers -> {
+          TierReport report = new TierReport(answers);
+          if (connection.json()) {
+            connection.out().println(report.json().encodePrettily());
+          } else {
+            report.print(connection.out(), topic != null);
+          }
+        });
+  }
+}

@@ -1,0 +1,83 @@
+package io.gofka.log.tier.restore;
+
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * What a restore needs of one partition's manifest, which can be megabytes long.
+ *
+ * @param topic empty without a manifest
+ * @param writtenMs of the manifest, by the bucket's clock
+ * @param problem why it has less than its folder suggests; empty if it has all
+ */
+public record FoundPartition(
+    int index,
+    Optional<Manifest.Topic> topic,
+    long writtenMs,
+    RestoredPartition pointer,
+    Pieces pieces,
+    String problem) {
+  /**
+   * @param firstMs from which the retention of a first piece counts; the earliest of all partitions
+   * @param folders those of topics
+   */
+  record Pieces(
+      long sizeBytes, long firstMs, long latestMs, long uploadedMs, List<String> folders) {
+    static final Pieces NONE = new Pieces(0, Long.MAX_VALUE, -1, -1, List.of());
+
+    Pieces plus(Pieces other) {
+      return new Pieces(
+          sizeBytes + other.sizeBytes,
+          Math.min(firstMs, other.firstMs),
+          Math.max(latestMs, other.latestMs),
+          Math.max(uploadedMs, other.uploadedMs),
+          Stream.concat(folders.stream(), other.folders.stream()).distinct().toList());
+    }
+  }
+
+  static FoundPartition none(int index) {
+    return new FoundPartition(index, Optional.empty(), 0, new RestoredPartition(), Pieces.NONE, "");
+  }
+
+  static FoundPartition of(int index, ObjectKey key, Manifest it, long start, long writtenMs) {
+    var pointer =
+        new RestoredPartition()
+            .manifest(key.toString())
+            .generation(key.generation())
+            .leaderEpoch(key.leaderEpoch())
+            .startOffset(start)
+            .endOffset(it.endOffset())
+            .lastEpoch(it.lastEpoch());
+    List<Piece> kept = it.from(start);
+    Pieces sum = Pieces.NONE;
+    for (Piece piece : kept) {
+      String folder = piece.key().folder();
+      var topic = List.of(folder.substring(0, Math.max(0, folder.lastIndexOf('/'))));
+      long firstMs = kept.get(0).newestMs();
+      sum =
+          sum.plus(
+              new Pieces(
+                  piece.sizeBytes(), firstMs, piece.maxTimestampMs(), piece.uploadedMs(), topic));
+    }
+    return new FoundPartition(index, Optional.of(it.topic()), writtenMs, pointer, sum, "");
+  }
+
+  FoundPartition with(String why) {
+    long start = pointer.startOffset();
+    String has =
+        records() == 0
+            ? "is empty, and begins at offset " + start
+            : "has only offsets " + start + " to " + (pointer.endOffset() - 1);
+    String note = "Partition " + index + " " + has + ". " + why;
+    return new FoundPartition(index, topic, writtenMs, pointer, pieces, note);
+  }
+
+  long records() {
+    return Math.max(0, pointer.endOffset() - pointer.startOffset());
+  }
+}

@@ -1,0 +1,214 @@
+package io.gofka.log.tier.restore;
+
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ClientName;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.log.tier.restore.FoundFolder.Plan;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bus.Address;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.bus.BusHandlers;
+import io.gofka.protocol.message.RestoreTopicResponse.RestorableFolder;
+import io.vertx.core.Future;
+import io.vertx.core.VerticleBase;
+import io.vertx.core.WorkerExecutor;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Searches the bucket on workers of its own, several folders and partitions at a time. */
+public final class RestoreVerticle extends VerticleBase {
+  /** With the number of folders that the time didn't suffice for. */
+  public record Listed(List<RestorableFolder> folders, int unexamined) {}
+
+  /**
+   * The folders that this cluster doesn't own. Errors: KAFKA_STORAGE_ERROR, REQUEST_TIMED_OUT;
+   * POLICY_VIOLATION for too many folders or searches.
+   */
+  public static final Address<RestoreQuery, Listed> LIST_FOLDERS =
+      new Address<>("tier.list-folders");
+
+  /**
+   * How to restore the request's source. Errors: the same, and those of {@link FoundFolder#plan};
+   * RESOURCE_NOT_FOUND; INVALID_REQUEST for a name with several folders.
+   */
+  public static final Address<RestoreQuery, Plan> PLAN_RESTORE = new Address<>("tier.plan-restore");
+
+  private static final int THREADS = 8;
+  private static final int MAX_SEARCHES = 16;
+  private static final int MAX_TIMEOUT_MS = 3_600_000;
+
+  /** For each folder of a list. */
+  private static final int MAX_NOTES = 3;
+
+  private final BusHandlers handlers;
+  private final Bucket bucket;
+  private final Clock clock;
+  private WorkerExecutor workers;
+  private int searches;
+
+  public RestoreVerticle(Bus bus, Bucket bucket, Clock clock) {
+    this.handlers = new BusHandlers(bus);
+    this.bucket = bucket;
+    this.clock = clock;
+  }
+
+  @Override
+  public Future<?> start() {
+    workers =
+        vertx.createSharedWorkerExecutor("tier-restore", THREADS, MAX_TIMEOUT_MS, MILLISECONDS);
+    return handlers
+        .serve(LIST_FOLDERS, asked -> run(asked, Search::list))
+        .compose(next -> handlers.serve(PLAN_RESTORE, asked -> run(asked, Search::plan)));
+  }
+
+  @Override
+  public Future<?> stop() {
+    return handlers.withdraw().eventually(() -> workers.close());
+  }
+
+  private <T> Future<T> run(RestoreQuery asked, Function<Search, Future<T>> task) {
+    if (searches >= MAX_SEARCHES) {
+      throw new ApiException(
+          ErrorCode.POLICY_VIOLATION, "Too many restores are running. Try again after them.");
+    }
+    searches++;
+    Search search = new Search(asked);
+    return task.apply(search)
+        .andThen(
+            done -> {
+              searches--;
+              search.deadlineMs = clock.nowMs(); // Ends the work that a failure has left queued.
+            });
+  }
+
+  private final class Search {
+    private final RestoreQuery asked;
+    private final Set<String> own;
+    private final BucketSearch search = new BucketSearch(bucket, this::checkTime);
+    private volatile long deadlineMs;
+    private int unexamined;
+
+    Search(RestoreQuery asked) {
+      this.asked = asked;
+      deadlineMs = clock.nowMs() + Math.min(asked.maxWaitMs(), MAX_TIMEOUT_MS);
+      own = new HashSet<>(asked.tiers().deletedFolders());
+      asked.tiers().topics().values().forEach(topic -> own.add(topic.folder()));
+    }
+
+    Future<Listed> list() {
+      List<RestorableFolder> listed = new ArrayList<>();
+      Consumer<FoundFolder> add =
+          found -> {
+            var folder = found.described();
+            int more = folder.notes().size() - MAX_NOTES;
+            if (more > 1) {
+              folder.notes().subList(MAX_NOTES, MAX_NOTES + more).clear();
+              folder.notes().add("A restore shows " + more + " more notes.");
+            }
+            listed.add(folder);
+          };
+      return foreignFolders("")
+          .compose(folders -> examine(folders, add))
+          .recover(
+              cause ->
+                  cause instanceof ApiException refused
+                          && refused.errorCode() == ErrorCode.REQUEST_TIMED_OUT
+                          && !listed.isEmpty()
+                      ? Future.succeededFuture()
+                      : Future.failedFuture(cause))
+          .map(done -> new Listed(listed, unexamined));
+    }
+
+    Future<Plan> plan() {
+      String source = asked.source();
+      List<FoundFolder> found = new ArrayList<>();
+      Future<List<String>> folders =
+          source.contains("/")
+              ? Future.succeededFuture(List.of(source.replaceFirst("/$", "")))
+              : foreignFolders(source);
+      return folders
+          .compose(all -> examine(all, found::add))
+          .map(done -> only(found).plan(asked, own, clock.timestampMs()));
+    }
+
+    private FoundFolder only(List<FoundFolder> found) {
+      String source = "'" + ClientName.shown(asked.source()) + "'";
+      String list = " `gofka tiered restore` lists the folders.";
+      if (found.isEmpty()) {
+        throw new ApiException(
+            ErrorCode.RESOURCE_NOT_FOUND,
+            "The bucket has no uploads of " + source + " that this cluster doesn't own." + list);
+      }
+      if (found.size() > 1) {
+        throw new ApiException(
+            ErrorCode.INVALID_REQUEST,
+            "Topic %s has %s folders: give one in place of the name.%s"
+                .formatted(source, found.size(), list));
+      }
+      return found.get(0);
+    }
+
+    private Future<List<String>> foreignFolders(String topic) {
+      return work(() -> search.folders(topic).stream().filter(it -> !own.contains(it)).toList());
+    }
+
+    private Future<Void> examine(List<String> folders, Consumer<FoundFolder> each) {
+      unexamined = folders.size();
+      if (folders.isEmpty()) {
+        return Future.succeededFuture();
+      }
+      var next = folders.stream().limit(THREADS).map(this::examine).toList();
+      return Future.all(next)
+          .compose(
+              done -> {
+                next.stream().map(Future::result).filter(it -> !it.isEmpty()).forEach(each);
+                return examine(folders.subList(next.size(), folders.size()), each);
+              });
+    }
+
+    private Future<FoundFolder> examine(String folder) {
+      return work(() -> search.partitions(folder))
+          .compose(
+              all ->
+                  Future.all(
+                      all.stream().map(it -> work(() -> search.partition(folder, it))).toList()))
+          .map(all -> new FoundFolder(folder, all.list()));
+    }
+
+    /** Answers at the deadline also if the bucket hangs, so that no topic is created later. */
+    private <T> Future<T> work(Callable<T> call) {
+      return workers
+          .executeBlocking(call, false)
+          .timeout(Math.max(1, deadlineMs - clock.nowMs()), MILLISECONDS)
+          .recover(
+              cause ->
+                  Future.failedFuture(
+                      cause instanceof BucketException
+                          ? new ApiException(ErrorCode.KAFKA_STORAGE_ERROR, cause.getMessage())
+                          : cause instanceof TimeoutException ? timedOut() : cause));
+    }
+
+    private void checkTime() {
+      if (clock.nowMs() >= deadlineMs) {
+        throw timedOut();
+      }
+    }
+  }
+
+  private static ApiException timedOut() {
+    return new ApiException(
+        ErrorCode.REQUEST_TIMED_OUT,
+        "The search of the bucket took too long, and nothing is changed. If `gofka tiered` shows"
+            + " that the brokers reach it, give a larger --timeout.");
+  }
+}

@@ -431,10 +431,15 @@ public final class PartitionLog {
    * that batch, a mirrored log would end inside one of its source's, where nothing can continue it.
    */
   public void syncAndDeleteBefore(long offset) throws IOException {
+    syncBefore(offset);
+    deleteBefore(offset);
+  }
+
+  /** Only the first half of that. */
+  public void syncBefore(long offset) throws IOException {
     if (offset > Math.max(flushedOffset(), logStartOffset())) {
       tasks.add(flush());
     }
-    deleteBefore(offset);
   }
 
   /**

@@ -241,8 +241,14 @@ final class ShardMirrors {
     steps.afterCommit(
         offset,
         partition -> {
+          if (partition.log().tier().pointer().isEmpty()) {
+            delete.run(partition);
+            return;
+          }
           MirrorAccess.check(shard.image().mirrors(), partition.id(), Origin.MIRROR);
-          steps.afterStartRaised(partition, offset, delete);
+          shard.checkDeletable(partition);
+          partition.log().syncBefore(offset);
+          steps.afterDiskTasks(partition, it -> steps.afterStartRaised(it, offset, delete));
         });
   }
 

@@ -564,7 +564,11 @@ final class ShardQueries {
       return;
     }
     // The records are deleted with the commit. The replicas follow, as they do for retention.
-    Consumer<ErrorCode> failed = error -> reply.accept(new Deleted(id, error, -1));
+    Consumer<ErrorCode> failed =
+        error -> {
+          boolean isFenced = error == ErrorCode.FENCED_LEADER_EPOCH; // The request names no epoch.
+          reply.accept(new Deleted(id, isFenced ? ErrorCode.NOT_LEADER_OR_FOLLOWER : error, -1));
+        };
     new LeaderSteps(shard, host, id, partition.leaderEpoch(), timeoutMs, failed)
         .afterStartRaised(
             partition,

@@ -56,6 +56,11 @@ final class Orphans {
     return isChecked;
   }
 
+  /** Whether the folder is known to have no object of the next generation, either. */
+  boolean hasNothingAhead(long nowMs) {
+    return isChecked && !hasSkipped && nowMs < listAtMs && undecided.isEmpty();
+  }
+
   boolean needsCommit() {
     return !undecided.isEmpty();
   }

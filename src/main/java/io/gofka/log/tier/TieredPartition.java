@@ -180,8 +180,13 @@ public final class TieredPartition {
       checkAtMs = nowMs + rules.retentionCheckMs();
     }
     long start = Math.max(pointer.startOffset(), expiredOffset);
-    // Without records in the bucket, the log begins where the local one does.
-    start = start < pointer.endOffset() ? start : Math.max(start, localStartOffset);
+    // Without records in the bucket, the log begins where the local one does. Also after a hole:
+    // this replica had deleted more than the last leader when the topic was tiered. But objects of
+    // the next generation may be a commit that restored metadata has lost, and fill the hole.
+    boolean hasHole = localStartOffset > pointer.nextOffset();
+    if (start >= pointer.endOffset() || (hasHole && orphans.hasNothingAhead(nowMs))) {
+      start = Math.max(start, localStartOffset);
+    }
     if (start > pointer.startOffset() && nowMs >= retention.atMs) {
       inFlight = new RaiseStart(start);
     } else if (nowMs >= uploads.atMs && !(isSweepsTurn && sweep.isPresent())) {
@@ -247,6 +252,13 @@ public final class TieredPartition {
     if (!orphans.isChecked()) {
       return null;
     }
+    if (localStartOffset > Math.max(retainedStart, pointer.nextOffset())) {
+      obstacle =
+          ("Offsets %s to %s are neither in the bucket nor on the leader. Uploads continue when the"
+                  + " records before %s are deleted.")
+              .formatted(pointer.nextOffset(), localStartOffset - 1, localStartOffset);
+      return null; // A commit would make orphans of the objects that may have them.
+    }
     boolean isOutdated = isOutdated();
     boolean isWanted = isOutdated || orphans.needsCommit();
     manifestAtMs = isWanted ? Math.min(manifestAtMs, nowMs + MANIFEST_WAIT_MS) : NEVER;
@@ -255,7 +267,7 @@ public final class TieredPartition {
     }
     if (retainedStart <= pointer.nextOffset() && isUploadDue(nowMs)) {
       List<Piece> kept = manifest.from(pointer.startOffset());
-      obstacle = obstacle(localStartOffset, kept.size());
+      obstacle = obstacle(kept.size());
       if (obstacle.isEmpty()) {
         return new PutPiece(
             newKey(Kind.LOG, nowMs),
@@ -283,12 +295,7 @@ public final class TieredPartition {
             || oldestWaitingMs(nowMs) >= rules.uploadMs());
   }
 
-  private String obstacle(long localStartOffset, int pieces) {
-    if (localStartOffset > pointer.nextOffset()) {
-      return ("Offsets %s to %s are neither in the bucket nor on the leader. Uploads continue when"
-              + " the records before %s are deleted.")
-          .formatted(pointer.nextOffset(), localStartOffset - 1, localStartOffset);
-    }
+  private String obstacle(int pieces) {
     return pieces < rules.maxPieces()
         ? ""
         : "The partition has " + pieces + " uploads, which is the limit. Shorten its retention.";

@@ -15,6 +15,7 @@ import io.gofka.log.replica.IsrChange;
 import io.gofka.log.replica.LeaderMessage;
 import io.gofka.log.replica.ReplicasUnusable;
 import io.gofka.log.replication.CopyThrottles;
+import io.gofka.log.tier.UploadHost;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.metadata.image.TierPointer;
@@ -274,6 +275,14 @@ public class ManualShardHost implements ShardHost {
 
   public RemoteReads remote() {
     return remote;
+  }
+
+  /** For shards that are started from now on. */
+  Optional<UploadHost> uploads = Optional.empty();
+
+  @Override
+  public Optional<UploadHost> uploads() {
+    return uploads;
   }
 
   /** A question for the coordinator of a transaction. */

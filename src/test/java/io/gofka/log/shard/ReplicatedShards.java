@@ -33,6 +33,7 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
@@ -297,9 +298,18 @@ public final class ReplicatedShards {
 
   /** All brokers hear of the pointer; without one, that the topic is not tiered. */
   void tier(TopicIdPartition partition, Optional<TierPointer> pointer) {
-    ClusterImage before = image;
-    image = Images.tiered(image, partition, pointer);
-    ImageChange change = ImageDifference.between(before, image);
+    show(Images.tiered(image, partition, pointer));
+  }
+
+  /** The same for a topic that gets this folder. */
+  void tier(TopicIdPartition partition, String folder, TierPointer pointer) {
+    var tiers = image.tiers().with(partition.topicId(), new TieredTopicImage(folder));
+    show(Images.tiered(image.withTiers(tiers), partition, Optional.of(pointer)));
+  }
+
+  private void show(ClusterImage next) {
+    ImageChange change = ImageDifference.between(image, next);
+    image = next;
     brokers.values().forEach(broker -> broker.shard.onChange(change));
   }
 

@@ -188,10 +188,26 @@ class TieredPartitionTest {
   }
 
   @Test
-  void holeBetweenBucketAndLogIsNotSkipped() {
+  void leaderThatHadDeletedMoreBeforeTheTopicWasTieredRaisesTheStart() {
     written(4);
     model.localStart = 10;
-    assertEquals("", written(10));
+    leader = model.elect(10);
+    assertEquals("Load ListPage RaiseStart " + UPLOAD, written(10));
+    assertEquals(10, model.pointer.startOffset());
+  }
+
+  @Test
+  void holeThatALostCommitMayExplainIsNotSkipped() {
+    written(4);
+    var backup = model.pointer;
+    written(4);
+    model.pointer = backup;
+    model.localStart = 10;
+    leader = model.elect(10);
+    assertEquals("Load ListPage", written(6));
+    leader.runAfter(HOUR_MS);
+    leader.runAfter(HOUR_MS);
+    assertEquals(backup, model.pointer);
     assertEquals(
         "Offsets 4 to 9 are neither in the bucket nor on the leader. Uploads continue when the"
             + " records before 10 are deleted.",

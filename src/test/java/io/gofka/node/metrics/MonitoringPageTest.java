@@ -49,6 +49,7 @@ class MonitoringPageTest {
                 + LagMetricsTest.EXAMPLE
                 + ShareMetricsTest.EXAMPLE.text()
                 + MirrorMetricsTest.EXAMPLE
+                + TierMetricsTest.EXAMPLE
                 + QuotaMetrics.text(quotas)
                 + PushedMetrics.text(new ListPushed.Pushed(List.of(), 1, 1, 1)))
             .lines()

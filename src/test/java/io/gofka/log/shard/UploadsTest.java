@@ -1,0 +1,375 @@
+package io.gofka.log.shard;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.Batches;
+import io.gofka.log.message.AppendMirrored;
+import io.gofka.log.message.DeleteRecordsBefore;
+import io.gofka.log.message.DeleteRecordsBefore.Deleted;
+import io.gofka.log.message.MeasureTiers;
+import io.gofka.log.message.MoveMirroredStarts;
+import io.gofka.log.message.MoveMirroredStarts.Moved;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.segment.AbortedTransaction;
+import io.gofka.log.tier.LastMetaVerticle;
+import io.gofka.log.tier.TierObjects;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bucket.MemoryBucket;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
+import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Shards that upload to a bucket in memory. Broker 1 leads, and is alone in the ISR. */
+class UploadsTest {
+  private static final String DOWN = "The bucket can't be reached.";
+  private static final long NOW = ManualShardHost.NOW;
+
+  private final MemoryBucket bucket =
+      new MemoryBucket() {
+        @Override
+        public synchronized void put(String key, Source source, long at, int length, byte[] md5)
+            throws IOException {
+          if (isBucketDown) {
+            throw new BucketException(DOWN);
+          }
+          super.put(key, source, at, length, md5);
+        }
+      };
+  private final List<ManualUploadHost> hosts = new ArrayList<>();
+  private boolean isBucketDown;
+  private ReplicatedShards cluster;
+  private ManualUploadHost first;
+  private TopicIdPartition id;
+
+  @BeforeEach
+  void start() throws IOException {
+    cluster = new ReplicatedShards(2);
+    for (int broker : List.of(1, 2)) {
+      ManualShardHost host = cluster.broker(broker).host();
+      hosts.add(new ManualUploadHost(host, bucket, this::decide));
+      host.uploads = Optional.of(hosts.get(broker - 1));
+      host.lastMetas = asked -> LastMetaVerticle.read(bucket, asked);
+    }
+    first = hosts.get(0);
+    cluster.start();
+    id = create("clicks");
+  }
+
+  @AfterEach
+  void stop() {
+    cluster.stop();
+  }
+
+  private TopicIdPartition create(String topic) {
+    TopicIdPartition created = cluster.lead(topic, 1, 0, 1);
+    cluster.configure(topic, Map.of("gofka.remote.upload.ms", "1"));
+    cluster.tier(created, "cluster/" + topic, TierPointer.EMPTY);
+    cluster.settle();
+    return created;
+  }
+
+  private void configure(String... pairs) {
+    Map<String, String> settings = new HashMap<>(Map.of("gofka.remote.upload.ms", "1"));
+    for (int i = 0; i < pairs.length; i += 2) {
+      settings.put(pairs[i], pairs[i + 1]);
+    }
+    cluster.configure(id.topic(), settings);
+  }
+
+  private void decide(TierUpdate update) {
+    TopicIdPartition asked = shard(1).image().topic(update.topicId()).orElseThrow().partition(0);
+    if (update.leaderEpoch() != cluster.state(asked).leaderEpoch()) {
+      throw new ApiException(ErrorCode.FENCED_LEADER_EPOCH, "another leader");
+    }
+    TierPointer old = pointer(asked);
+    TierPointer next =
+        update.generation() != old.generation() + 1
+            ? old
+            : new TierPointer(
+                update.generation(),
+                update.manifest(),
+                old.startOffset(),
+                update.endOffset(),
+                update.lastEpoch());
+    cluster.tier(asked, Optional.of(next.withStartAtLeast(update.startOffset())));
+  }
+
+  private LogShard shard(int broker) {
+    return cluster.broker(broker).shard();
+  }
+
+  private PartitionLog log() {
+    return cluster.broker(1).log(id);
+  }
+
+  private TierPointer pointer(TopicIdPartition partition) {
+    return shard(1).image().tiers().pointer(partition).orElseThrow();
+  }
+
+  private void commit() {
+    for (ManualUploadHost host : hosts) {
+      while (!host.updates.isEmpty()) {
+        host.updates.remove().run();
+        cluster.settle();
+      }
+    }
+  }
+
+  private void transfer() {
+    for (ManualUploadHost host : hosts) {
+      while (!host.transfers.isEmpty()) {
+        host.transfers.remove().run();
+        cluster.settle();
+      }
+    }
+  }
+
+  /** One commit for each partition in a second, at most. */
+  private void runFor(int seconds) {
+    for (int i = 0; i < seconds; i++) {
+      cluster.advance(1_000);
+      transfer();
+      commit();
+    }
+  }
+
+  private void append(TopicIdPartition partition, int batches) {
+    for (int i = 0; i < batches; i++) {
+      cluster.append(partition, 1, "x".repeat(100));
+      cluster.settle();
+    }
+  }
+
+  private Manifest manifest() {
+    return TierObjects.manifest(bucket, ObjectKey.parse(pointer(id).manifest()).orElseThrow());
+  }
+
+  private byte[] uploaded() {
+    var all = new ByteArrayOutputStream();
+    manifest().pieces().forEach(piece -> all.writeBytes(bucket.bytes(piece.key().toString())));
+    return all.toByteArray();
+  }
+
+  private MeasureTiers.Partition status() {
+    return shard(1).uploads().orElseThrow().measure().get(0);
+  }
+
+  private List<Deleted> deleteBefore(long offset) {
+    List<Deleted> answer = new ArrayList<>();
+    var deletion = new DeleteRecordsBefore.Deletion(id, offset);
+    shard(1).queries().deleteRecords(new DeleteRecordsBefore(List.of(deletion), 5_000), answer::addAll);
+    return answer;
+  }
+
+  @Test
+  void piecesAreTheLogsBytesWithinTheirLimitAlsoWithoutIndexesInMemory() throws IOException {
+    first.pieceBytes = 600;
+    configure("internal.segment.bytes", "1400");
+    append(id, 12);
+    log().releaseIndexes(Long.MAX_VALUE);
+    runFor(10);
+
+    assertArrayEquals(cluster.broker(1).bytes(id), uploaded());
+    assertEquals(
+        List.of(2L, 4L, 5L, 7L, 9L, 10L, 12L),
+        manifest().pieces().stream().map(Piece::endOffset).toList());
+    long bytes = log().sizeBytes();
+    assertEquals(new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, "", List.of()), status());
+    assertEquals("604800000", manifest().topic().settings().get("retention.ms"));
+  }
+
+  @Test
+  void idlePartitionIsUploadedWhenItsRecordsHaveWaited() {
+    configure("gofka.remote.upload.ms", "10000");
+    append(id, 1);
+    runFor(9);
+    assertEquals(0, pointer(id).endOffset());
+    assertEquals(List.of(log().sizeBytes(), 8_000L), List.of(status().waitingBytes(), status().oldestWaitingMs()));
+    runFor(2);
+    assertEquals(1, pointer(id).endOffset());
+  }
+
+  private void copy(long logEndOffset, long offset, ByteBuf built) {
+    ByteBuf heap = Unpooled.copiedBuffer(built);
+    built.release();
+    new RecordBatch(heap, 0).assign(offset, 0);
+    var batches = new AppendMirrored.Batches(id, 0, logEndOffset, heap);
+    shard(1)
+        .mirrors()
+        .append(
+            new AppendMirrored(List.of(batches), 1_000),
+            results -> assertEquals(ErrorCode.NONE, results.get(0).error()));
+    cluster.settle();
+  }
+
+  @Test
+  void openTransactionWaitsAlsoBehindAGapAndItsAbortIsInTheMeta() {
+    cluster.mirror(id, State.COPYING);
+    configure("internal.segment.bytes", "150");
+    copy(0, 0, Batches.produced(8, 0, 0, NOW, "first"));
+    copy(1, 10, Batches.transactional(7, 0, 0, NOW, "t"));
+    runFor(5);
+    assertEquals(1, pointer(id).endOffset());
+    assertEquals(List.of(0L, ""), List.of(status().waitingBytes(), status().problem()));
+
+    copy(11, 11, Batches.marker(EndTxnMarker.Type.ABORT, 7, 0, 1, NOW));
+    copy(12, 12, Batches.plain(NOW, "x".repeat(50)));
+    log().releaseIndexes(Long.MAX_VALUE);
+    log().segments().get(1).closeIfIdle(Long.MAX_VALUE, false);
+    runFor(5);
+    assertEquals(13, pointer(id).endOffset());
+    var meta = TierObjects.meta(bucket, manifest().pieces().get(1));
+    assertEquals(List.of(10L), meta.aborted().stream().map(AbortedTransaction::firstOffset).toList());
+    var last = LastMetaVerticle.read(bucket, pointer(id));
+    var key = manifest().pieces().get(0).metaKey();
+    assertTrue(last.producerState(key, NOW, new ProducerMemory(10)).isKnown(8));
+  }
+
+  @Test
+  void failingBucketIsNamedAndKeepsTheSegmentsUntilItWorks() {
+    configure("internal.segment.bytes", "300", "local.retention.bytes", "0");
+    isBucketDown = true;
+    append(id, 3);
+    runFor(3);
+    assertEquals(DOWN, status().problem());
+    assertEquals(0, log().logStartOffset());
+
+    isBucketDown = false;
+    runFor(15);
+    assertEquals(List.of("", 0L, 3L), List.of(status().problem(), status().startOffset(), status().localStartOffset()));
+  }
+
+  @Test
+  void totalRetentionRaisesTheStartAndFreesTheBucket() {
+    append(id, 3);
+    runFor(3);
+    configure("retention.ms", "1000");
+    runFor(125);
+    assertEquals(3, pointer(id).startOffset());
+    assertEquals(List.of(pointer(id).manifest()), bucket.keys());
+  }
+
+  @Test
+  void partitionsTakeTurnsAndFewPiecesAreInProgress() {
+    first.pieceBytes = 1;
+    List<TopicIdPartition> all = IntStream.range(0, 9).mapToObj(i -> create("t" + i)).toList();
+    all.forEach(each -> append(each, 5));
+    cluster.advance(1_000);
+    for (int i = 0; i < 2 * all.size(); i++) {
+      assertEquals(ShardUploads.MAX_PIECES, first.transfers.size());
+      first.transfers.remove().run();
+      cluster.settle();
+      commit();
+    }
+    all.forEach(each -> assertEquals(2, pointer(each).endOffset()));
+  }
+
+  @Test
+  void uploadWaitsForTheBrokersRate() {
+    Map<String, String> settings =
+        Map.of(
+            "remote.log.storage.system.enable", "true",
+            "gofka.remote.bucket", "archive",
+            "remote.log.manager.copy.max.bytes.per.second", "100000");
+    cluster.broker(1).host().throttle(BrokerConfig.of(settings));
+    configure("gofka.remote.upload.ms", "500");
+    cluster.fill(id, 325_000, 25_000);
+    runFor(7);
+    assertEquals(0, pointer(id).endOffset());
+    runFor(2);
+    assertEquals(13, pointer(id).endOffset());
+  }
+
+  @Test
+  void deposedLeaderPutsNoMoreAndItsSuccessorContinues() throws IOException {
+    cluster.connect(1, 2);
+    append(id, 3);
+    cluster.advance(3_000);
+    assertEquals(1, first.transfers.size());
+    cluster.lead(id.topic(), 2, 1, 1, 2);
+    runFor(4);
+    assertArrayEquals(cluster.broker(2).bytes(id), uploaded());
+    assertEquals(3, bucket.keys().size());
+    assertEquals(List.of(), shard(1).uploads().orElseThrow().measure());
+  }
+
+  @Test
+  void deleteRecordsAnswersAfterTheCommitWhileAnUploadHangs() {
+    configure("internal.segment.bytes", "300");
+    append(id, 3);
+    cluster.advance(1_000);
+    assertEquals(1, first.transfers.size());
+    assertEquals(ErrorCode.OFFSET_OUT_OF_RANGE, deleteBefore(4).get(0).error());
+    List<Deleted> answer = deleteBefore(2);
+    cluster.advance(100);
+    assertEquals(List.of(), answer);
+    assertEquals(0, log().logStartOffset());
+
+    commit();
+    cluster.advance(100);
+    assertEquals(List.of(new Deleted(id, ErrorCode.NONE, 2)), answer);
+    assertEquals(2, log().logStartOffset());
+    transfer();
+    assertEquals("", status().problem()); // It has read the deleted segment.
+    runFor(4);
+    assertEquals(List.of(2L), manifest().pieces().stream().map(Piece::baseOffset).toList());
+  }
+
+  @Test
+  void deleteRecordsTimesOutWithoutControllersAndFailsWithTheRole() {
+    append(id, 3);
+    List<Deleted> early = deleteBefore(1);
+    cluster.advance(6_000);
+    List<Deleted> late = deleteBefore(2);
+    cluster.lead(id.topic(), 2, 1, 2);
+    runFor(1);
+    assertEquals(ErrorCode.REQUEST_TIMED_OUT, early.get(0).error());
+    assertEquals(ErrorCode.NOT_LEADER_OR_FOLLOWER, late.get(0).error());
+    assertEquals(0, pointer(id).startOffset());
+  }
+
+  @Test
+  void mirrorWritesItsFillerOnlyAfterTheOpenTransactionIsDeleted() {
+    cluster.mirror(id, State.COPYING);
+    copy(0, 0, Batches.plain(NOW, "first"));
+    copy(1, 1, Batches.transactional(7, 0, 0, NOW, "open"));
+    runFor(3);
+    List<Moved> answer = new ArrayList<>();
+    var start = new MoveMirroredStarts.Start(id, 0, 2, 100);
+    shard(1).mirrors().moveStarts(new MoveMirroredStarts(List.of(start), 9_000), answer::addAll);
+    cluster.advance(1_000);
+    assertEquals(List.of(2L, 2L), List.of(log().logEndOffset(), log().flushedOffset()));
+
+    runFor(4);
+    assertEquals(List.of(new Moved(id, ErrorCode.NONE)), answer);
+    assertEquals(100, pointer(id).startOffset());
+    copy(100, 100, Batches.plain(NOW, "next"));
+    runFor(3);
+    assertEquals(List.of(100L), manifest().pieces().stream().map(Piece::baseOffset).toList());
+  }
+}

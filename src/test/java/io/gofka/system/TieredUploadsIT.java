@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.InLongRuns;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
@@ -25,14 +25,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Future;
+import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
@@ -42,6 +41,7 @@ import org.junit.jupiter.api.Test;
 /** Nodes upload to SeaweedFS. */
 class TieredUploadsIT {
   private static final TopicPartition CLICKS = new TopicPartition("clicks", 0);
+  private static final Pattern BUCKET_FAILS = Pattern.compile("Tiered storage fails.*http://127");
   private static final String PADDING = "x".repeat(10_000);
 
   /** Orphans are deleted a minute after a commit, which may itself wait a minute. */
@@ -66,16 +66,19 @@ class TieredUploadsIT {
             "gofka.remote.upload.ms", "1",
             "segment.bytes", "1048576",
             "local.retention.bytes", "1");
-    get(admin.createTopics(List.of(new NewTopic("clicks", Map.of(0, replicas)).configs(topic))).all());
+    get(
+        admin
+            .createTopics(List.of(new NewTopic("clicks", Map.of(0, replicas)).configs(topic)))
+            .all());
   }
 
   @AfterEach
   void stop() {
     try (server;
-        bucket;
-        Cluster unusedNodes = cluster;
-        Admin unusedClient = admin) {
+        bucket) {
       server.resume();
+      Optional.ofNullable(admin).ifPresent(Admin::close);
+      Optional.ofNullable(cluster).ifPresent(Cluster::close);
     }
   }
 
@@ -176,7 +179,7 @@ class TieredUploadsIT {
       Await.until(
           "the leader names the failure",
           LIMIT.plusMinutes(2),
-          () -> cluster.node(leader()).log().contains("Tiered storage fails"));
+          () -> BUCKET_FAILS.matcher(cluster.node(leader()).log()).find());
       server.resume();
     }
     awaitUploaded(values.size());

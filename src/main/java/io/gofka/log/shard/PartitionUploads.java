@@ -56,6 +56,7 @@ final class PartitionUploads {
   private TierPointer pointer = TierPointer.EMPTY;
   private long wantedStartOffset;
   private boolean isRaising;
+  private volatile boolean isCancelled;
 
   /** No batch lies between the pointer's next offset and this one. */
   private long gapEndOffset;
@@ -175,7 +176,18 @@ final class PartitionUploads {
   }
 
   private <T> void call(UploadHost.Work<T> work, Consumer<T> event) {
-    tier.call(work, result -> answer(() -> event.accept(result)), cause -> fail(sentence(cause)));
+    // While the bucket hangs, calls wait long for a worker.
+    UploadHost.Work<T> unlessCancelled =
+        bucket -> {
+          if (isCancelled) {
+            throw new IOException("the call is cancelled");
+          }
+          return work.run(bucket);
+        };
+    tier.call(
+        unlessCancelled,
+        result -> answer(() -> event.accept(result)),
+        cause -> fail(sentence(cause)));
   }
 
   private void change(Consumer<Bucket> change) {
@@ -292,6 +304,7 @@ final class PartitionUploads {
   }
 
   void cancel() {
+    isCancelled = true;
     if (upload != null) {
       upload.cancel();
     }
@@ -317,6 +330,10 @@ final class PartitionUploads {
       isRaising = true;
       tier.update(update(wantedStartOffset), () -> isRaising = false, cause -> isRaising = false);
     }
+  }
+
+  boolean hasProblem() {
+    return isActive() && !rules.figures(host.nowMs()).problem().isEmpty();
   }
 
   MeasureTiers.Partition measure() {

@@ -73,14 +73,15 @@ public final class ShardUploads {
     isTickDue = false;
     List.copyOf(led.keySet()).forEach(this::update);
     if (host.nowMs() >= logProblemsFromMs) {
-      var failing = measure().stream().filter(each -> !each.problem().isEmpty()).toList();
+      var failing = led.values().stream().filter(PartitionUploads::hasProblem).toList();
       if (!failing.isEmpty()) {
         logProblemsFromMs = host.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+        MeasureTiers.Partition first = failing.get(0).measure();
         LOG.warn(
             "Tiered storage fails for {} partition(s), such as {}: {}",
             failing.size(),
-            failing.get(0).id(),
-            failing.get(0).problem());
+            first.id(),
+            first.problem());
       }
     }
   }

@@ -130,6 +130,9 @@ public final class TierVerticle extends VerticleBase {
   }
 
   private void tick() {
+    if (isStopped) {
+      return;
+    }
     hasAskedInTick = false;
     maybeAsk();
     folders.onImage(image, clock.nowMs());

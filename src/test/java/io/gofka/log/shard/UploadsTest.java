@@ -17,7 +17,6 @@ import io.gofka.log.message.MoveMirroredStarts.Moved;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.AbortedTransaction;
-import io.gofka.log.tier.LastMetaVerticle;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
@@ -73,7 +72,7 @@ class UploadsTest {
       ManualShardHost host = cluster.broker(broker).host();
       hosts.add(new ManualUploadHost(host, bucket, this::decide));
       host.uploads = Optional.of(hosts.get(broker - 1));
-      host.lastMetas = asked -> LastMetaVerticle.read(bucket, asked);
+      host.readFrom(bucket, 1 << 20);
     }
     first = hosts.get(0);
     cluster.start();
@@ -182,7 +181,9 @@ class UploadsTest {
   private List<Deleted> deleteBefore(long offset) {
     List<Deleted> answer = new ArrayList<>();
     var deletion = new DeleteRecordsBefore.Deletion(id, offset);
-    shard(1).queries().deleteRecords(new DeleteRecordsBefore(List.of(deletion), 5_000), answer::addAll);
+    shard(1)
+        .queries()
+        .deleteRecords(new DeleteRecordsBefore(List.of(deletion), 5_000), answer::addAll);
     return answer;
   }
 
@@ -199,7 +200,8 @@ class UploadsTest {
         List.of(2L, 4L, 5L, 7L, 9L, 10L, 12L),
         manifest().pieces().stream().map(Piece::endOffset).toList());
     long bytes = log().sizeBytes();
-    assertEquals(new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, "", List.of()), status());
+    assertEquals(
+        new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, "", List.of()), status());
     assertEquals("604800000", manifest().topic().settings().get("retention.ms"));
   }
 
@@ -209,7 +211,9 @@ class UploadsTest {
     append(id, 1);
     runFor(9);
     assertEquals(0, pointer(id).endOffset());
-    assertEquals(List.of(log().sizeBytes(), 8_000L), List.of(status().waitingBytes(), status().oldestWaitingMs()));
+    assertEquals(
+        List.of(log().sizeBytes(), 8_000L),
+        List.of(status().waitingBytes(), status().oldestWaitingMs()));
     runFor(2);
     assertEquals(1, pointer(id).endOffset());
   }
@@ -244,8 +248,9 @@ class UploadsTest {
     runFor(5);
     assertEquals(13, pointer(id).endOffset());
     var meta = TierObjects.meta(bucket, manifest().pieces().get(1));
-    assertEquals(List.of(10L), meta.aborted().stream().map(AbortedTransaction::firstOffset).toList());
-    var last = LastMetaVerticle.read(bucket, pointer(id));
+    assertEquals(
+        List.of(10L), meta.aborted().stream().map(AbortedTransaction::firstOffset).toList());
+    var last = TierObjects.meta(bucket, manifest().from(12).get(0));
     var key = manifest().pieces().get(0).metaKey();
     assertTrue(last.producerState(key, NOW, new ProducerMemory(10)).isKnown(8));
   }
@@ -261,7 +266,9 @@ class UploadsTest {
 
     isBucketDown = false;
     runFor(15);
-    assertEquals(List.of("", 0L, 3L), List.of(status().problem(), status().startOffset(), status().localStartOffset()));
+    assertEquals(
+        List.of("", 0L, 3L),
+        List.of(status().problem(), status().startOffset(), status().localStartOffset()));
   }
 
   @Test

@@ -103,7 +103,9 @@ class TierVerticleTest {
     status(MeasureTiers.UNCHECKED); // Behind the updates.
     var reply = new UpdateTiersReply();
     short fenced = ErrorCode.FENCED_LEADER_EPOCH.code();
-    reply.refusals().add(new TierRefusal().topicId(TOPIC).partition(1).errorCode(fenced).errorMessage("no"));
+    reply
+        .refusals()
+        .add(new TierRefusal().topicId(TOPIC).partition(1).errorCode(fenced).errorMessage("no"));
     decision.complete(new CommandResult<>(reply, 0));
 
     answers.get(0).await();

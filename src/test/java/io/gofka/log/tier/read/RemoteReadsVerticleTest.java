@@ -103,7 +103,8 @@ class RemoteReadsVerticleTest {
     TierPointer pointer = upload(2, new byte[] {1, 2, 3});
     assertRefusalNames(key(2, Kind.META), pointer);
     assertRefusalNames(pointer.manifest(), new TierPointer(2, pointer.manifest(), 0, 1, 0));
-    bucket.delete(pointer.manifest());
-    assertRefusalNames(pointer.manifest(), pointer);
+    TierPointer uncached = upload(3, NO_PRODUCERS);
+    bucket.delete(uncached.manifest());
+    assertRefusalNames(uncached.manifest(), uncached);
   }
 }

@@ -1,0 +1,149 @@
+package io.gofka.system;
+
+import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.system.KafkaClients.get;
+import static io.gofka.system.KafkaClients.valuesOf;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.gofka.system.process.Await;
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.S3Server;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.Test;
+
+/** Kafka's clients read what a broker has only in SeaweedFS. */
+class TieredReadsIT {
+  private static final Map<String, String> TIERED =
+      Map.of(
+          "remote.storage.enable", "true",
+          "gofka.remote.upload.ms", "1000",
+          "local.retention.ms", "1",
+          "retention.ms", "-1");
+  private static final long FIRST_MS = 1_700_000_000_000L;
+
+  private static BrokerSettings settings() {
+    return BrokerSettings.named("tiered-reads")
+        .with("log.retention.check.interval.ms", "200")
+        .with("transaction.state.log.num.partitions", "1")
+        .with("share.coordinator.state.topic.num.partitions", "1");
+  }
+
+  private static long offset(Admin admin, TopicPartition partition, OffsetSpec spec)
+      throws Exception {
+    return get(admin.listOffsets(Map.of(partition, spec)).partitionResult(partition)).offset();
+  }
+
+  private static void awaitAllInBucketOnly(Admin admin, TopicPartition partition, long end) {
+    Await.until(
+        partition + " is only in the bucket",
+        LIMIT,
+        () -> offset(admin, partition, OffsetSpec.earliestLocal()) == end);
+  }
+
+  @Test
+  void consumersReadTransactionsAndSeekByTime() throws Exception {
+    try (S3Server server = S3Server.seaweedFs();
+        Broker node = server.node(settings())) {
+      node.start();
+      try (ShareQueue queue = new ShareQueue(node.bootstrap())) {
+        queue.create(TIERED).set("share.isolation.level", "read_committed");
+        TopicPartition partition = queue.partition();
+        try (var producer =
+            KafkaClients.producer(
+                node.bootstrap(), Map.of("transactional.id", "t", "compression.type", "lz4"))) {
+          producer.initTransactions();
+          long timeMs = FIRST_MS;
+          for (String name : List.of("a", "x", "b")) {
+            producer.beginTransaction();
+            for (String value : KafkaClients.values(name, 2)) {
+              var unused = producer.send(new ProducerRecord<>(queue.name, 0, timeMs++, "k", value));
+            }
+            producer.flush();
+            if (name.equals("x")) {
+              producer.abortTransaction();
+            } else {
+              producer.commitTransaction();
+            }
+          }
+        }
+        awaitAllInBucketOnly(queue.admin, partition, 9);
+        assertEquals(0, offset(queue.admin, partition, OffsetSpec.earliest()));
+        assertEquals(8, offset(queue.admin, partition, OffsetSpec.latestTiered()));
+        assertEquals(9, offset(queue.admin, partition, OffsetSpec.earliestPendingUpload()));
+        assertEquals(8, offset(queue.admin, partition, OffsetSpec.maxTimestamp()), "the marker");
+        queue.send("local");
+
+        List<String> committed = List.of("a0", "a1", "b0", "b1", "local");
+        var member = queue.member(Map.of());
+        List<String> shared = new ArrayList<>();
+        while (shared.size() < committed.size()) {
+          shared.addAll(valuesOf(ShareQueue.next(member)));
+        }
+        assertEquals(committed, shared);
+        assertEquals(
+            List.of("a0", "a1", "x0", "x1", "b0", "b1", "local"),
+            valuesOf(KafkaClients.readAll(node.bootstrap(), partition, 7)));
+        try (var consumer =
+            KafkaClients.consumer(node.bootstrap(), Map.of("isolation.level", "read_committed"))) {
+          consumer.assign(List.of(partition));
+          assertEquals(committed, valuesOf(KafkaClients.read(consumer, 5)));
+          var found = consumer.offsetsForTimes(Map.of(partition, FIRST_MS + 1)).get(partition);
+          consumer.seek(partition, found.offset());
+          assertEquals(committed.subList(1, 5), valuesOf(KafkaClients.read(consumer, 4)));
+        }
+        assumeTrue(Kcat.isInstalled());
+        String[] fromATime = {"-C", "-t", queue.name, "-p", "0", "-c", "4", "-o", "s@" + (FIRST_MS + 1)};
+        String printed = Kcat.run(node.bootstrap(), Path.of("/dev/null"), fromATime);
+        assertEquals(committed.subList(1, 5), printed.lines().toList());
+      }
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void fiveHundredPartitionsAreReadThroughACacheOf32MiBAlsoAfterAPause() throws Exception {
+    int records = 8;
+    try (S3Server server = S3Server.seaweedFs();
+        Broker node = server.node(settings().with("gofka.remote.cache.bytes", "" + (32 << 20)))) {
+      node.start();
+      var partitions = IntStream.range(0, 500).mapToObj(p -> new TopicPartition("wide", p)).toList();
+      try (Admin admin = KafkaClients.admin(node.bootstrap());
+          var producer = KafkaClients.producer(node.bootstrap(), Map.of());
+          var consumer = KafkaClients.consumer(node.bootstrap(), Map.of("auto.offset.reset", "none"))) {
+        KafkaClients.createTopic(admin, "wide", partitions.size(), TIERED);
+        for (TopicPartition partition : partitions) {
+          KafkaClients.send(producer, partition, KafkaClients.values("v".repeat(60_000), records));
+        }
+        partitions.forEach(partition -> awaitAllInBucketOnly(admin, partition, records));
+        consumer.assign(partitions);
+        consumer.seekToBeginning(partitions);
+        server.pause();
+        assertTrue(consumer.poll(Duration.ofSeconds(2)).isEmpty());
+        server.resume();
+        Map<Integer, Long> counts = new HashMap<>();
+        for (int read = 0; read < records * partitions.size(); ) {
+          var polled = consumer.poll(LIMIT);
+          assertFalse(polled.isEmpty(), "no record after " + read);
+          polled.forEach(
+              one -> assertEquals(one.offset() + 1, counts.merge(one.partition(), 1L, Long::sum)));
+          read += polled.count();
+        }
+      }
+    }
+  }
+}

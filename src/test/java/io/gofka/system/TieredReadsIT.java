@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.gofka.system.process.Await;
 import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.S3Server;
@@ -107,7 +107,9 @@ class TieredReadsIT {
           assertEquals(committed.subList(1, 5), valuesOf(KafkaClients.read(consumer, 4)));
         }
         assumeTrue(Kcat.isInstalled());
-        String[] fromATime = {"-C", "-t", queue.name, "-p", "0", "-c", "4", "-o", "s@" + (FIRST_MS + 1)};
+        String[] fromATime = {
+          "-C", "-t", queue.name, "-p", "0", "-c", "4", "-o", "s@" + (FIRST_MS + 1)
+        };
         String printed = Kcat.run(node.bootstrap(), Path.of("/dev/null"), fromATime);
         assertEquals(committed.subList(1, 5), printed.lines().toList());
       }
@@ -121,10 +123,12 @@ class TieredReadsIT {
     try (S3Server server = S3Server.seaweedFs();
         Broker node = server.node(settings().with("gofka.remote.cache.bytes", "" + (32 << 20)))) {
       node.start();
-      var partitions = IntStream.range(0, 500).mapToObj(p -> new TopicPartition("wide", p)).toList();
+      var partitions =
+          IntStream.range(0, 500).mapToObj(p -> new TopicPartition("wide", p)).toList();
       try (Admin admin = KafkaClients.admin(node.bootstrap());
           var producer = KafkaClients.producer(node.bootstrap(), Map.of());
-          var consumer = KafkaClients.consumer(node.bootstrap(), Map.of("auto.offset.reset", "none"))) {
+          var consumer =
+              KafkaClients.consumer(node.bootstrap(), Map.of("auto.offset.reset", "none"))) {
         KafkaClients.createTopic(admin, "wide", partitions.size(), TIERED);
         for (TopicPartition partition : partitions) {
           KafkaClients.send(producer, partition, KafkaClients.values("v".repeat(60_000), records));

@@ -12,7 +12,7 @@ import java.util.List;
  *
  * <p>Records that are only in the bucket are missing until they are downloaded. A read that has
  * nothing else waits for them whatever its minimum: in the form SENDABLE, no longer than {@code
- * remote.fetch.max.wait.ms}.
+ * remote.fetch.max.wait.ms}. In that form, a failure of the bucket waits as long.
  *
  * @param readId identifies this read for {@link CompleteRead}; unique in the process
  * @param maxBytes for all partitions together; the first partition with records returns at least

@@ -24,6 +24,7 @@ final class ActiveRead {
   private OptionalLong waitsUntilMs = OptionalLong.empty();
   private Set<TopicIdPartition> unreadable = Set.of();
   private Map<Part, ReadRemote.Result> remote = Map.of();
+  private boolean hasAskedRemote;
   private boolean parked;
   private boolean mustAnswerNow;
 
@@ -41,18 +42,20 @@ final class ActiveRead {
     reply.accept(results);
   }
 
-  /** Held until this read is answered or parked. */
+  /** Records are held until this read is answered or parked, a failure until it is answered. */
   void onRemote(Part part, ReadRemote.Result result) {
     if (remote.isEmpty()) {
       remote = new HashMap<>();
     }
-    if (remote.putIfAbsent(part, result) != null) {
-      result.records().release(); // The partition was named twice.
+    hasAskedRemote = true;
+    if (result.records().isReadable() || result.failure().isPresent()) {
+      remote(part).records().release(); // The partition may be named twice.
+      remote.put(part, result);
     }
   }
 
   boolean hasAskedRemote() {
-    return !remote.isEmpty();
+    return hasAskedRemote;
   }
 
   /** Nothing if the pointer has changed since this read asked. */
@@ -61,9 +64,10 @@ final class ActiveRead {
   }
 
   private void releaseRemote() {
-    if (hasAskedRemote()) {
+    if (hasAskedRemote) {
+      hasAskedRemote = false;
       remote.values().forEach(result -> result.records().release());
-      remote = Map.of();
+      remote.values().removeIf(result -> result.failure().isEmpty());
     }
   }
 

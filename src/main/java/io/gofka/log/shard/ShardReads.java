@@ -204,7 +204,7 @@ public final class ShardReads {
       return new Finding(
           read,
           found.failure().isPresent() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NONE,
-          Optional.of(log).filter(unused -> found.failure().isEmpty()),
+          Optional.of(log),
           Optional.empty(),
           LogSlice.NOTHING,
           found.records().isReadable() ? ReadResult.ENOUGH : 0,
@@ -236,8 +236,14 @@ public final class ShardReads {
           replica);
     }
 
-    /** Whether the read has to be answered without waiting. */
-    boolean isConclusive() {
+    /**
+     * Whether the read has to be answered without waiting. A failure of the bucket doesn't end a
+     * fetch: its client would ask again without a pause, for as long as the outage lasts.
+     */
+    boolean isConclusive(Form form) {
+      if (error == ErrorCode.KAFKA_STORAGE_ERROR && log.isPresent()) {
+        return form == Form.BUFFER;
+      }
       return error != ErrorCode.NONE || diverging.isPresent() || elsewhere.isPresent();
     }
   }
@@ -270,7 +276,7 @@ public final class ShardReads {
               ? unreadable(partition)
               : find(partition, read, budget, foundBytes == 0, inBucket);
       findings.add(finding);
-      conclusive |= finding.isConclusive();
+      conclusive |= finding.isConclusive(request.form());
       foundBytes += finding.length();
       countedBytes += finding.countedBytes();
       budget = Math.max(0, budget - finding.length());
@@ -295,6 +301,7 @@ public final class ShardReads {
   }
 
   private void awaitBucket(ActiveRead read, List<ReadRemote.Part> parts) {
+    parts.removeIf(part -> read.remote(part).failure().isPresent());
     host.awaitRemote(
         new ReadRemote(parts, read.request().maxBytes()),
         arrived -> {

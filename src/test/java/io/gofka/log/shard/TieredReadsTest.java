@@ -86,6 +86,13 @@ class TieredReadsTest {
     assertEquals(List.of(4L, 6L), tiered.local(1));
   }
 
+  private void assertFetchFailsAfterItsWait() {
+    List<ReadResult> results = fetch(at(0));
+    assertEquals(List.of(), results);
+    tiered.cluster.advance(500);
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, results.get(0).error());
+  }
+
   private void endHang() {
     host.downloadsHang = false;
     while (!host.downloads.isEmpty()) {
@@ -167,7 +174,7 @@ class TieredReadsTest {
   void failureOfTheBucketIsAStorageErrorUntilItIsBack() throws IOException {
     uploadFourOfSix();
     tiered.isBucketDown = true;
-    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fetch(at(0)).get(0).error());
+    assertFetchFailsAfterItsWait();
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, tiered.find(NOW).error());
     assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, tiered.find(FindOffsets.MAX_TIMESTAMP).error());
     assertEquals(List.of(4L), offsets(fetch(at(4)).get(0)));
@@ -183,8 +190,7 @@ class TieredReadsTest {
     tiered.bucket.delete(key);
     try (LogLines lines = new LogLines(ShardRemoteReads.class)) {
       for (int i = 0; i < 5; i++) {
-        assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fetch(at(0)).get(0).error());
-        tiered.cluster.advance(2_000);
+        assertFetchFailsAfterItsWait();
       }
       assertEquals(1, lines.count(key));
     }

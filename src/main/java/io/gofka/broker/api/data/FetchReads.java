@@ -133,10 +133,13 @@ final class FetchReads {
     return bytes;
   }
 
-  /** Whether one of them has something that the client has to be told at once. */
+  /**
+   * Whether one of them has something that the client has to be told at once. A shard decides that
+   * itself for a storage error: one of a disk ends its wait, one of the bucket doesn't.
+   */
   private static boolean cannotWait(List<ReadResult> results) {
     for (ReadResult result : results) {
-      if (result.error() != ErrorCode.NONE
+      if ((result.error() != ErrorCode.NONE && result.error() != ErrorCode.KAFKA_STORAGE_ERROR)
           || result.divergingEpoch().isPresent()
           || result.preferredReadReplica().isPresent()) {
         return true;

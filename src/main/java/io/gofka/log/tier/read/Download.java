@@ -106,7 +106,7 @@ sealed interface Download {
           crc.update(bytes.nioBuffer(chunk.position() - first, chunk.sizeBytes()));
           if (target.hasRemaining() || (int) crc.getValue() != chunk.crc()) {
             throw failure(
-                "The object %s is damaged after byte %s: restore it, or delete the records before offset %s."
+                "The object %s is damaged after byte %s. Put it back from a backup of the bucket, or delete the records before offset %s."
                     .formatted(key, chunk.position(), chunk.endOffset()));
           }
         }

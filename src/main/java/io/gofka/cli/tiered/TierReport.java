@@ -76,10 +76,12 @@ final class TierReport {
     long reach = problems.values().stream().filter(String::isEmpty).count();
     String all = reach == 1 ? "the broker" : "all " + reach + " brokers";
     String who =
-        reach == problems.size() ? all : reach + " of " + Counts.of(problems.size(), "broker");
+        reach == 0
+            ? "no broker"
+            : reach == problems.size() ? all : reach + " of " + problems.size() + " brokers";
     out.println(
         Printable.of(
-            "Bucket " + bucket + ": " + who + (reach == 1 ? " reaches it." : " reach it.")));
+            "Bucket " + bucket + ": " + who + (reach <= 1 ? " reaches it." : " reach it.")));
     printOnce(problems, "Broker ", "other broker", out);
     if (!latest.notShared().isEmpty()) {
       out.println("The brokers have no common bucket: " + Printable.of(latest.notShared()) + ".");

@@ -88,7 +88,7 @@ class TierReportTest {
         };
     assertEquals(
         """
-        Bucket archive: 0 of 3 brokers reach it.
+        Bucket archive: no broker reaches it.
         Broker n1 and 1 other broker: The key is refused.
         Broker n3: No answer: see `gofka cluster`.
 

@@ -152,11 +152,20 @@ public final class S3Server implements AutoCloseable {
 
   /** A node that uses the bucket; not started. */
   public Broker node(BrokerSettings others) {
+    return node(others, Map.of());
+  }
+
+  /** The same; {@code changes} replace settings and variables. */
+  public Broker node(BrokerSettings others, Map<String, String> changes) {
+    Map<String, String> settings = new HashMap<>(settings());
+    Map<String, String> variables = environment();
+    changes.forEach(
+        (name, value) -> (name.startsWith("AWS_") ? variables : settings).put(name, value));
     BrokerSettings all = others.withJvmOption("-Daws.disableEc2Metadata=true");
-    for (Map.Entry<String, String> setting : settings().entrySet()) {
+    for (Map.Entry<String, String> setting : settings.entrySet()) {
       all = all.with(setting.getKey(), setting.getValue());
     }
-    return new GofkaProcess(all, environment());
+    return new GofkaProcess(all, variables);
   }
 
   /** A client in this JVM; {@code changes} replace settings and variables. */

@@ -1,0 +1,212 @@
+package io.gofka.system;
+
+import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.system.KafkaClients.values;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.Ports;
+import io.gofka.system.process.S3Server;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** {@code gofka tiered} and a restore after all disks are lost, with SeaweedFS. */
+class TieredRestoreIT {
+  private static final BrokerSettings SETTINGS = BrokerSettings.named("tiered-restore");
+  private static final List<String> RECORDS = values("click ", 300);
+
+  private S3Server server;
+  private Broker node;
+
+  @BeforeEach
+  void start() throws IOException {
+    server = S3Server.seaweedFs();
+    node = server.node(SETTINGS);
+    node.start();
+  }
+
+  @AfterEach
+  void stop() {
+    try {
+      if (node != null) {
+        node.close();
+      }
+    } finally {
+      if (server != null) { // Null if the test is skipped.
+        server.close();
+      }
+    }
+  }
+
+  /** Closing a node deletes its data directory. */
+  private void loseTheCluster(BrokerSettings next) {
+    node.kill();
+    node.close();
+    node = server.node(next);
+    node.start();
+  }
+
+  private String gofka(int exitCode, String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    int code = calls.run(List.of((line + " -b " + node.bootstrap()).split(" ")));
+    String printed = calls.out.toString() + calls.err;
+    assertEquals(exitCode, code, printed);
+    return printed;
+  }
+
+  private void assertPrints(int exitCode, String line, String pattern) {
+    String printed = gofka(exitCode, line);
+    assertTrue(printed.matches("(?s).*" + pattern + ".*"), printed);
+  }
+
+  private JsonObject status(String topic) {
+    return new JsonObject(gofka(0, "tiered --json " + topic))
+        .getJsonArray("topics")
+        .getJsonObject(0);
+  }
+
+  /** Into partition 0; returns the topic's folder. */
+  private String upload(String topic, int from, int end) throws Exception {
+    KafkaClients.send(node.bootstrap(), new TopicPartition(topic, 0), RECORDS.subList(from, end));
+    Await.until(
+        "the upload",
+        LIMIT,
+        () ->
+            status(topic)
+                    .getJsonArray("partitions")
+                    .getJsonObject(0)
+                    .getInteger("uploadedEndOffset", 0)
+                == end);
+    return status(topic).getString("folder");
+  }
+
+  private String createAndUpload() throws Exception {
+    gofka(
+        0,
+        "topics create clicks --partitions 2 -c remote.storage.enable=true -c gofka.remote.upload.ms=1");
+    return upload("clicks", 0, 100);
+  }
+
+  private void assertReads(String topic, int count) {
+    assertEquals(
+        IntStream.range(0, count).mapToObj(i -> Map.entry((long) i, RECORDS.get(i))).toList(),
+        KafkaClients.readAll(node.bootstrap(), new TopicPartition(topic, 0), count).stream()
+            .map(record -> Map.entry(record.offset(), record.value()))
+            .toList());
+  }
+
+  @Test
+  void topicOfALostClusterIsRestoredReadAndWritten() throws Exception {
+    String folder = createAndUpload();
+    assertPrints(0, "tiered", "Bucket archive: the broker reaches it.*\\nclicks +[1-9]");
+    assertPrints(1, "tiered restore " + folder + " --as other", "it belongs to topic 'clicks'");
+
+    loseTheCluster(SETTINGS);
+
+    assertPrints(0, "tiered restore", "clicks +" + folder + " +2 .* ago");
+    assertPrints(
+        0,
+        "tiered restore clicks",
+        "Topic 'clicks' is restored with its settings: 2 partitions, 100 records, the latest from .*"
+            + "begin at offset 0: 1\\.");
+    assertPrints(1, "tiered restore clicks", "already exists. Choose another name with --as.");
+    upload("clicks", 100, 200);
+    assertReads("clicks", 200);
+    assertPrints(0, "tiered clicks", "\\n +0 +0 +100 +199 .*Also reads: " + folder);
+  }
+
+  @InLongRuns
+  @Test
+  void restoredTopicIsRestoredAgainInAClusterWithOtherDefaults() throws Exception {
+    String first = createAndUpload();
+    loseTheCluster(SETTINGS);
+    gofka(0, "tiered restore clicks");
+    String second = upload("clicks", 100, 200);
+
+    loseTheCluster(SETTINGS.with("log.cleanup.policy", "compact"));
+
+    assertPrints(0, "tiered restore", second + " continues " + first);
+    assertPrints(1, "tiered restore clicks", "'clicks' has 2 folders");
+    assertPrints(
+        1, "tiered restore " + second, "cleanup.policy.*Give another value with --config.");
+    var restored =
+        new JsonObject(
+            gofka(0, "tiered restore " + second + " --as again -c cleanup.policy=delete --json"));
+    assertEquals(200, restored.getInteger("records"));
+    upload("again", 200, 300);
+    assertReads("again", 300);
+
+    server.pause();
+    try {
+      Await.until(
+          "the check", LIMIT, () -> gofka(0, "tiered").contains("The bucket doesn't answer"));
+      assertPrints(1, "tiered restore clicks --timeout 1", "took too long, and nothing is changed");
+    } finally {
+      server.resume();
+    }
+  }
+
+  @InLongRuns
+  @Test
+  void replicasOfARestoredTopicSurviveTheirLeader() throws Exception {
+    createAndUpload();
+    BrokerSettings replicated =
+        BrokerSettings.ofCluster("tiered-restore", "256m").with("default.replication.factor", "3");
+    loseTheCluster(replicated);
+    assertPrints(1, "tiered restore clicks", "only 1 broker.*gets default.replication.factor");
+    node.close();
+
+    try (Cluster cluster = Cluster.combined(3, replicated, server::node)) {
+      cluster.start();
+      node = cluster.node(1);
+      gofka(0, "tiered restore clicks");
+      upload("clicks", 100, 200);
+      assertPrints(0, "tiered", "all 3 brokers reach it");
+
+      int leader;
+      try (Admin admin = KafkaClients.admin(cluster.bootstrap())) {
+        var topics = KafkaClients.get(admin.describeTopics(List.of("clicks")).allTopicNames());
+        leader = topics.get("clicks").partitions().get(0).leader().id();
+      }
+      cluster.node(leader).kill();
+      node = cluster.node(leader % 3 + 1);
+      assertPrints(0, "tiered", "2 of 3 brokers reach it.*: No answer");
+      upload("clicks", 200, 300);
+      assertReads("clicks", 300);
+    }
+  }
+
+  @InLongRuns
+  @Test
+  void wrongEndpointBucketOrKeyIsToldWithItsRemedy() {
+    assertPrints(1, "tiered clicks", "there is no tiered topic 'clicks'");
+    assertPrints(0, "tiered restore", "The bucket has no uploads");
+    Map.of(
+            "gofka.remote.endpoint", "http://127.0.0.1:" + Ports.free(),
+            "gofka.remote.bucket", "other",
+            "AWS_SECRET_ACCESS_KEY", "wrong")
+        .forEach(
+            (name, value) -> {
+              node.close();
+              node = server.node(SETTINGS, Map.of(name, value));
+              node.start();
+              Await.until(name, LIMIT, () -> gofka(0, "tiered").contains(name));
+              assertPrints(0, "tiered", "no broker reaches it");
+              assertPrints(1, "tiered restore", name);
+            });
+  }
+}

@@ -39,6 +39,8 @@ class TieredReadsIT {
   private static BrokerSettings settings() {
     return BrokerSettings.named("tiered-reads")
         .with("log.retention.check.interval.ms", "200")
+        .with("group.share.min.heartbeat.interval.ms", "100")
+        .with("group.share.heartbeat.interval.ms", "100")
         .with("transaction.state.log.num.partitions", "1")
         .with("share.coordinator.state.topic.num.partitions", "1");
   }

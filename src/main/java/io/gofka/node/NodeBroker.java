@@ -45,7 +45,6 @@ import io.gofka.mirror.MirrorsVerticle;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.listener.NodeListeners;
 import io.gofka.node.metrics.InitialSync;
-import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -169,11 +168,15 @@ final class NodeBroker {
     BrokerConfig kafka = config.kafka();
     LogDirs dirs = directories.logDirs();
     SharePartitionCount sharePartitions = new SharePartitionCount();
+    Optional<RemoteConfig> remote = RemoteConfig.of(kafka);
     Optional<LazyBucket> bucket =
-        RemoteConfig.of(kafka).map(it -> new LazyBucket(() -> Bucket.open(it, System.getenv())));
+        remote.isEmpty()
+            ? Optional.empty()
+            : Optional.of(LazyBucket.of(remote.get(), System.getenv()));
     return bus.listen(
             LogAddresses.LOG_DIRECTORIES_BROKEN, all -> node.broken().tryComplete(all.why()))
-        .compose(next -> bucket.map(it -> startTier(brokerId, it)).orElse(Future.succeededFuture()))
+        .compose(
+            next -> bucket.isEmpty() ? Future.succeededFuture() : startTier(brokerId, bucket.get()))
         .compose(next -> startShards(brokerId, brokerEpoch, dirs, bucket))
         .compose(next -> others.followLeaders(brokerId))
         .compose(next -> stages.control(new LogCleanerVerticle(bus, shards, brokerId, kafka)))

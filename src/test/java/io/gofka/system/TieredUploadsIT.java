@@ -37,6 +37,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Nodes upload to SeaweedFS. */
 class TieredUploadsIT {
@@ -159,6 +160,7 @@ class TieredUploadsIT {
 
   @Test
   @InLongRuns
+  @Timeout(900)
   void killedLeadersAndAPausedServerLeaveNeitherLossNorOrphan() throws Exception {
     start(3, List.of(1, 2, 3));
     List<String> values = new ArrayList<>();

@@ -109,7 +109,7 @@ public final class ShardLeading {
     boolean again = !partition.hasSingleReplica() && partition.hasLedIn(state.leaderEpoch());
     perform(
         partition, next, again ? replica.beginAgain(host.nowMs()) : replica.begin(host.nowMs()));
-    shard.uploads().ifPresent(uploads -> uploads.update(partition));
+    shard.updateUploads(partition);
   }
 
   /**

@@ -106,7 +106,10 @@ public final class LogShard {
     this.moves = new ShardMoves(this, host, this.directories);
     this.tidying = new ShardTidying(this, host);
     this.memory = new ShardMemory(this, host);
-    this.uploads = host.uploads().map(tier -> new ShardUploads(this, host, tier));
+    var tier = host.uploads();
+    // Without lambdas, which would load these classes also on a broker without a bucket.
+    this.uploads =
+        tier.isEmpty() ? Optional.empty() : Optional.of(new ShardUploads(this, host, tier.get()));
   }
 
   public int number() {
@@ -179,7 +182,7 @@ public final class LogShard {
   }
 
   /** Empty on a broker without a bucket. */
-  public Optional<ShardUploads> uploads() {
+  Optional<ShardUploads> uploads() {
     return uploads;
   }
 
@@ -265,7 +268,9 @@ public final class LogShard {
     appends.verifications().stop();
     reads.wakeAll();
     replication.stop();
-    uploads.ifPresent(all -> all.stop());
+    if (uploads.isPresent()) {
+      uploads.get().stop();
+    }
     cleanings.stop(() -> work.whenIdle(() -> close(stopped)));
   }
 
@@ -320,7 +325,14 @@ public final class LogShard {
     change.changedTopics().forEach(this::onChanged);
     replication.onImageApplied();
     repointed.forEach(tidying::tidy);
-    uploads.ifPresent(all -> repointed.forEach(all::update));
+    repointed.forEach(this::updateUploads);
+  }
+
+  /** The partition's role, folder or pointer may have changed. */
+  public void updateUploads(ShardPartition partition) {
+    if (uploads.isPresent()) {
+      uploads.get().update(partition);
+    }
   }
 
   private List<ShardPartition> updatePointers(ImageChange change) {

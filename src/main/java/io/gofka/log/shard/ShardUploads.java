@@ -16,7 +16,7 @@ import org.slf4j.Logger;
  * The tiered partitions that a {@link LogShard} leads, each with a {@link PartitionUploads}. They
  * take turns with their pieces. Without such partitions, there is no timer.
  */
-public final class ShardUploads {
+final class ShardUploads {
   private static final Logger LOG = Loggers.of(ShardUploads.class);
 
   /** Pieces in progress; each keeps a file open. */
@@ -44,8 +44,7 @@ public final class ShardUploads {
     this.random = new SplittableRandom(host.unique().getLeastSignificantBits());
   }
 
-  /** The partition's role, folder or pointer may have changed. */
-  public void update(ShardPartition partition) {
+  void update(ShardPartition partition) {
     PartitionUploads uploads = led.get(partition);
     if (uploads != null && !uploads.isCurrent()) {
       led.remove(partition);

@@ -3,8 +3,10 @@ package io.gofka.log.tier;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.config.RemoteConfig;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -24,6 +26,11 @@ public final class LazyBucket implements Bucket {
 
   public LazyBucket(Supplier<Bucket> opener) {
     this.opener = opener;
+  }
+
+  /** See {@link Bucket#open}. */
+  public static LazyBucket of(RemoteConfig config, Map<String, String> environment) {
+    return new LazyBucket(() -> Bucket.open(config, environment));
   }
 
   private synchronized Bucket opened() {

@@ -123,6 +123,16 @@ final class TierReport {
     out.println();
     out.println("Folder: " + Printable.of(topic.folder()));
     sum(topic).borrowed().forEach(it -> out.println("Also reads: " + Printable.of(it)));
+    if (unknownFolders(topic) > 0) {
+      String some = Counts.of(unknownFolders(topic), "partition");
+      out.println("Also reads: unknown for " + some + ". Don't delete an old folder yet.");
+    }
+  }
+
+  /** How many partitions may read folders that no leader has named. */
+  private long unknownFolders(DescribedTierTopic topic) {
+    long known = led(topic).values().stream().filter(it -> it.manifestRead()).count();
+    return topic.restored() ? topic.partitionCount() - known : 0;
   }
 
   /** A sentence that several have comes once. */
@@ -182,20 +192,24 @@ final class TierReport {
           it == null
               ? json.put("problem", NO_LEADER)
               : withFigures(json.put("problem", orNull(it.problem())), it)
+                  .put(
+                      "borrowedFolders",
+                      topic.restored() && !it.manifestRead() ? null : it.borrowed())
                   .put("startOffset", it.startOffset())
                   .put("localStartOffset", it.localStartOffset())
                   .put("uploadedEndOffset", it.uploadedEndOffset()));
     }
     var json = new JsonObject().put("name", topic.name()).put("folder", topic.folder());
-    return withFigures(json, sum(topic)).put("partitions", all);
+    return withFigures(json, sum(topic))
+        .put("borrowedFolders", unknownFolders(topic) > 0 ? null : sum(topic).borrowed())
+        .put("partitions", all);
   }
 
   private static JsonObject withFigures(JsonObject json, DescribedTierPartition it) {
     return json.put("bucketBytes", it.bucketBytes())
         .put("localBytes", it.localBytes())
         .put("waitingBytes", it.waitingBytes())
-        .put("oldestWaitingMs", it.oldestWaitingMs())
-        .put("borrowedFolders", it.borrowed());
+        .put("oldestWaitingMs", it.oldestWaitingMs());
   }
 
   static String orNull(String text) {

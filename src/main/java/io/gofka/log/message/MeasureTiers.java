@@ -31,6 +31,7 @@ public record MeasureTiers(long maxCheckAgeMs) {
    * @param waitingBytes of committed records that are not uploaded; 0 while uploads are disabled
    * @param oldestWaitingMs an age
    * @param problem a sentence, or empty
+   * @param isManifestRead until then, borrowed folders may be missing
    * @param borrowedFolders topic folders of other clusters that it still reads
    */
   public record Partition(
@@ -43,5 +44,6 @@ public record MeasureTiers(long maxCheckAgeMs) {
       long waitingBytes,
       long oldestWaitingMs,
       String problem,
+      boolean isManifestRead,
       List<String> borrowedFolders) {}
 }

@@ -348,6 +348,11 @@ final class PartitionUploads {
         figures.waitingBytes(),
         figures.oldestWaitingMs(),
         figures.problem(),
+        rules.manifest().isPresent(),
         rules.borrowedFolders());
+  }
+
+  Optional<Manifest> manifest() {
+    return isActive() ? rules.manifest() : Optional.empty();
   }
 }

@@ -61,12 +61,30 @@ final class ShardRemoteReads {
   }
 
   void find(FindRemote asked, Consumer<Optional<Found>> found, Runnable again, Runnable failed) {
+    if (hasOnlyEarlierTimes(asked)) {
+      found.accept(Optional.empty());
+      return;
+    }
     host.findRemote(
         asked,
         found,
         failure ->
             (report(asked.partition(), asked.pointer(), failure.getMessage()) ? failed : again)
                 .run());
+  }
+
+  /** The leader's own manifest lets searches for recent times go on without the bucket. */
+  private boolean hasOnlyEarlierTimes(FindRemote asked) {
+    return shard
+        .partition(asked.partition())
+        .flatMap(partition -> shard.uploads().flatMap(uploads -> uploads.manifest(partition)))
+        .filter(manifest -> manifest.endOffset() >= asked.endOffset())
+        .filter(
+            manifest ->
+                manifest.from(asked.fromOffset()).stream()
+                    .takeWhile(piece -> piece.baseOffset() < asked.endOffset())
+                    .allMatch(piece -> piece.maxTimestampMs() < asked.timestampMs()))
+        .isPresent();
   }
 
   /** Whether the failure counts. */

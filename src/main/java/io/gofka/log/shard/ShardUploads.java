@@ -3,10 +3,12 @@ package io.gofka.log.shard;
 import io.gofka.common.Loggers;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.tier.UploadHost;
+import io.gofka.log.tier.format.Manifest;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -111,6 +113,11 @@ final class ShardUploads {
       inTurn.add(first);
       host.soon(first::onTurn);
     }
+  }
+
+  /** The committed one, if this broker leads the partition and has read it. */
+  Optional<Manifest> manifest(ShardPartition partition) {
+    return Optional.ofNullable(led.get(partition)).flatMap(PartitionUploads::manifest);
   }
 
   List<MeasureTiers.Partition> measure() {

@@ -261,7 +261,9 @@ public final class TieredPartition {
     }
     boolean isOutdated = isOutdated();
     boolean isWanted = isOutdated || orphans.needsCommit();
-    manifestAtMs = isWanted ? Math.min(manifestAtMs, nowMs + MANIFEST_WAIT_MS) : NEVER;
+    // A restore from this folder would find the partition empty until it has a manifest here.
+    long waitMs = isManifestBorrowed() ? 0 : MANIFEST_WAIT_MS;
+    manifestAtMs = isWanted ? Math.min(manifestAtMs, nowMs + waitMs) : NEVER;
     if (isOutdated && nowMs >= manifestAtMs) {
       return manifestAlone(nowMs); // First, so that retention frees space even if each piece fails.
     }
@@ -282,9 +284,13 @@ public final class TieredPartition {
 
   /** Whether a restore from this folder would miss something. */
   private boolean isOutdated() {
-    boolean isOwn = pointer.manifest().startsWith(folder + "/");
     return manifest.startOffset() < pointer.startOffset()
-        || (pointer.hasManifest() && !(isOwn && manifest.topic().equals(topic)));
+        || isManifestBorrowed()
+        || (pointer.hasManifest() && !manifest.topic().equals(topic));
+  }
+
+  private boolean isManifestBorrowed() {
+    return pointer.hasManifest() && !pointer.manifest().startsWith(folder + "/");
   }
 
   private boolean isUploadDue(long nowMs) {
@@ -405,6 +411,11 @@ public final class TieredPartition {
             .filter(problem -> !problem.isEmpty())
             .findFirst()
             .orElse(""));
+  }
+
+  /** The committed one; empty until it is loaded. */
+  public Optional<Manifest> manifest() {
+    return Optional.ofNullable(manifest);
   }
 
   /** The folders of other topics that still have records of this one. */

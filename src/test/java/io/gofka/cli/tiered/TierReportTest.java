@@ -1,14 +1,17 @@
 package io.gofka.cli.tiered;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierTopic;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,6 +22,7 @@ class TierReportTest {
   private static DescribedTierPartition partition(int index, long bytes) {
     return new DescribedTierPartition()
         .index(index)
+        .manifestRead(true)
         .startOffset(10)
         .localStartOffset(70)
         .uploadedEndOffset(bytes == 0 ? 0 : 90)
@@ -77,6 +81,27 @@ class TierReportTest {
         clicks-1: An object is missing.
         """,
         text(true, answer("n1", stuck), answer("n2", restored), answer("n3")));
+  }
+
+  @Test
+  void foldersOfARestoredTopicAreUnknownUntilEachLeaderHasReadItsManifest() {
+    var known = partition(0, 300).borrowed(List.of("a/clicks-1"));
+    String unknown =
+        "Also reads: a/clicks-1\nAlso reads: unknown for 1 partition. Don't delete an old folder yet.";
+    for (var other : List.of(answer("n2"), answer("n2", partition(1, 0).manifestRead(false)))) {
+      DescribeTiersResponse[] answers = {answer("n1", known), other};
+      assertFalse(text(true, answers).contains("unknown"));
+      assertEquals(List.of("a/clicks-1"), borrowed(answers).getList());
+
+      other.topics().get(0).restored(true);
+      assertTrue(text(true, answers).contains(unknown), text(true, answers));
+      assertNull(borrowed(answers));
+    }
+  }
+
+  private static JsonArray borrowed(DescribeTiersResponse... answers) {
+    var json = new JsonObject(new TierReport(List.of(answers)).json().encode());
+    return json.getJsonArray("topics").getJsonObject(0).getJsonArray("borrowedFolders");
   }
 
   @Test

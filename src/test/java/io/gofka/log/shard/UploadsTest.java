@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
@@ -11,9 +12,11 @@ import io.gofka.log.Batches;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
+import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.MoveMirroredStarts;
 import io.gofka.log.message.MoveMirroredStarts.Moved;
+import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.AbortedTransaction;
@@ -201,8 +204,45 @@ class UploadsTest {
         manifest().pieces().stream().map(Piece::endOffset).toList());
     long bytes = log().sizeBytes();
     assertEquals(
-        new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, "", List.of()), status());
+        new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, "", true, List.of()),
+        status());
     assertEquals("604800000", manifest().topic().settings().get("retention.ms"));
+  }
+
+  @Test
+  void newLeaderSaysThatItHasNotReadItsManifest() {
+    append(id, 1);
+    runFor(2);
+    bucket.delete(pointer(id).manifest());
+    cluster.lead(id.topic(), 1, 1, 1);
+    runFor(2);
+    assertFalse(status().isManifestRead());
+  }
+
+  @Test
+  void timesAfterThoseInTheBucketAreFoundWithoutIt() {
+    configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
+    cluster.append(id, 1, Batches.plain(NOW - 9, "old"));
+    runFor(2);
+    cluster.append(id, 1, Batches.plain(NOW - 5, "new"));
+    runFor(2);
+    cluster.append(id, 1, Batches.plain(NOW - 1, "local"));
+    cluster.settle();
+    assertTrue(log().logStartOffset() > 0);
+    bucket.keys().forEach(bucket::delete);
+
+    List<FindOffsets.Found> found = new ArrayList<>();
+    var queries =
+        List.of(NOW - 4, FindOffsets.MAX_TIMESTAMP, NOW, NOW - 9).stream()
+            .map(time -> new FindOffsets.Query(id, -1, time))
+            .toList();
+    shard(1)
+        .queries()
+        .findOffsets(new FindOffsets(queries, IsolationLevel.READ_UNCOMMITTED), found::addAll);
+    cluster.settle();
+    assertEquals(
+        List.of("NONE 2", "NONE 2", "NONE -1", "KAFKA_STORAGE_ERROR -1"),
+        found.stream().map(it -> it.error() + " " + it.offset()).toList());
   }
 
   @Test

@@ -271,7 +271,7 @@ class TieredPartitionTest {
     Set<String> borrowed = Set.copyOf(model.bucket.keySet());
     model.folder = "d/t-2/0";
     leader = model.elect(10);
-    assertEquals("Load ListPage " + UPLOAD, written(2));
+    assertEquals("Load ListPage PutManifest Commit " + UPLOAD, written(2));
     model.assertNothingIsLost();
     model.pointer = model.pointer.withStartAtLeast(10);
     for (int minute = 0; minute < 3; minute++) {
@@ -282,13 +282,12 @@ class TieredPartitionTest {
   }
 
   @Test
-  void idleRestoredPartitionGetsAManifestInItsOwnFolder() {
+  void idleRestoredPartitionGetsAManifestInItsOwnFolderAtOnce() {
     written(4);
     var restored = model.committed();
     model.folder = "d/t-2/0";
     leader = model.elect(10);
-    leader.run();
-    assertEquals("PutManifest Commit", kinds(leader.runAfter(MINUTE_MS)));
+    assertEquals("Load ListPage PutManifest Commit", kinds(leader.run()));
     assertTrue(model.pointer.manifest().startsWith("d/t-2/0/2-"));
     assertEquals(restored, model.committed());
   }

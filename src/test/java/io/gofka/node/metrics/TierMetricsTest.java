@@ -15,7 +15,7 @@ class TierMetricsTest {
 
   private static Partition waiting(int partition, long bytes, long ms) {
     var id = new TopicIdPartition(new UUID(1, 1), "clicks", partition);
-    return new Partition(id, 0, 0, 0, 0, 0, bytes, ms, "", List.of());
+    return new Partition(id, 0, 0, 0, 0, 0, bytes, ms, "", true, List.of());
   }
 
   @Test

@@ -47,6 +47,7 @@ public final class DescribeTiersHandler implements ApiHandler<DescribeTiersReque
       var tiered = image.tiers().topics().get(it.id());
       if (tiered != null && (name == null || name.equals(it.name()))) {
         var topic = new DescribedTierTopic().name(it.name()).folder(tiered.folder());
+        topic.restored(image.tiers().restored().contains(it.id()));
         topics.put(it.id(), topic.partitionCount(it.partitions().size()));
       }
     }
@@ -89,6 +90,7 @@ public final class DescribeTiersHandler implements ApiHandler<DescribeTiersReque
         .waitingBytes(it.waitingBytes())
         .oldestWaitingMs(it.oldestWaitingMs())
         .problem(it.problem())
+        .manifestRead(it.isManifestRead())
         .borrowed(it.borrowedFolders());
   }
 

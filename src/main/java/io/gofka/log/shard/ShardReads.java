@@ -199,15 +199,24 @@ public final class ShardReads {
           Unpooled.EMPTY_BUFFER);
     }
 
-    /** Records from the bucket are enough for any minimum: their reader is far behind. */
-    static Finding remote(PartitionRead read, PartitionLog log, ReadRemote.Result found) {
+    /**
+     * Records from the bucket are enough for any minimum: their reader is far behind. That holds
+     * also if none fits, because the response is full then.
+     */
+    static Finding remote(
+        PartitionRead read,
+        PartitionLog log,
+        ReadRemote.Result cached,
+        int budget,
+        boolean atLeastOneBatch) {
+      ReadRemote.Result found = cached.within(budget, atLeastOneBatch);
       return new Finding(
           read,
           found.failure().isPresent() ? ErrorCode.KAFKA_STORAGE_ERROR : ErrorCode.NONE,
           Optional.of(log),
           Optional.empty(),
           LogSlice.NOTHING,
-          found.records().isReadable() ? ReadResult.ENOUGH : 0,
+          cached.records().isReadable() ? ReadResult.ENOUGH : 0,
           found.aborted(),
           OptionalInt.empty(),
           found.records());
@@ -348,7 +357,7 @@ public final class ShardReads {
                 read.fetchOffset(),
                 read.maxBytes());
         inBucket.add(part);
-        return Finding.remote(read, log, of.remote(part).within(budget, atLeastOneBatch));
+        return Finding.remote(read, log, of.remote(part), budget, atLeastOneBatch);
       }
       log.reader().checkReadable(read.fetchOffset());
       OptionalInt closer = closer(partition, read);
@@ -474,7 +483,9 @@ public final class ShardReads {
 
   /** Where the reader has to truncate its log, if the logs have diverged. */
   private static Optional<OffsetAndEpoch> diverging(PartitionLog log, PartitionRead read) {
-    if (read.lastFetchedEpoch() < 0) {
+    // A follower that has adopted the bucket knows no epoch until it gets a record.
+    if (read.lastFetchedEpoch() < 0
+        || (log.latestEpoch() < 0 && log.tier().pointer().isPresent())) {
       return Optional.empty();
     }
     OffsetAndEpoch end =

@@ -53,7 +53,13 @@ public final class LazyBucket implements Bucket {
     }
   }
 
-  long failedCalls() {
+  @Override
+  public void onDamaged() {
+    failedCalls.incrementAndGet();
+  }
+
+  /** Including those that have returned damaged bytes. */
+  public long failedCalls() {
     return failedCalls.get();
   }
 

@@ -1,11 +1,13 @@
 package io.gofka.log.tier;
 
+import io.gofka.common.ApiException;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.platform.bucket.Bucket;
 import java.nio.ByteBuffer;
+import java.util.function.Supplier;
 
 /**
  * Gets whole objects, on a worker. A failure is a BucketException, damage an ApiException with
@@ -24,12 +26,22 @@ public final class TierObjects {
       bytes = ByteBuffer.allocate((int) Math.min(size, Manifest.MAX_BYTES)).put(bytes.flip());
       bucket.get(key.toString(), bytes.position(), bytes);
     }
-    return Manifest.decode(key, bytes.flip());
+    ByteBuffer object = bytes.flip();
+    return checked(bucket, () -> Manifest.decode(key, object));
   }
 
   public static PieceMeta meta(Bucket bucket, Piece piece) {
     ByteBuffer bytes = ByteBuffer.allocate(piece.metaBytes());
     bucket.get(piece.metaKey().toString(), 0, bytes);
-    return PieceMeta.decode(piece, bytes.flip());
+    return checked(bucket, () -> PieceMeta.decode(piece, bytes.flip()));
+  }
+
+  private static <T> T checked(Bucket bucket, Supplier<T> decode) {
+    try {
+      return decode.get();
+    } catch (ApiException damaged) {
+      bucket.onDamaged();
+      throw damaged;
+    }
   }
 }

@@ -39,7 +39,9 @@ final class TierMetrics {
     kept.forEach(lag -> text.sample("topic", lag.topic, lag.ms / 1e3));
     text.gauge("gofka_metrics_omitted_remote_lags", "Tiered topics that were left out by a limit.");
     text.sample(all.size() - kept.size());
-    text.counter("gofka_remote_errors_total", "Calls of the bucket that have failed.");
+    text.counter(
+        "gofka_remote_errors_total",
+        "Calls of the bucket that have failed or returned damaged bytes.");
     return text.sample((double) status.failedCalls()).toString();
   }
 }

@@ -97,6 +97,9 @@ public interface Bucket extends AutoCloseable {
     delete(key);
   }
 
+  /** The caller has found that a get has returned other bytes than were put; for metrics. */
+  default void onDamaged() {}
+
   /** Ends the connections, and with them the calls that are running. */
   @Override
   default void close() {}

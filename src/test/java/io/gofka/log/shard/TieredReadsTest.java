@@ -1,6 +1,7 @@
 package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
@@ -8,8 +9,10 @@ import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
+import io.gofka.log.message.ReadRecords.Source;
 import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.metadata.image.TierPointer;
@@ -17,6 +20,7 @@ import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +172,40 @@ class TieredReadsTest {
     List<ReadResult> small = fetch(IsolationLevel.READ_UNCOMMITTED, 1, local, at(0));
     assertEquals(List.of(0L), offsets(small.get(0)));
     assertEquals(List.of(), offsets(small.get(1)));
+  }
+
+  @Test
+  void fetchThatHasNoRoomForTheBucketsNextBatchDoesNotWaitForItsMinimum() throws IOException {
+    uploadFourOfSix();
+    assertEquals(List.of(0L, 1L), offsets(fetch(at(0)).get(0)));
+    TopicIdPartition other = tiered.cluster.lead("other", 1, 0, 1);
+    tiered.cluster.settle();
+    tiered.cluster.append(other, 1, "value");
+    tiered.cluster.settle();
+    var reads = List.of(new PartitionRead(other, 0, MIB, -1, -1), at(0));
+    List<ReadResult> results = new ArrayList<>();
+    var request = new ReadRecords(2, reads, 100, 100, 5_000, IsolationLevel.READ_UNCOMMITTED);
+    shard.reads().read(request, results::addAll);
+    assertTimeoutPreemptively(Duration.ofMinutes(1), tiered.cluster::settle);
+    assertEquals(List.of(0L), offsets(results.get(0)));
+    assertEquals(List.of(), offsets(results.get(1)));
+  }
+
+  @Test
+  void followerThatHasJustAdoptedRefusesNoEpochAsOutOfRange() throws IOException {
+    tiered.appendPlain(4);
+    tiered.upload(4);
+    tiered.connect();
+    assertEquals(List.of(4L, 4L), tiered.local(2));
+    List<ErrorCode> errors = new ArrayList<>();
+    for (long offset : List.of(2, 4)) {
+      var reads = List.of(new PartitionRead(tiered.id, offset, MIB, -1, 0));
+      var request =
+          new ReadRecords(
+              1, reads, 0, MIB, 0, IsolationLevel.READ_COMMITTED, Form.BUFFER, Source.ANY_REPLICA);
+      tiered.cluster.broker(2).shard().reads().read(request, all -> errors.add(all.get(0).error()));
+    }
+    assertEquals(List.of(ErrorCode.NOT_LEADER_OR_FOLLOWER, ErrorCode.NONE), errors);
   }
 
   @Test

@@ -99,6 +99,10 @@ final class LoadedPartitionShell {
       return Optional.empty();
     }
     if (read.error() != ErrorCode.NONE) {
+      if (read.error() == ErrorCode.KAFKA_STORAGE_ERROR && read.highWatermark() >= 0) {
+        // The bucket has failed. Clients ask again without a pause, so the next read waits.
+        owner.log().watch(offset, owner.rules().isolationLevel());
+      }
       throw new ApiException(read.error(), partition() + " can't be read here now");
     }
     if (read.records().size() == 0) {

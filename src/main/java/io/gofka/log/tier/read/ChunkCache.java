@@ -95,6 +95,7 @@ final class ChunkCache {
   private final Deque<Entry> failed = new ArrayDeque<>();
   private final Set<Entry> leastRecentFirst = new LinkedHashSet<>();
   private final Set<Entry> ahead = new LinkedHashSet<>();
+  private final Set<Entry> lent = new LinkedHashSet<>();
   private long usedBytes;
 
   ChunkCache(long maxBytes) {
@@ -108,6 +109,17 @@ final class ChunkCache {
   /** Including what is reserved. */
   long usedBytes() {
     return usedBytes;
+  }
+
+  /** Of the entries that can't be evicted because an answer uses their memory. */
+  long heldBytes() {
+    lent.removeIf(entry -> !entry.loaded.orElseThrow().isHeld());
+    return lent.stream().mapToLong(entry -> entry.sizeBytes).sum();
+  }
+
+  /** An answer uses its memory. */
+  void onLent(Entry entry) {
+    lent.add(entry);
   }
 
   boolean hasWaiting() {
@@ -228,5 +240,6 @@ final class ChunkCache {
   private void forget(Entry entry) {
     entries.remove(new Key(entry.source, entry.endOffset), entry);
     ahead.remove(entry);
+    lent.remove(entry);
   }
 }

@@ -105,6 +105,7 @@ sealed interface Download {
           CRC32C crc = new CRC32C();
           crc.update(bytes.nioBuffer(chunk.position() - first, chunk.sizeBytes()));
           if (target.hasRemaining() || (int) crc.getValue() != chunk.crc()) {
+            bucket.onDamaged();
             throw failure(
                 "The object %s is damaged after byte %s. Put it back from a backup of the bucket, or delete the records before offset %s."
                     .formatted(key, chunk.position(), chunk.endOffset()));

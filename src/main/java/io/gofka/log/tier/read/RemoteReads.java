@@ -23,6 +23,8 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.config.RemoteConfig;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,6 +64,9 @@ public final class RemoteReads {
   private static final int GETS_AHEAD = 4;
   private static final int CHUNKS_OF_A_GET = 8;
 
+  /** Of an answer in memory of its own, unless its one batch is larger. */
+  private static final int MAX_COPIED_BYTES = 1 << 20;
+
   private final Bucket bucket;
   private final Supplier<RemoteConfig> config;
   private final Host host;
@@ -92,19 +97,26 @@ public final class RemoteReads {
     chunks.clear();
   }
 
-  /** What is in the cache, for each part. The download of the rest begins. */
+  /**
+   * What is in the cache, for each part. The download of the rest begins.
+   *
+   * <p>A client that doesn't read its socket holds the memory of its answer. So one answer gets
+   * about a quarter of the cache, and all together half of it; further ones are small copies.
+   */
   public List<Result> read(ReadRemote request) {
     List<Result> results = new ArrayList<>();
     int bytes = 0;
     long heldBytes = 0;
+    long heldByOthers = chunks.heldBytes();
     for (Part part : request.parts()) {
       Result result = Result.NOT_YET;
       try {
         Entry entry = locate(part);
         entry.wantUntil(host.nowMs() + WANTED_MS);
-        // A client that doesn't take its answer holds this memory, so it gets a quarter at most.
         if (loaded(entry).isPresent() && heldBytes < chunks.maxBytes() / 4) {
-          result = serve(entry, part, request.maxBytes() - bytes, bytes == 0);
+          boolean copies = heldByOthers + heldBytes >= chunks.maxBytes() / 2;
+          int most = Math.min(request.maxBytes(), copies ? MAX_COPIED_BYTES : Integer.MAX_VALUE);
+          result = serve(entry, part, most - bytes, bytes == 0, copies);
           bytes += result.records().readableBytes();
           heldBytes += result.records().isReadable() ? entry.loaded().orElseThrow().sizeBytes() : 0;
         }
@@ -238,7 +250,8 @@ public final class RemoteReads {
     return entry.loaded();
   }
 
-  private Result serve(Entry entry, Part part, int budget, boolean atLeastOneBatch) {
+  private Result serve(
+      Entry entry, Part part, int budget, boolean atLeastOneBatch, boolean copies) {
     Chunks loaded = (Chunks) entry.loaded().orElseThrow();
     ByteBuf rest = loaded.from(part.offset());
     List<AbortedTransaction> aborted =
@@ -252,7 +265,13 @@ public final class RemoteReads {
     if (!result.records().isReadable()) {
       return Result.NOT_YET;
     }
-    result.records().retain();
+    if (copies) {
+      ByteBuf copy = Unpooled.wrappedBuffer(ByteBufUtil.getBytes(result.records()));
+      result = new Result(copy, result.aborted(), Optional.empty());
+    } else {
+      result.records().retain();
+      chunks.onLent(entry);
+    }
     // Share groups wait for records with a read of one byte, and then read them again.
     if (result.records().readableBytes() < rest.readableBytes() || part.maxBytes() <= 1) {
       chunks.onServedInPart(entry, host.nowMs());

@@ -270,6 +270,22 @@ class AcquiringTest extends SharePartitionScenario {
   }
 
   @Test
+  void storageErrorIsRepeatedOnlyAfterAPause() {
+    log.append(1);
+    log.error = ErrorCode.KAFKA_STORAGE_ERROR;
+    var waiting = atMost(1);
+    assertEquals("KAFKA_STORAGE_ERROR", ask("a", waiting).result());
+    Future<String> second = ask("a", waiting);
+    assertFalse(second.isComplete());
+    pass(100);
+    assertEquals("KAFKA_STORAGE_ERROR", second.result());
+    log.error = ErrorCode.NONE;
+    Future<String> third = ask("a", waiting);
+    pass(100);
+    assertEquals("0-0#1", third.result());
+  }
+
+  @Test
   void errorsEndTheWait() {
     log.error = ErrorCode.KAFKA_STORAGE_ERROR;
     assertEquals("KAFKA_STORAGE_ERROR", ask("a", atMost(1)).result());

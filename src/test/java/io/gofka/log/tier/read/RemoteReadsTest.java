@@ -14,6 +14,7 @@ import io.gofka.log.message.ReadRemote;
 import io.gofka.log.message.ReadRemote.Part;
 import io.gofka.log.message.ReadRemote.Result;
 import io.gofka.log.shard.ManualShardHost;
+import io.gofka.log.tier.LazyBucket;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.protocol.record.RecordBatch;
@@ -51,6 +52,7 @@ class RemoteReadsTest {
           return super.get(key, position, target);
         }
       };
+  private final LazyBucket counting = new LazyBucket(() -> bucket);
   private TierPointer pointer = TierPointer.EMPTY;
   private Pieces pieces;
   private long nextOffset;
@@ -61,7 +63,7 @@ class RemoteReadsTest {
   }
 
   private void use(long cacheBytes, int chunkBytes) {
-    host.readFrom(bucket, cacheBytes);
+    host.readFrom(counting, cacheBytes);
     pieces = new Pieces(bucket, "f/0", chunkBytes);
   }
 
@@ -195,6 +197,31 @@ class RemoteReadsTest {
   }
 
   @Test
+  void clientsThatDoNotTakeTheirAnswersLeaveRoomForTheOthers() throws IOException {
+    use(MIB, MIB);
+    upload(2, 50_000);
+    List<Result> unsent = IntStream.range(0, 30).mapToObj(topic -> fetch(topic, 0)).toList();
+    assertEquals(List.of(0L, 1L), offsets(fetch(30, 0)));
+    unsent.forEach(result -> assertEquals(List.of(0L, 1L), offsets(result)));
+    assertTrue(mostUsedBytes <= MIB);
+  }
+
+  @Test
+  void answerBesideTheCacheHasOneMiBAtMost() throws IOException {
+    use(8 * MIB, MIB);
+    upload(2, 400_000);
+    List<Result> unsent = IntStream.range(0, 5).mapToObj(topic -> fetch(topic, 0)).toList();
+    var both = new ReadRemote(List.of(at(0, 0).parts().get(0), at(1, 0).parts().get(0)), ALL);
+    assertEquals(
+        List.of(List.of(0L, 1L), List.of()),
+        host.remote().read(both).stream().map(RemoteReadsTest::offsets).toList());
+    unsent.forEach(result -> result.records().release());
+    assertEquals(
+        List.of(List.of(0L, 1L), List.of(0L, 1L)),
+        host.remote().read(both).stream().map(RemoteReadsTest::offsets).toList());
+  }
+
+  @Test
   void batchThatIsLargerThanTheCacheIsServedAlone() throws IOException {
     use(MIB, MIB);
     upload(2, 2 * MIB);
@@ -279,9 +306,11 @@ class RemoteReadsTest {
     String key = "f/0/1-7-00000000." + kind;
     bucket.put(key, Arrays.copyOf(bucket.bytes(key), 20));
     assertTrue(fetch(0, 0).failure().orElseThrow().contains(key));
+    assertEquals(1, counting.failedCalls());
     bucket.delete(key);
     pass(ChunkCache.RETRY_MS);
     assertTrue(fetch(0, 0).failure().orElseThrow().contains(key + " is missing"));
+    assertEquals(2, counting.failedCalls());
   }
 
   private Optional<Found> find(long from, long timestampMs, Goal goal) {

@@ -24,6 +24,8 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Test;
 
 /** Kafka's clients read what a broker has only in SeaweedFS. */
@@ -114,6 +116,36 @@ class TieredReadsIT {
         };
         String printed = Kcat.run(node.bootstrap(), Path.of("/dev/null"), fromATime);
         assertEquals(committed.subList(1, 5), printed.lines().toList());
+      }
+    }
+  }
+
+  @Test
+  @InLongRuns
+  void quotaSlowsAReaderOfTheBucketAndSkipsNothing() throws Exception {
+    List<String> values = KafkaClients.values("v".repeat(10_000), 150);
+    TopicPartition partition = new TopicPartition("limited", 0);
+    try (S3Server server = S3Server.seaweedFs();
+        Broker node = server.node(settings().with("quota.window.num", "2"))) {
+      node.start();
+      try (Admin admin = KafkaClients.admin(node.bootstrap());
+          var consumer = KafkaClients.consumer(node.bootstrap(), Map.of("client.id", "slow"))) {
+        var client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "slow"));
+        var rate = new ClientQuotaAlteration.Op("consumer_byte_rate", 200_000.0);
+        get(
+            admin
+                .alterClientQuotas(List.of(new ClientQuotaAlteration(client, List.of(rate))))
+                .all());
+        KafkaClients.createTopic(admin, partition.topic(), 1, TIERED);
+        KafkaClients.send(node.bootstrap(), partition, values);
+        awaitAllInBucketOnly(admin, partition, values.size());
+
+        consumer.assign(List.of(partition));
+        assertEquals(values, valuesOf(KafkaClients.read(consumer, values.size())));
+        assertTrue(
+            consumer.metrics().entrySet().stream()
+                .filter(metric -> metric.getKey().name().equals("fetch-throttle-time-max"))
+                .anyMatch(metric -> (Double) metric.getValue().metricValue() > 0));
       }
     }
   }

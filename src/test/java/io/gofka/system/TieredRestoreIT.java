@@ -15,10 +15,13 @@ import io.gofka.system.process.Ports;
 import io.gofka.system.process.S3Server;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -82,6 +85,11 @@ class TieredRestoreIT {
   /** Into partition 0; returns the topic's folder. */
   private String upload(String topic, int from, int end) throws Exception {
     KafkaClients.send(node.bootstrap(), new TopicPartition(topic, 0), RECORDS.subList(from, end));
+    awaitUpload(topic, end);
+    return status(topic).getString("folder");
+  }
+
+  private void awaitUpload(String topic, int end) {
     Await.until(
         "the upload",
         LIMIT,
@@ -91,7 +99,6 @@ class TieredRestoreIT {
                     .getJsonObject(0)
                     .getInteger("uploadedEndOffset", 0)
                 == end);
-    return status(topic).getString("folder");
   }
 
   private String createAndUpload() throws Exception {
@@ -164,16 +171,16 @@ class TieredRestoreIT {
   @Test
   void replicasOfARestoredTopicSurviveTheirLeader() throws Exception {
     createAndUpload();
-    BrokerSettings replicated =
-        BrokerSettings.ofCluster("tiered-restore", "256m").with("default.replication.factor", "3");
+    BrokerSettings replicated = BrokerSettings.ofCluster("tiered-restore", "256m");
     loseTheCluster(replicated);
-    assertPrints(1, "tiered restore clicks", "only 1 broker.*gets default.replication.factor");
+    assertPrints(1, "tiered restore clicks -r 3", "only 1 broker.*another number with --replicas");
     node.close();
 
+    String folder;
     try (Cluster cluster = Cluster.combined(3, replicated, server::node)) {
       cluster.start();
       node = cluster.node(1);
-      gofka(0, "tiered restore clicks");
+      gofka(0, "tiered restore clicks --replication-factor 3");
       upload("clicks", 100, 200);
       assertPrints(0, "tiered", "all 3 brokers reach it");
 
@@ -187,6 +194,47 @@ class TieredRestoreIT {
       assertPrints(0, "tiered", "2 of 3 brokers reach it.*: No answer");
       upload("clicks", 200, 300);
       assertReads("clicks", 300);
+      folder = status("clicks").getString("folder");
+    }
+    node = server.node(SETTINGS);
+    node.start();
+    assertPrints(0, "tiered restore " + folder, "The replication factor is 1 in place of 3");
+    assertReads("clicks", 300);
+  }
+
+  @InLongRuns
+  @Test
+  void transactionsWithoutTheirMarkersEndAsTheyDidAndOutliveAShorterDefaultRetention()
+      throws Exception {
+    gofka(0, "topics create clicks -c remote.storage.enable=true -c gofka.remote.upload.ms=1");
+    TopicPartition partition = new TopicPartition("clicks", 0);
+    List<Producer<String, String>> producers = new ArrayList<>();
+    try {
+      for (String name : List.of("aborted", "committed", "open")) {
+        var producer = KafkaClients.producer(node.bootstrap(), Map.of("transactional.id", name));
+        producers.add(producer);
+        producer.initTransactions();
+        producer.beginTransaction();
+        KafkaClients.send(producer, partition, List.of(name));
+      }
+      producers.get(0).abortTransaction();
+      producers.get(1).commitTransaction();
+      awaitUpload("clicks", 2);
+    } finally {
+      producers.forEach(producer -> producer.close(Duration.ZERO));
+    }
+
+    loseTheCluster(
+        SETTINGS.with("log.retention.ms", "1").with("log.retention.check.interval.ms", "100"));
+
+    gofka(0, "tiered restore clicks");
+    KafkaClients.send(node.bootstrap(), partition, List.of("later"));
+    awaitUpload("clicks", 5);
+    try (var consumer =
+        KafkaClients.consumer(node.bootstrap(), Map.of("isolation.level", "read_committed"))) {
+      consumer.assign(List.of(partition));
+      assertEquals(
+          List.of("committed", "later"), KafkaClients.valuesOf(KafkaClients.read(consumer, 2)));
     }
   }
 

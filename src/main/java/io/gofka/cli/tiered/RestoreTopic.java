@@ -47,6 +47,12 @@ final class RestoreTopic implements Callable<Integer> {
   private String name;
 
   @Option(
+      names = {"-r", "--replicas", "--replication-factor"},
+      paramLabel = "N",
+      description = "Replicas of each partition. Default: as before, if there are enough brokers.")
+  private Short replicas;
+
+  @Option(
       names = {"-c", "--config"},
       paramLabel = "NAME=VALUE",
       description = "A setting in place of the stored one. May be repeated.")
@@ -54,11 +60,12 @@ final class RestoreTopic implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    if (source.isEmpty() && (name != null || !settings.isEmpty())) {
-      throw connection.mistake("--as and --config need a topic or folder to restore");
+    if (source.isEmpty() && (name != null || replicas != null || !settings.isEmpty())) {
+      throw connection.mistake("--as, --replicas and --config need a topic or folder to restore");
     }
     int timeoutMs = (int) connection.timeout().toMillis();
     var request = new RestoreTopicRequest().source(source).name(name).timeoutMs(timeoutMs);
+    request.replicationFactor(replicas == null ? -1 : replicas);
     SettingText.parseAll(settings, connection::mistake)
         .forEach((key, value) -> request.configs().add(new ReplacedConfig().key(key).value(value)));
     var call =
@@ -73,8 +80,7 @@ final class RestoreTopic implements Callable<Integer> {
           switch (error) {
             case TOPIC_ALREADY_EXISTS, INVALID_TOPIC_EXCEPTION ->
                 ". Choose another name with --as.";
-            case INVALID_REPLICATION_FACTOR ->
-                ". A restored topic gets default.replication.factor.";
+            case INVALID_REPLICATION_FACTOR -> ". Give another number with --replicas.";
             case INVALID_CONFIG -> ". Give another value with --config.";
             default -> "";
           };

@@ -107,15 +107,17 @@ final class PartitionUploads {
     String name = partition.id().topic();
     Map<String, String> settings = new HashMap<>(image.overrides(ConfigResource.topic(name)));
     // A cluster that restores the topic may have shorter defaults.
-    settings.put(TopicConfigs.RETENTION_MS.name(), Long.toString(config.retentionMs()));
-    settings.put(TopicConfigs.RETENTION_BYTES.name(), Long.toString(config.retentionBytes()));
+    long retentionMs = config.delete() ? config.retentionMs() : -1;
+    long retentionBytes = config.delete() ? config.retentionBytes() : -1;
+    settings.put(TopicConfigs.RETENTION_MS.name(), Long.toString(retentionMs));
+    settings.put(TopicConfigs.RETENTION_BYTES.name(), Long.toString(retentionBytes));
     int count = image.topic(partition.id().topicId()).orElseThrow().partitions().size();
     rules.onImage(
         pointer,
-        new Manifest.Topic(name, count, settings),
+        new Manifest.Topic(name, count, partition.image().replicationFactor(), settings),
         new Rules(
-            config.delete() ? config.retentionMs() : -1,
-            config.delete() ? config.retentionBytes() : -1,
+            retentionMs,
+            retentionBytes,
             tier.retentionCheckMs(),
             config.uploadMs(),
             config.copyDisabled(),

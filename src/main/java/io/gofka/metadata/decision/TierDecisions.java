@@ -163,7 +163,7 @@ final class TierDecisions {
         new CreatableTopic()
             .name(command.name())
             .numPartitions(command.partitions().size())
-            .replicationFactor((short) TopicDecisions.DEFAULT);
+            .replicationFactor(command.replicationFactor());
     settings.forEach(
         (key, value) -> topic.configs().add(new CreatableTopicConfig().name(key).value(value)));
     return topic;

@@ -207,6 +207,7 @@ class UploadsTest {
         new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, "", true, List.of()),
         status());
     assertEquals("604800000", manifest().topic().settings().get("retention.ms"));
+    assertEquals(2, manifest().topic().replicationFactor());
   }
 
   @Test

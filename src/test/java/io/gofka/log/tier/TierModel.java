@@ -45,7 +45,7 @@ final class TierModel {
   final TreeMap<String, byte[]> bucket = new TreeMap<>();
   final List<Long> timestamps = new ArrayList<>();
   String folder = "c/t-1/0";
-  Topic topic = new Topic("t", 1, Map.of());
+  Topic topic = new Topic("t", 1, 3, Map.of());
   Rules rules = new Rules(-1, -1, 1000, 3_600_000, false, 40, 100);
   TierPointer pointer = TierPointer.EMPTY;
   int epoch;

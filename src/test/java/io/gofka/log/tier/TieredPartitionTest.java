@@ -231,7 +231,7 @@ class TieredPartitionTest {
   @Test
   void changedSettingsReachTheManifest() {
     written(4);
-    model.topic = new Topic("t", 3, Map.of("retention.ms", "5"));
+    model.topic = new Topic("t", 3, 3, Map.of("retention.ms", "5"));
     leader.run();
     leader.runAfter(MINUTE_MS);
     assertEquals(model.topic, model.committed().topic());

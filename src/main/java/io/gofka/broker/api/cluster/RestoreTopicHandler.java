@@ -44,8 +44,10 @@ public final class RestoreTopicHandler implements ApiHandler<RestoreTopicRequest
         new RestoreQuery(
             request.source(),
             Optional.ofNullable(request.name()),
+            request.replicationFactor(),
             settings,
             request.timeoutMs(),
+            broker.image().get().brokers().size(),
             broker.image().get().tiers(),
             broker.config().get());
     if (RemoteConfig.of(asked.config()).isEmpty()) {

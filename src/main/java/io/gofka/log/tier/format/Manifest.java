@@ -28,10 +28,12 @@ public record Manifest(
   /**
    * @param settings those that are set for the topic itself
    */
-  public record Topic(String name, int partitionCount, Map<String, String> settings) {
+  public record Topic(
+      String name, int partitionCount, int replicationFactor, Map<String, String> settings) {
     public Topic {
       settings = Map.copyOf(settings);
       Envelope.require(partitionCount > 0, "its topic has no partition");
+      Envelope.require(replicationFactor > 0, "its topic has no replica");
     }
   }
 

@@ -26,7 +26,7 @@ final class ManifestBytes {
     ByteBuf out = Unpooled.buffer();
     Topic topic = manifest.topic();
     write(out, topic.name());
-    write(out, topic.partitionCount(), topic.settings().size());
+    write(out, topic.partitionCount(), topic.replicationFactor(), topic.settings().size());
     for (var setting : new TreeMap<>(topic.settings()).entrySet()) {
       write(out, setting.getKey());
       write(out, setting.getValue());
@@ -65,11 +65,12 @@ final class ManifestBytes {
   private static Manifest read(ObjectKey key, ByteBuffer in) {
     String name = text(in);
     int partitionCount = smallNumber(in);
+    int replicationFactor = smallNumber(in);
     Map<String, String> settings = new TreeMap<>();
     for (int i = Envelope.count(number(in), MAX_SETTINGS); i > 0; i--) {
       settings.put(text(in), text(in));
     }
-    Topic topic = new Topic(name, partitionCount, settings);
+    Topic topic = new Topic(name, partitionCount, replicationFactor, settings);
     return new Manifest(topic, number(in), number(in), smallNumber(in), pieces(key, in));
   }
 

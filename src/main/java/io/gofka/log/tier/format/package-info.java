@@ -20,7 +20,8 @@
  *   producers      the rest: a producer snapshot ("GPS3") at the piece's end
  *
  * "GTM1", a manifest; all numbers are varints
- *   topic          string name, partition count, count of settings; each: string key, string value
+ *   topic          string name, partition count, replication factor, count of settings;
+ *                  each: string key, string value
  *   startOffset, endOffset, lastEpoch
  *   baseOffset     of the first piece; each other begins where the one before it ends
  *   folders        count; each: string folder (empty: the manifest's own), count of pieces

@@ -26,6 +26,8 @@ public final class FoundFolder {
   private static final String EXPIRED =
       "Records that are older than retention.ms=%s expire immediately. They stay in the old folder:"
           + " to read them, delete the topic, and restore it with a longer --config retention.ms.";
+  private static final String FEWER_REPLICAS =
+      "The replication factor is %s in place of %s, because this cluster has no more brokers.";
 
   /** The controller sets the first, and drops the others. */
   private static final Set<String> FIXED =
@@ -137,10 +139,19 @@ public final class FoundFolder {
         described.notes().add(EXPIRED.formatted(retentionMs));
       }
     }
+    int replicas = query.replicationFactor();
+    if (replicas == -1) {
+      int stored = topic.get().replicationFactor();
+      replicas = Math.min(stored, query.brokerCount());
+      if (replicas < stored) {
+        described.notes().add(FEWER_REPLICAS.formatted(replicas, stored));
+      }
+    }
     var command =
         new RestoreTopicCommand()
             .name(query.name().orElse(topic.get().name()))
             .folder(folder)
+            .replicationFactor((short) replicas)
             .partitions(partitions.stream().map(FoundPartition::pointer).toList());
     settings.forEach(
         (key, value) -> command.configs().add(new RestoredConfig().key(key).value(value)));

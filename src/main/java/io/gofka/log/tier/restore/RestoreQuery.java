@@ -11,13 +11,16 @@ import java.util.Optional;
  *
  * @param source a topic's name, or a folder, which has a slash
  * @param name of the new topic; empty for the stored one
+ * @param replicationFactor -1 for the stored one, but at most {@code brokerCount}
  * @param settings in place of the stored ones
  */
 public record RestoreQuery(
     String source,
     Optional<String> name,
+    short replicationFactor,
     Map<String, String> settings,
     int maxWaitMs,
+    int brokerCount,
     TiersImage tiers,
     BrokerConfig config)
     implements WaitingRequest {}

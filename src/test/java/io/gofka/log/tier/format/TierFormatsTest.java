@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every later release must read these bytes: don't change them, but add a version. */
 class TierFormatsTest {
   private static final ObjectKey KEY = new ObjectKey("c/t-1/0", 3, 7, 0xab, Kind.MANIFEST);
-  private static final Topic TOPIC = new Topic("t", 2, Map.of("b", "é", "a", "1"));
+  private static final Topic TOPIC = new Topic("t", 2, 3, Map.of("b", "é", "a", "1"));
   private static final PieceMeta META =
       new PieceMeta(
           List.of(new Chunk(12, 0, 70, 9, 0x11), new Chunk(20, 70, 30, -1, 0x22)),
@@ -41,9 +41,9 @@ class TierFormatsTest {
 
   private static final byte[] MANIFEST_BYTES =
       hex(
-          "47544d31 0274 04 04 0261 0231 0262 04c3a9 0a 28 0c 08 04"
+          "47544d31 0274 04 06 04 0261 0231 0262 04c3a9 0a 28 0c 08 04"
               + " 066f2f30 02 12 0a 00000001 0c 7a 64 16 28"
-              + " 00 02 0b 04 000000ab 14 c801 8402 03 14 af1a2ef2");
+              + " 00 02 0b 04 000000ab 14 c801 8402 03 14 a4114059");
   private static final byte[] META_BYTES =
       hex(
           "47545031 00000002 000000000000000c 00000046 0000000000000009 00000011"

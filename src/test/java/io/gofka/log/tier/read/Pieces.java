@@ -58,7 +58,7 @@ public final class Pieces {
     Piece piece = scanned.meta().piece(key, before.nextOffset(), ManualShardHost.NOW);
     pieces.removeIf(old -> old.endOffset() <= before.startOffset());
     pieces.add(piece);
-    var topic = new Manifest.Topic("topic", 1, Map.of());
+    var topic = new Manifest.Topic("topic", 1, 3, Map.of());
     long end = piece.endOffset();
     var manifest = new Manifest(topic, before.startOffset(), end, scanned.lastEpoch(), pieces);
     ObjectKey manifestKey = key.as(Kind.MANIFEST);

@@ -76,7 +76,7 @@ class RemoteReadsVerticleTest {
       }
     }
     ObjectKey key = key(count, Kind.MANIFEST);
-    var manifest = new Manifest(new Manifest.Topic("topic", 1, Map.of()), 0, count, 0, pieces);
+    var manifest = new Manifest(new Manifest.Topic("topic", 1, 3, Map.of()), 0, count, 0, pieces);
     bucket.put(key.toString(), manifest.encode(key));
     return new TierPointer(count, key.toString(), 0, count, 0);
   }

@@ -47,13 +47,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RestoreVerticleTest {
   private static final String OLD = "AAAAAAAAAAAAAAAAAAAAAA/clicks-0000000a";
   private static final String LATER = "BBBBBBBBBBBBBBBBBBBBBB/clicks-0000000b";
-  private static final Topic CLICKS = new Topic("clicks", 1, Map.of());
+  private static final Topic CLICKS = new Topic("clicks", 1, 3, Map.of());
 
   private final AtomicLong nowMs = new AtomicLong();
   private final AtomicLong timestampMs = new AtomicLong();
   private volatile Consumer<String> beforeCall = key -> {};
   private Optional<String> name = Optional.empty();
   private Map<String, String> given = Map.of();
+  private short replicas = -1;
+  private int brokerCount = 5;
   private int timeoutMs = 30_000;
   private TiersImage tiers = TiersImage.EMPTY;
 
@@ -128,7 +130,8 @@ class RestoreVerticleTest {
   }
 
   private RestoreQuery query(String source) {
-    return new RestoreQuery(source, name, given, timeoutMs, tiers, BrokerConfig.DEFAULTS);
+    return new RestoreQuery(
+        source, name, replicas, given, timeoutMs, brokerCount, tiers, BrokerConfig.DEFAULTS);
   }
 
   private Future<Plan> ask(String source) {
@@ -188,6 +191,20 @@ class RestoreVerticleTest {
   }
 
   @Test
+  void replicationFactorIsTheGivenOneOrTheOldOneAsFarAsThereAreBrokers() {
+    upload(OLD, 0, CLICKS, 1);
+    assertEquals(3, plan("clicks").command().replicationFactor());
+
+    brokerCount = 2;
+    assertEquals(2, plan("clicks").command().replicationFactor());
+    assertNotes(plan("clicks"), "The replication factor is 2 in place of 3");
+
+    replicas = 1;
+    assertEquals(1, plan("clicks").command().replicationFactor());
+    assertNotes(plan("clicks"));
+  }
+
+  @Test
   void ofOneGenerationTheLaterLeaderCounts() {
     List<Piece> pieces = upload(OLD, 0, CLICKS, 2);
     manifest(new ObjectKey(OLD + "/0", 2, 10, 0, Kind.MANIFEST), CLICKS, pieces.subList(0, 1));
@@ -232,7 +249,7 @@ class RestoreVerticleTest {
 
   @Test
   void uploadsAndPartitionsWithoutAManifestAreNamed() {
-    upload(OLD, 0, new Topic("clicks", 4, Map.of()), 1);
+    upload(OLD, 0, new Topic("clicks", 4, 3, Map.of()), 1);
     piece(OLD, 0, 2);
     piece(OLD, 4, 9);
     bucket.put(OLD + "/77/notes.txt", new byte[1]);
@@ -315,11 +332,11 @@ class RestoreVerticleTest {
 
   @Test
   void settingsAreTheNewestWithoutRefusedOnesAndWithTheGivenOnes() {
-    upload(OLD, 1, new Topic("clicks", 2, Map.of("segment.ms", "1")), 1);
+    upload(OLD, 1, new Topic("clicks", 2, 3, Map.of("segment.ms", "1")), 1);
     upload(
         OLD,
         0,
-        new Topic("clicks", 1, Map.of("segment.ms", "2", "future", "x", "flush.ms", "3")),
+        new Topic("clicks", 1, 3, Map.of("segment.ms", "2", "future", "x", "flush.ms", "3")),
         1);
     name = Optional.of("other");
     given = Map.of("flush.ms", "4");
@@ -338,7 +355,7 @@ class RestoreVerticleTest {
 
   @Test
   void recordsThatWillExpireAtOnceAreNamed() {
-    upload(OLD, 0, new Topic("clicks", 1, Map.of("retention.ms", "1000")), 2);
+    upload(OLD, 0, new Topic("clicks", 1, 3, Map.of("retention.ms", "1000")), 2);
     timestampMs.set(1_002);
 
     assertNotes(plan("clicks"), "Records that are older than retention.ms=1000 expire");
@@ -348,7 +365,7 @@ class RestoreVerticleTest {
 
   @Test
   void impossiblePartitionCountTakesLittleMemory() {
-    upload(OLD, 0, new Topic("clicks", Integer.MAX_VALUE, Map.of()), 1);
+    upload(OLD, 0, new Topic("clicks", Integer.MAX_VALUE, 3, Map.of()), 1);
 
     assertEquals(BucketSearch.MAX_FOLDERS + 1, plan("clicks").command().partitions().size());
   }

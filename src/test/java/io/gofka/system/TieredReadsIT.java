@@ -6,29 +6,26 @@ import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.S3Server;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Test;
 
-/** Kafka's clients read what a broker has only in SeaweedFS. */
+/** Kafka's consumer reads from SeaweedFS under a quota, and through a small cache. */
+@InLongRuns
 class TieredReadsIT {
   private static final Map<String, String> TIERED =
       Map.of(
@@ -36,15 +33,9 @@ class TieredReadsIT {
           "gofka.remote.upload.ms", "1000",
           "local.retention.ms", "1",
           "retention.ms", "-1");
-  private static final long FIRST_MS = 1_700_000_000_000L;
 
   private static BrokerSettings settings() {
-    return BrokerSettings.named("tiered-reads")
-        .with("log.retention.check.interval.ms", "200")
-        .with("group.share.min.heartbeat.interval.ms", "100")
-        .with("group.share.heartbeat.interval.ms", "100")
-        .with("transaction.state.log.num.partitions", "1")
-        .with("share.coordinator.state.topic.num.partitions", "1");
+    return BrokerSettings.named("tiered-reads").with("log.retention.check.interval.ms", "200");
   }
 
   private static long offset(Admin admin, TopicPartition partition, OffsetSpec spec)
@@ -60,68 +51,6 @@ class TieredReadsIT {
   }
 
   @Test
-  void consumersReadTransactionsAndSeekByTime() throws Exception {
-    try (S3Server server = S3Server.seaweedFs();
-        Broker node = server.node(settings())) {
-      node.start();
-      try (ShareQueue queue = new ShareQueue(node.bootstrap())) {
-        queue.create(TIERED).set("share.isolation.level", "read_committed");
-        TopicPartition partition = queue.partition();
-        try (var producer =
-            KafkaClients.producer(
-                node.bootstrap(), Map.of("transactional.id", "t", "compression.type", "lz4"))) {
-          producer.initTransactions();
-          long timeMs = FIRST_MS;
-          for (String name : List.of("a", "x", "b")) {
-            producer.beginTransaction();
-            for (String value : KafkaClients.values(name, 2)) {
-              var unused = producer.send(new ProducerRecord<>(queue.name, 0, timeMs++, "k", value));
-            }
-            producer.flush();
-            if (name.equals("x")) {
-              producer.abortTransaction();
-            } else {
-              producer.commitTransaction();
-            }
-          }
-        }
-        awaitAllInBucketOnly(queue.admin, partition, 9);
-        assertEquals(0, offset(queue.admin, partition, OffsetSpec.earliest()));
-        assertEquals(8, offset(queue.admin, partition, OffsetSpec.latestTiered()));
-        assertEquals(9, offset(queue.admin, partition, OffsetSpec.earliestPendingUpload()));
-        assertEquals(8, offset(queue.admin, partition, OffsetSpec.maxTimestamp()), "the marker");
-        queue.send("local");
-
-        List<String> committed = List.of("a0", "a1", "b0", "b1", "local");
-        var member = queue.member(Map.of());
-        List<String> shared = new ArrayList<>();
-        while (shared.size() < committed.size()) {
-          shared.addAll(valuesOf(ShareQueue.next(member)));
-        }
-        assertEquals(committed, shared);
-        assertEquals(
-            List.of("a0", "a1", "x0", "x1", "b0", "b1", "local"),
-            valuesOf(KafkaClients.readAll(node.bootstrap(), partition, 7)));
-        try (var consumer =
-            KafkaClients.consumer(node.bootstrap(), Map.of("isolation.level", "read_committed"))) {
-          consumer.assign(List.of(partition));
-          assertEquals(committed, valuesOf(KafkaClients.read(consumer, 5)));
-          var found = consumer.offsetsForTimes(Map.of(partition, FIRST_MS + 1)).get(partition);
-          consumer.seek(partition, found.offset());
-          assertEquals(committed.subList(1, 5), valuesOf(KafkaClients.read(consumer, 4)));
-        }
-        assumeTrue(Kcat.isInstalled());
-        String[] fromATime = {
-          "-C", "-t", queue.name, "-p", "0", "-c", "4", "-o", "s@" + (FIRST_MS + 1)
-        };
-        String printed = Kcat.run(node.bootstrap(), Path.of("/dev/null"), fromATime);
-        assertEquals(committed.subList(1, 5), printed.lines().toList());
-      }
-    }
-  }
-
-  @Test
-  @InLongRuns
   void quotaSlowsAReaderOfTheBucketAndSkipsNothing() throws Exception {
     List<String> values = KafkaClients.values("v".repeat(10_000), 150);
     TopicPartition partition = new TopicPartition("limited", 0);
@@ -151,7 +80,6 @@ class TieredReadsIT {
   }
 
   @Test
-  @InLongRuns
   void fiveHundredPartitionsAreReadThroughACacheOf32MiBAlsoAfterAPause() throws Exception {
     int records = 8;
     try (S3Server server = S3Server.seaweedFs();

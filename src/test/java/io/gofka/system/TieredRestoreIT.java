@@ -28,6 +28,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** {@code gofka tiered} and a restore after all disks are lost, with SeaweedFS. */
+@InLongRuns
 class TieredRestoreIT {
   private static final BrokerSettings SETTINGS = BrokerSettings.named("tiered-restore");
   private static final List<String> RECORDS = values("click ", 300);
@@ -64,6 +65,10 @@ class TieredRestoreIT {
   }
 
   private String gofka(int exitCode, String line) {
+    return gofka(node, exitCode, line);
+  }
+
+  private static String gofka(Broker node, int exitCode, String line) {
     CommandLineCalls calls = new CommandLineCalls();
     int code = calls.run(List.of((line + " -b " + node.bootstrap()).split(" ")));
     String printed = calls.out.toString() + calls.err;
@@ -72,7 +77,11 @@ class TieredRestoreIT {
   }
 
   private void assertPrints(int exitCode, String line, String pattern) {
-    String printed = gofka(exitCode, line);
+    assertPrints(node, exitCode, line, pattern);
+  }
+
+  static void assertPrints(Broker node, int exitCode, String line, String pattern) {
+    String printed = gofka(node, exitCode, line);
     assertTrue(printed.matches("(?s).*" + pattern + ".*"), printed);
   }
 
@@ -117,27 +126,6 @@ class TieredRestoreIT {
   }
 
   @Test
-  void topicOfALostClusterIsRestoredReadAndWritten() throws Exception {
-    String folder = createAndUpload();
-    assertPrints(0, "tiered", "Bucket archive: the broker reaches it.*\\nclicks +[1-9]");
-    assertPrints(1, "tiered restore " + folder + " --as other", "it belongs to topic 'clicks'");
-
-    loseTheCluster(SETTINGS);
-
-    assertPrints(0, "tiered restore", "clicks +" + folder + " +2 .* ago");
-    assertPrints(
-        0,
-        "tiered restore clicks",
-        "Topic 'clicks' is restored with its settings: 2 partitions, 100 records, the latest from .*"
-            + "begin at offset 0: 1\\.");
-    assertPrints(1, "tiered restore clicks", "already exists. Choose another name with --as.");
-    upload("clicks", 100, 200);
-    assertReads("clicks", 200);
-    assertPrints(0, "tiered clicks", "\\n +0 +0 +100 +199 .*Also reads: " + folder);
-  }
-
-  @InLongRuns
-  @Test
   void restoredTopicIsRestoredAgainInAClusterWithOtherDefaults() throws Exception {
     String first = createAndUpload();
     loseTheCluster(SETTINGS);
@@ -167,7 +155,6 @@ class TieredRestoreIT {
     }
   }
 
-  @InLongRuns
   @Test
   void replicasOfARestoredTopicSurviveTheirLeader() throws Exception {
     createAndUpload();
@@ -202,7 +189,6 @@ class TieredRestoreIT {
     assertReads("clicks", 300);
   }
 
-  @InLongRuns
   @Test
   void transactionsWithoutTheirMarkersEndAsTheyDidAndOutliveAShorterDefaultRetention()
       throws Exception {
@@ -238,7 +224,6 @@ class TieredRestoreIT {
     }
   }
 
-  @InLongRuns
   @Test
   void wrongEndpointBucketOrKeyIsToldWithItsRemedy() {
     assertPrints(1, "tiered clicks", "there is no tiered topic 'clicks'");

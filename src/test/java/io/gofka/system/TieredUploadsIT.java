@@ -2,207 +2,382 @@ package io.gofka.system;
 
 import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
+import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.log.tier.TierObjects;
-import io.gofka.log.tier.format.ObjectKey;
-import io.gofka.log.tier.format.Piece;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.S3Server;
+import io.gofka.system.process.TestFolders;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.TopicPartitionReplica;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.message.InitProducerIdRequestData;
+import org.apache.kafka.common.message.InitProducerIdResponseData;
+import org.apache.kafka.common.message.ProduceResponseData.PartitionProduceResponse;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Nodes upload to SeaweedFS. */
+/** Uploads to SeaweedFS while leaders die, replicas are added and logs move. */
+@InLongRuns
 class TieredUploadsIT {
   private static final TopicPartition CLICKS = new TopicPartition("clicks", 0);
   private static final Pattern BUCKET_FAILS = Pattern.compile("Tiered storage fails.*http://127");
   private static final String PADDING = "x".repeat(10_000);
+  private static final BrokerSettings SETTINGS =
+      BrokerSettings.ofCluster("tiered-uploads", "256m")
+          .with("log.retention.check.interval.ms", "500")
+          .with("gofka.remote.cache.bytes", "" + (4 << 20));
+  private static final Map<String, String> SMALL_DISK =
+      Map.of("gofka.remote.upload.ms", "1", "local.retention.bytes", "1");
+  private static final int MIN_KILLS = 3;
+  private static final int MAX_KILLS = 12;
+  private static final Duration PAUSE = Duration.ofMinutes(1);
 
-  /** Orphans are deleted a minute after a commit, which may itself wait a minute. */
-  private static final Duration SWEEP_LIMIT = LIMIT.plusMinutes(3);
+  /** A listing finds an orphan, a commit decides on it, and it is deleted: a minute for each. */
+  private static final Duration SWEEP_LIMIT = LIMIT.plusMinutes(4);
 
   private final S3Server server = S3Server.seaweedFs();
   private final Bucket bucket = server.open(Map.of());
+  private final ExecutorService threads = Executors.newCachedThreadPool();
+  private final List<Reader> readers = new ArrayList<>();
+  private final List<String> values = new ArrayList<>();
   private Cluster cluster;
   private Admin admin;
+  private Producer<String, String> producer;
+  private TieredTopic topic;
 
   TieredUploadsIT() throws IOException {}
 
-  private void start(int nodes, List<Integer> replicas) throws Exception {
-    var settings =
-        BrokerSettings.ofCluster("tiered", "256m").with("log.retention.check.interval.ms", "500");
-    cluster = Cluster.combined(nodes, settings, server::node);
+  /** A consumer that reads from offset 0 on, and fails where another one would be reset. */
+  private final class Reader {
+    final AtomicLong position = new AtomicLong();
+    final Future<?> ended = threads.submit(this::read);
+
+    private void read() {
+      try (var consumer = consumerAtTheStart(Map.of())) {
+        while (true) {
+          for (var record : consumer.poll(LIMIT)) {
+            assertEquals(position.get(), record.offset());
+            assertEquals(valueAt(record.offset()), record.value());
+            position.incrementAndGet();
+          }
+        }
+      }
+    }
+
+    void awaitEnd() throws Exception {
+      Await.until(
+          () -> "a consumer has read " + values.size() + " records, not " + position,
+          LIMIT.multipliedBy(2),
+          () -> position.get() == values.size() || ended.isDone());
+      if (ended.isDone()) {
+        ended.get();
+      }
+    }
+  }
+
+  private Consumer<String, String> consumerAtTheStart(Map<String, String> others) {
+    var settings = new HashMap<>(others);
+    settings.put("auto.offset.reset", "none");
+    var consumer = KafkaClients.consumer(cluster.bootstrap(), settings);
+    consumer.assign(List.of(CLICKS));
+    consumer.seek(CLICKS, 0);
+    return consumer;
+  }
+
+  private void start(Cluster nodes, List<Integer> replicas, Map<String, String> others)
+      throws Exception {
+    cluster = nodes;
     cluster.start();
     admin = KafkaClients.admin(cluster.bootstrap());
-    Map<String, String> topic =
-        Map.of(
-            "remote.storage.enable", "true",
-            "gofka.remote.upload.ms", "1",
-            "segment.bytes", "1048576",
-            "local.retention.bytes", "1");
-    get(
-        admin
-            .createTopics(List.of(new NewTopic("clicks", Map.of(0, replicas)).configs(topic)))
-            .all());
+    var settings = new HashMap<>(others);
+    settings.putAll(Map.of("remote.storage.enable", "true", "segment.bytes", "1048576"));
+    var clicks = new NewTopic("clicks", Map.of(0, replicas)).configs(settings);
+    get(admin.createTopics(List.of(clicks)).all());
+    topic = new TieredTopic("clicks", admin, bucket);
+    producer = KafkaClients.producer(cluster.bootstrap(), Map.of("delivery.timeout.ms", "600000"));
   }
 
   @AfterEach
-  void stop() {
+  void stop() throws InterruptedException {
     try (server;
         bucket) {
       server.resume();
+      threads.shutdownNow();
+      threads.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      Optional.ofNullable(producer).ifPresent(it -> it.close(Duration.ZERO));
       Optional.ofNullable(admin).ifPresent(Admin::close);
       Optional.ofNullable(cluster).ifPresent(Cluster::close);
     }
   }
 
-  private long offset(OffsetSpec spec) throws Exception {
-    return get(admin.listOffsets(Map.of(CLICKS, spec)).partitionResult(CLICKS)).offset();
+  private static String valueAt(long offset) {
+    return offset + PADDING;
   }
 
-  private int leader() throws Exception {
-    var topic = get(admin.describeTopics(List.of("clicks")).allTopicNames()).get("clicks");
-    return topic.partitions().get(0).leader().id();
-  }
-
-  private Set<String> keys() {
-    Set<String> keys = new TreeSet<>();
-    String token = Bucket.NO_TOKEN;
-    do {
-      Bucket.Page page = bucket.list("", Bucket.Depth.ALL, token);
-      page.objects().forEach(object -> keys.add(object.key()));
-      token = page.nextToken();
-    } while (!token.equals(Bucket.NO_TOKEN));
-    return keys;
-  }
-
-  private ObjectKey newestManifest() {
-    return keys().stream()
-        .flatMap(key -> ObjectKey.parse(key).stream())
-        .filter(key -> key.kind() == ObjectKey.Kind.MANIFEST)
-        .max(Comparator.comparingLong(ObjectKey::generation).thenComparing(ObjectKey::leaderEpoch))
-        .orElseThrow();
-  }
-
-  /** As Apache Kafka's classes read the pieces. */
-  private List<String> uploadedValues() {
-    List<String> values = new ArrayList<>();
-    for (Piece piece : TierObjects.manifest(bucket, newestManifest()).pieces()) {
-      ByteBuffer bytes = ByteBuffer.allocate(piece.sizeBytes());
-      bucket.get(piece.key().toString(), 0, bytes);
-      MemoryRecords.readableRecords(bytes.flip())
-          .records()
-          .forEach(record -> values.add(Utils.utf8(record.value())));
+  private void send(int count) throws Exception {
+    int first = values.size();
+    while (values.size() < first + count) {
+      values.add(valueAt(values.size()));
     }
-    return values;
+    KafkaClients.send(producer, CLICKS, values.subList(first, values.size()));
   }
 
-  private void awaitUploaded(long endOffset) {
+  private TopicPartitionInfo partition() throws Exception {
+    var topics = get(admin.describeTopics(List.of("clicks")).allTopicNames());
+    return topics.get("clicks").partitions().get(0);
+  }
+
+  private Broker leader() throws Exception {
+    return cluster.node(partition().leader().id());
+  }
+
+  private void awaitUploaded() {
+    topic.awaitOffset(OffsetSpec.latestTiered(), values.size() - 1);
+  }
+
+  private void assertNeitherLossNorOrphan() throws Exception {
+    awaitUploaded();
+    Await.until("segments are deleted", LIMIT, () -> topic.offset(OffsetSpec.earliestLocal()) > 0);
+    readers.add(new Reader());
+    for (Reader reader : readers) {
+      reader.awaitEnd();
+    }
     Await.until(
-        "the local segments are deleted", LIMIT, () -> offset(OffsetSpec.earliestLocal()) > 0);
-    Await.until(
-        "all is uploaded",
-        LIMIT.multipliedBy(2),
-        () -> TierObjects.manifest(bucket, newestManifest()).endOffset() == endOffset);
+        () -> "no orphan, but " + topic.orphans(), SWEEP_LIMIT, () -> topic.orphans().isEmpty());
+    topic.assertUploaded(values);
+    assertEquals(0, topic.offset(OffsetSpec.earliest()));
+    assertEquals(values.size(), topic.offset(OffsetSpec.latest()));
   }
 
   @Test
-  void topicIsUploadedAdoptedByANewReplicaAndDeletedFromTheBucket() throws Exception {
-    start(2, List.of(1));
-    List<String> values = KafkaClients.values(PADDING, 130);
-    KafkaClients.send(cluster.bootstrap(), CLICKS, values);
-    awaitUploaded(130);
-    assertEquals(values, uploadedValues());
-    assertEquals(0, offset(OffsetSpec.earliest()));
-
-    var moved = Optional.of(new NewPartitionReassignment(List.of(2)));
-    get(admin.alterPartitionReassignments(Map.of(CLICKS, moved)).all());
-    Await.until("broker 2 leads", LIMIT, () -> leader() == 2);
-    assertTrue(cluster.node(2).log().contains("continues the bucket at"));
-    assertEquals(130, offset(OffsetSpec.latest()));
-    var deleted = admin.deleteRecords(Map.of(CLICKS, RecordsToDelete.beforeOffset(7)));
-    assertEquals(7, get(deleted.lowWatermarks().get(CLICKS)).lowWatermark());
-    assertEquals(7, offset(OffsetSpec.earliest()));
-
-    bucket.put("unknown/clicks-1/0/1-0-00000000.log", new byte[1]);
-    get(admin.deleteTopics(List.of("clicks")).all());
-    Await.until(() -> "the folder is emptied: " + keys(), LIMIT, () -> keys().size() <= 1);
-    assertEquals(Set.of("unknown/clicks-1/0/1-0-00000000.log"), keys());
-    assertFalse(cluster.node(1).log().contains("Tiered storage fails"));
-  }
-
-  @Test
-  @InLongRuns
-  @Timeout(900)
-  void killedLeadersAndAPausedServerLeaveNeitherLossNorOrphan() throws Exception {
-    start(3, List.of(1, 2, 3));
-    List<String> values = new ArrayList<>();
-    try (Producer<String, String> producer =
-        KafkaClients.producer(cluster.bootstrap(), Map.of("delivery.timeout.ms", "300000"))) {
-      for (int round = 0; round < 3; round++) {
-        int objects = keys().size();
-        send(producer, values, 400);
-        // The first object of an upload is there, and several more uploads are due.
-        Await.until("an upload has begun", LIMIT, () -> keys().size() > objects);
-        int killed = leader();
-        cluster.node(killed).kill();
-        send(producer, values, 100);
-        cluster.node(killed).start();
+  @Timeout(value = 30, unit = TimeUnit.MINUTES)
+  void killedLeadersAndAPausedServerLeaveNeitherLossNorResetNorOrphan() throws Exception {
+    start(Cluster.combined(3, SETTINGS, server::node), List.of(1, 2, 3), SMALL_DISK);
+    Reader first = new Reader();
+    readers.add(first);
+    // It stays far behind, so that each new leader is asked about an epoch that left its disk.
+    try (var slow = consumerAtTheStart(Map.of("max.partition.fetch.bytes", "1"))) {
+      List<String> slowlyRead = new ArrayList<>();
+      Set<String> interrupted = new TreeSet<>();
+      for (int kills = 0; kills < MIN_KILLS || interrupted.isEmpty(); kills++) {
+        assertTrue(kills < MAX_KILLS, "no kill has interrupted an upload");
+        readers.add(new Reader());
+        killTheLeaderDuringAnUpload();
+        topic.orphans().stream().filter(key -> key.endsWith(".log")).forEach(interrupted::add);
+        slowlyRead.addAll(valuesOf(KafkaClients.read(slow, 20)));
+        cluster.start();
+        Await.until("all are in sync", LIMIT, () -> partition().isr().size() == 3);
       }
+
+      first.awaitEnd();
       server.pause();
-      send(producer, values, 400);
+      long pausedAt = System.nanoTime();
+      Reader waiting = new Reader();
+      readers.add(waiting);
+      send(400);
+      first.awaitEnd();
       Await.until(
-          "the leader names the failure",
-          LIMIT.plusMinutes(2),
-          () -> BUCKET_FAILS.matcher(cluster.node(leader()).log()).find());
+          "the pause is over, and the leader has named the failure",
+          LIMIT.plusMinutes(3),
+          () ->
+              System.nanoTime() - pausedAt > PAUSE.toNanos()
+                  && BUCKET_FAILS.matcher(leader().log()).find());
+      assertFalse(waiting.ended.isDone());
+      assertTrue(waiting.position.get() < values.size(), "a consumer waits for the bucket");
       server.resume();
+
+      slowlyRead.addAll(valuesOf(KafkaClients.read(slow, values.size() - slowlyRead.size())));
+      assertIterableEquals(values, slowlyRead);
     }
-    awaitUploaded(values.size());
-    Await.until(() -> "no orphan among " + keys(), SWEEP_LIMIT, () -> keys().equals(named()));
-    assertEquals(values, uploadedValues());
-    assertEquals(0, offset(OffsetSpec.earliest()));
+    assertNeitherLossNorOrphan();
   }
 
-  private static void send(Producer<String, String> producer, List<String> all, int count)
+  /** Returns when the next leader has uploaded all records. */
+  private void killTheLeaderDuringAnUpload() throws Exception {
+    Broker leader = leader();
+    server.pause();
+    send(400); // Four segments wait, so one upload follows the other.
+    server.resume();
+    Set<String> before = topic.keys();
+    Await.until(
+        "an upload has begun",
+        LIMIT.multipliedBy(2),
+        () -> !before.containsAll(topic.keys()) || isUploaded());
+    leader.kill();
+    send(100);
+    awaitUploaded();
+  }
+
+  private boolean isUploaded() throws Exception {
+    return topic.offset(OffsetSpec.latestTiered()) == values.size() - 1;
+  }
+
+  @Test
+  void newReplicaCopiesOnlyWhatIsNotUploadedAndRecognisesRepeatedBatches() throws Exception {
+    start(Cluster.combined(2, SETTINGS, server::node), List.of(1), Map.of());
+    long early = newProducerId();
+    long late = newProducerId();
+    append(early, 0);
+    send(250); // Two segments and a half.
+    long lateOffset = append(late, 0);
+    Await.until(
+        "two segments are uploaded", LIMIT, () -> topic.offset(OffsetSpec.latestTiered()) > 200);
+    long pending = topic.offset(OffsetSpec.earliestPendingUpload());
+    assertEquals(0, topic.offset(OffsetSpec.earliestLocal()), "the leader has all records");
+
+    reassign(1, 2);
+    assertEquals(values.size() - pending, sizeAt(2) / PADDING.length(), "records at broker 2");
+    reassign(2);
+    assertEquals(pending, topic.offset(OffsetSpec.earliestLocal()));
+    assertRecognised(early, 0, 0);
+    assertRecognised(late, 0, lateOffset);
+    long secondOffset = append(early, 1);
+
+    topic.set("gofka.remote.upload.ms", "1");
+    topic.set("local.retention.ms", "1");
+    topic.awaitOffset(OffsetSpec.earliestLocal(), values.size());
+    reassign(1);
+    for (int starts = 0; starts < 2; starts++) {
+      assertEquals(0, sizeAt(1));
+      assertRecognised(early, 0, 0);
+      assertRecognised(early, 1, secondOffset);
+      assertRecognised(late, 0, lateOffset);
+      cluster.node(1).kill();
+      cluster.start();
+      topic.awaitOffset(OffsetSpec.latest(), values.size());
+    }
+    append(late, 1);
+    new Reader().awaitEnd();
+  }
+
+  private void reassign(Integer... replicas) throws Exception {
+    var target = Optional.of(new NewPartitionReassignment(List.of(replicas)));
+    get(admin.alterPartitionReassignments(Map.of(CLICKS, target)).all());
+    Await.until(
+        "the replicas are " + List.of(replicas),
+        LIMIT,
+        () -> {
+          TopicPartitionInfo partition = partition();
+          return partition.leader().id() == replicas[0]
+              && partition.replicas().size() == replicas.length
+              && partition.isr().size() == replicas.length;
+        });
+    topic.awaitOffset(OffsetSpec.latest(), values.size());
+  }
+
+  private long sizeAt(int broker) throws Exception {
+    var directories = get(admin.describeLogDirs(List.of(broker)).descriptions().get(broker));
+    return directories.values().iterator().next().replicaInfos().get(CLICKS).size();
+  }
+
+  private long newProducerId() throws Exception {
+    try (WireClient client = new WireClient(leader().bootstrap())) {
+      var request = new InitProducerIdRequestData().setTransactionalId(null);
+      long[] id = {-1};
+      Await.until(
+          "a producer id",
+          LIMIT,
+          () ->
+              (id[0] = client.ask(request, 4, InitProducerIdResponseData.class).producerId()) >= 0);
+      return id[0];
+    }
+  }
+
+  private PartitionProduceResponse produce(long producerId, int sequence, long offset)
       throws Exception {
-    List<String> more = KafkaClients.values(PADDING + all.size() + "-", count);
-    KafkaClients.send(producer, CLICKS, more);
-    all.addAll(more);
+    var record = new SimpleRecord(System.currentTimeMillis(), KafkaClients.bytes(valueAt(offset)));
+    try (WireClient client = new WireClient(leader().bootstrap())) {
+      return client.produce(
+          CLICKS,
+          MemoryRecords.withIdempotentRecords(
+              Compression.NONE, producerId, (short) 0, sequence, record));
+    }
   }
 
-  private Set<String> named() {
-    ObjectKey manifest = newestManifest();
-    Set<String> named = new TreeSet<>(Set.of(manifest.toString()));
-    for (Piece piece : TierObjects.manifest(bucket, manifest).pieces()) {
-      named.addAll(List.of(piece.key().toString(), piece.metaKey().toString()));
+  /** Returns the new record's offset. */
+  private long append(long producerId, int sequence) throws Exception {
+    topic.awaitOffset(OffsetSpec.latest(), values.size());
+    long offset = values.size();
+    assertEquals(offset, produce(producerId, sequence, offset).baseOffset());
+    values.add(valueAt(offset));
+    return offset;
+  }
+
+  private void assertRecognised(long producerId, int sequence, long offset) throws Exception {
+    assertEquals(offset, produce(producerId, sequence, offset).baseOffset());
+    assertEquals(
+        Errors.OUT_OF_ORDER_SEQUENCE_NUMBER,
+        Errors.forCode(produce(producerId, sequence + 5, offset).errorCode()));
+    assertEquals(values.size(), topic.offset(OffsetSpec.latest()));
+  }
+
+  @Test
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  void logMovesBetweenDirectoriesDuringUploads() throws Exception {
+    List<Path> directories = List.of(TestFolders.create("left"), TestFolders.create("right"));
+    var settings = SETTINGS.with("log.dirs", directories.get(0) + "," + directories.get(1));
+    start(Cluster.combined(1, settings, server::node), List.of(1), SMALL_DISK);
+    readers.add(new Reader());
+    var replica = new TopicPartitionReplica("clicks", 0, 1);
+    for (int move = 0; move < 6; move++) {
+      // In turns, the move ends while an upload hangs, and races with uploads and deletions.
+      server.pause();
+      send(400);
+      if (move % 2 == 1) {
+        server.resume();
+      }
+      int current = directories.indexOf(Path.of(directoryOf(replica)));
+      String target = directories.get(1 - current).toString();
+      get(admin.alterReplicaLogDirs(Map.of(replica, target)).all());
+      send(50);
+      Await.until("the log has moved", LIMIT, () -> directoryOf(replica).equals(target));
+      server.resume();
+      awaitUploaded();
     }
-    return named;
+    readers.get(0).awaitEnd();
+    cluster.node(1).kill();
+    cluster.start();
+    assertNeitherLossNorOrphan();
+  }
+
+  private String directoryOf(TopicPartitionReplica replica) throws Exception {
+    var described = get(admin.describeReplicaLogDirs(List.of(replica)).all());
+    return described.get(replica).getCurrentReplicaLogDir();
   }
 }

@@ -36,6 +36,7 @@ class BucketIT {
   }
 
   @Test
+  @InLongRuns
   void seaweedFsKeepsTheContractAndWrongSettingsAreNamed() throws Exception {
     try (S3Server server = S3Server.seaweedFs();
         Bucket bucket = server.open(IN_A_FOLDER)) {

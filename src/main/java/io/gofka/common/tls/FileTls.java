@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.TrustManager;
 import org.slf4j.Logger;
 
 /**
@@ -172,9 +173,14 @@ public final class FileTls implements AutoCloseable {
     return KeyCertOptions.wrap(keys);
   }
 
+  /** For other libraries: always the current trust. */
+  public TrustManager[] trustManagers() {
+    return new TrustManager[] {new CurrentTrust(() -> current.trustManager())};
+  }
+
   /** For Vert.x: always the current trust. */
   public TrustOptions trustOptions() {
-    return TrustOptions.wrap(new CurrentTrust(() -> current.trustManager()));
+    return TrustOptions.wrap(trustManagers()[0]);
   }
 
   /**

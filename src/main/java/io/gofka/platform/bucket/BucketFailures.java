@@ -73,7 +73,8 @@ record BucketFailures(RemoteConfig config) {
           || cause instanceof SSLPeerUnverifiedException) {
         return because(
             "has a certificate that is expired, for another host or from an unknown authority",
-            "use the host that it names, and add its authority to the JVM's trust store (-Djavax.net.ssl.trustStore)");
+            "use the host that it names, and give the PEM file of its CA in "
+                + RemoteConfig.TRUSTSTORE);
       } else if (cause instanceof SSLException) {
         found =
             because(
@@ -94,6 +95,10 @@ record BucketFailures(RemoteConfig config) {
     return because(
         "is on a server that doesn't answer like S3",
         "check the port and the scheme in gofka.remote.endpoint");
+  }
+
+  BucketException noTrust(String cause) {
+    return because("can't be used, because " + cause, "give the PEM file of its CA there");
   }
 
   BucketException noKeys() {

@@ -1,6 +1,9 @@
 package io.gofka.platform.bucket;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.common.tls.FileTls;
+import io.gofka.common.tls.TlsException;
+import io.gofka.common.tls.TlsSettings;
 import io.gofka.platform.config.RemoteConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -9,6 +12,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.function.Function;
@@ -29,6 +33,7 @@ import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.TlsTrustManagersProvider;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.profiles.ProfileFile;
@@ -45,12 +50,14 @@ import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 final class S3Bucket implements Bucket {
   static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
+  private static final String CA_BUNDLE = "AWS_CA_BUNDLE";
   private static final int MAX_ATTEMPTS = 3;
   private static final int MAX_CONNECTIONS = 1024;
 
   private final RemoteConfig config;
   private final Duration timeout;
   private final BucketFailures failures;
+  private final Optional<FileTls> trust;
   private final SdkHttpClient http;
   private final S3Client s3;
   private final ScheduledThreadPoolExecutor timer = BucketCall.newTimer();
@@ -71,6 +78,7 @@ final class S3Bucket implements Bucket {
     this.config = config;
     this.timeout = timeout;
     failures = new BucketFailures(config);
+    trust = config.usesTls() ? trustIn(environment) : Optional.empty();
     boolean mayUseProxy =
         config
             .endpoint()
@@ -81,6 +89,8 @@ final class S3Bucket implements Bucket {
             .connectionTimeout(CONNECT_TIMEOUT)
             .socketTimeout(CALL_TIMEOUT)
             .maxConnections(MAX_CONNECTIONS)
+            .tlsTrustManagersProvider(
+                trust.<TlsTrustManagersProvider>map(tls -> tls::trustManagers).orElse(null))
             .proxyConfiguration(
                 ProxyConfiguration.builder()
                     .useSystemPropertyValues(mayUseProxy)
@@ -109,6 +119,22 @@ final class S3Bucket implements Bucket {
                                 .maxAttempts(MAX_ATTEMPTS)
                                 .build()))
             .build();
+  }
+
+  private Optional<FileTls> trustIn(Map<String, String> environment) {
+    boolean isSet = !config.truststore().isEmpty();
+    String path = isSet ? config.truststore() : environment.getOrDefault(CA_BUNDLE, "").strip();
+    var settings =
+        new TlsSettings(
+            name -> Optional.of(path).filter(any -> name.equals("ssl.truststore.location")),
+            name -> isSet ? RemoteConfig.TRUSTSTORE : CA_BUNDLE);
+    try {
+      return Optional.of(settings)
+          .filter(TlsSettings::hasTrust)
+          .map(it -> FileTls.load(it, "The bucket's client"));
+    } catch (TlsException unusable) {
+      throw failures.noTrust(unusable.getMessage());
+    }
   }
 
   @Override
@@ -249,6 +275,7 @@ final class S3Bucket implements Bucket {
       if (timer.isShutdown()) {
         throw new BucketException("The call has ended because the broker is stopping.");
       }
+      trust.ifPresent(FileTls::latest); // The server may have a new CA, and the file too.
       throw call.isExpired() ? failures.timeout(timeout) : failures.of(failed);
     } finally {
       running.remove(Thread.currentThread());

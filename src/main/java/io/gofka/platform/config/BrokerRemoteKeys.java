@@ -48,6 +48,12 @@ final class BrokerRemoteKeys {
                   .orEmpty()),
           "The server that has the bucket; empty for Amazon S3.");
 
+  static final ConfigKey<String> GOFKA_REMOTE_SSL_TRUSTSTORE_LOCATION =
+      REMOTE_KEYS.add(
+          ofText(RemoteConfig.TRUSTSTORE, "", ValueRule.ANY),
+          "A file in PEM with the CAs of that server. By default the one in AWS_CA_BUNDLE, or else"
+              + " the JVM's public CAs.");
+
   static final ConfigKey<String> GOFKA_REMOTE_PREFIX =
       REMOTE_KEYS.add(
           ofText(

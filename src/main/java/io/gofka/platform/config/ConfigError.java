@@ -11,7 +11,8 @@ package io.gofka.platform.config;
 public record ConfigError(String key, String value, String allowed, String message) {
 
   static ConfigError badValue(ConfigKey<?> key, String value, String allowed) {
-    return of(key.name(), key.sensitive() ? "[hidden]" : value, allowed);
+    boolean hasLogin = key.name().endsWith(".endpoint") && value.matches("(?s).*[@?].*");
+    return of(key.name(), key.sensitive() || hasLogin ? "[hidden]" : value, allowed);
   }
 
   /** A value that violates a rule outside of the setting's definition. */

@@ -6,12 +6,14 @@ import static io.gofka.platform.config.BrokerRemoteKeys.REMOTE_LOG_STORAGE_SYSTE
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
  * A broker's settings of tiered storage. The last three can be altered while it runs.
  *
  * @param endpoint empty for Amazon S3
+ * @param truststore a path, or empty
  * @param prefix empty, or a folder with a slash at its end
  * @param awsCredentials whether keys are looked for wherever Amazon's tools do
  */
@@ -19,12 +21,15 @@ public record RemoteConfig(
     String bucket,
     String region,
     Optional<URI> endpoint,
+    String truststore,
     String prefix,
     boolean awsCredentials,
     long cacheBytes,
     long copyMaxBytesPerSecond,
     int readerThreads,
     int fetchMaxWaitMs) {
+  public static final String TRUSTSTORE = "gofka.remote.ssl.truststore.location";
+
   private static final long DEFAULT_CACHE_BYTES = 256 << 20;
 
   private static final List<String> PLUG_IN_SETTINGS =
@@ -33,6 +38,22 @@ public record RemoteConfig(
           "remote.log.storage.manager.class.path",
           "remote.log.metadata.manager.class.name",
           "remote.log.metadata.manager.class.path");
+
+  private static final String OF_PLUG_IN = "rsm.config.";
+
+  /** What replaces the settings of Aiven's plug-in. */
+  private static final Map<String, String> COUNTERPARTS =
+      Map.of(
+          "storage.s3.bucket.name", "gofka.remote.bucket",
+          "storage.s3.region", "gofka.remote.region",
+          "storage.s3.endpoint.url", "gofka.remote.endpoint",
+          "key.prefix", "gofka.remote.prefix",
+          "storage.aws.access.key.id", "the variable AWS_ACCESS_KEY_ID",
+          "storage.aws.secret.access.key", "the variable AWS_SECRET_ACCESS_KEY",
+          "storage.aws.credentials.provider.class", "gofka.remote.credentials",
+          "fetch.chunk.cache.size", "gofka.remote.cache.bytes",
+          "upload.rate.limit.bytes.per.second", "remote.log.manager.copy.max.bytes.per.second",
+          "encryption.enabled", "the bucket's own encryption");
 
   /** Empty when tiered storage is off. */
   public static Optional<RemoteConfig> of(BrokerConfig config) {
@@ -47,6 +68,7 @@ public record RemoteConfig(
                 .find(BrokerRemoteKeys.GOFKA_REMOTE_ENDPOINT)
                 .filter(text -> !text.isEmpty())
                 .map(URI::create),
+            config.get(BrokerRemoteKeys.GOFKA_REMOTE_SSL_TRUSTSTORE_LOCATION),
             config.get(BrokerRemoteKeys.GOFKA_REMOTE_PREFIX),
             config.get(BrokerRemoteKeys.GOFKA_REMOTE_CREDENTIALS).equals("aws"),
             config
@@ -55,6 +77,10 @@ public record RemoteConfig(
             config.get(BrokerRemoteKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND),
             config.get(BrokerRemoteKeys.REMOTE_LOG_READER_THREADS),
             config.get(BrokerRemoteKeys.REMOTE_FETCH_MAX_WAIT_MS)));
+  }
+
+  public boolean usesTls() {
+    return endpoint.map(uri -> uri.getScheme().equals("https")).orElse(true);
   }
 
   /** Half of what tiered storage needs, or plug-ins that it would not use. */
@@ -67,13 +93,25 @@ public record RemoteConfig(
         errors.add(
             ConfigError.of(enable, "true", "set together with " + GOFKA_REMOTE_BUCKET.name()));
       }
-      String remedy =
-          "left out: Gofka loads no plug-ins, and itself uses the bucket in gofka.remote.bucket";
+      RemoteConfig remote = of(config).orElseThrow();
+      if (!remote.truststore.isEmpty() && !remote.usesTls()) {
+        errors.add(
+            ConfigError.of(TRUSTSTORE, remote.truststore, "left out with an http:// endpoint"));
+      }
+      String remedy = "left out, because tiered storage is built in";
       for (String name : PLUG_IN_SETTINGS) {
         config
             .setText(name)
             .filter(value -> !value.isBlank())
             .ifPresent(value -> errors.add(ConfigError.of(name, value, remedy)));
+      }
+      // Ignoring them could send records to another server, or without their encryption.
+      for (String name : config.settingsWithoutEffect().keySet()) {
+        if (name.startsWith(OF_PLUG_IN)) {
+          String other = COUNTERPARTS.get(name.substring(OF_PLUG_IN.length()));
+          errors.add(
+              ConfigError.of(name, "[hidden]", other == null ? remedy : "replaced by " + other));
+        }
       }
     } else if (!bucket.isEmpty() && !config.isSet(REMOTE_LOG_STORAGE_SYSTEM_ENABLE)) {
       errors.add(ConfigError.of(GOFKA_REMOTE_BUCKET.name(), bucket, "set together with " + enable));

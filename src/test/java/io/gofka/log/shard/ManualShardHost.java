@@ -245,7 +245,8 @@ public class ManualShardHost implements ShardHost {
 
   /** With ten reader threads, and half a second of {@code remote.fetch.max.wait.ms}. */
   public void readFrom(Bucket bucket, long cacheBytes) {
-    var config = new RemoteConfig("b", "r", Optional.empty(), "", false, cacheBytes, 1, 10, 500);
+    var config =
+        new RemoteConfig("b", "r", Optional.empty(), "", "", false, cacheBytes, 1, 10, 500);
     var host =
         new RemoteReads.Host() {
           @Override

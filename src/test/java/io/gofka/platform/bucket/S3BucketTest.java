@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.system.process.S3Server;
@@ -14,9 +15,11 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
@@ -44,6 +48,7 @@ class S3BucketTest {
   private ServerSocket server = new ServerSocket(0, 9, InetAddress.getLoopbackAddress());
   private String scheme = "http";
   private Map<String, String> environment = KEYS;
+  private String truststore = "";
   private boolean awsCredentials;
 
   S3BucketTest() throws IOException {}
@@ -88,8 +93,36 @@ class S3BucketTest {
   }
 
   @Test
-  void unknownCertificateIsNamed() throws Exception {
-    var identity = new TestCertificates("unknown").node("localhost");
+  void privateCaComesFromTheSettingOrTheVariableAndCanBeReplaced(@TempDir Path folder)
+      throws Exception {
+    var authority = new TestCertificates("private");
+    listenWithTls(authority.node("s3"));
+    fails("its CA in " + RemoteConfig.TRUSTSTORE, () -> answering(200, "").delete("k"));
+
+    Path file = folder.resolve("ca.pem");
+    environment = new HashMap<>(KEYS);
+    environment.put("AWS_CA_BUNDLE", file.toString());
+    fails("(AWS_CA_BUNDLE) doesn't exist", () -> answering(200, ""));
+    TestCertificates.write(file, new TestCertificates("former").ca().chainPem());
+    Bucket bucket = answering(200, "");
+    TestCertificates.write(file, authority.ca().chainPem());
+    fails("has a certificate", () -> bucket.delete("k"));
+    bucket.delete("k");
+
+    truststore = folder.toString();
+    fails(RemoteConfig.TRUSTSTORE + ") is not a file", () -> answering(200, ""));
+  }
+
+  @Test
+  void certificateOfAnotherHostIsRefused(@TempDir Path folder) throws Exception {
+    var authority = new TestCertificates("private");
+    listenWithTls(authority.client("CN=other"));
+    truststore =
+        TestCertificates.write(folder.resolve("ca.pem"), authority.ca().chainPem()).toString();
+    fails("has a certificate", () -> answering(200, "").delete("k"));
+  }
+
+  private void listenWithTls(Identity identity) throws Exception {
     KeyStore store = KeyStore.getInstance("JKS");
     store.load(null, null);
     store.setKeyEntry(
@@ -102,7 +135,6 @@ class S3BucketTest {
     server =
         tls.getServerSocketFactory().createServerSocket(0, 9, InetAddress.getLoopbackAddress());
     scheme = "https";
-    fails("has a certificate", () -> answering(200, "").check("k"));
   }
 
   @Test
@@ -162,7 +194,9 @@ class S3BucketTest {
     S3Server.keepSdkOnThisMachine();
     Optional<URI> endpoint =
         Optional.of(URI.create(scheme + "://127.0.0.1:" + server.getLocalPort()));
-    var config = new RemoteConfig("archive", "us-east-1", endpoint, "", awsCredentials, 1, 1, 1, 1);
+    var config =
+        new RemoteConfig(
+            "archive", "us-east-1", endpoint, truststore, "", awsCredentials, 1, 1, 1, 1);
     Bucket bucket =
         new S3Bucket(
             config, environment, () -> () -> AwsBasicCredentials.create("of-chain", "s"), timeout);

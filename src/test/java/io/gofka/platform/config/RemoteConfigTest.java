@@ -1,6 +1,8 @@
 package io.gofka.platform.config;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
 import java.util.HashMap;
@@ -27,6 +29,7 @@ class RemoteConfigTest {
             "us-east-1",
             Optional.empty(),
             "",
+            "",
             false,
             cacheBytes,
             Long.MAX_VALUE,
@@ -38,17 +41,27 @@ class RemoteConfigTest {
   @Test
   void everySettingIsRead() {
     settings.put("gofka.remote.region", "eu-central-1");
-    settings.put("gofka.remote.endpoint", "http://[::1]:9000");
+    settings.put("gofka.remote.endpoint", "https://[::1]:9000");
+    settings.put(RemoteConfig.TRUSTSTORE, "ca.pem");
     settings.put("gofka.remote.prefix", "a+b/.größe");
     settings.put("gofka.remote.credentials", "aws");
     settings.put("gofka.remote.cache.bytes", "33554432");
     settings.put("remote.log.manager.copy.max.bytes.per.second", "1000");
     settings.put("remote.log.reader.threads", "3");
     settings.put("remote.fetch.max.wait.ms", "70");
-    Optional<URI> endpoint = Optional.of(URI.create("http://[::1]:9000"));
+    Optional<URI> endpoint = Optional.of(URI.create("https://[::1]:9000"));
     assertEquals(
         new RemoteConfig(
-            "archive", "eu-central-1", endpoint, "a+b/.größe/", true, 32 << 20, 1000, 3, 70),
+            "archive",
+            "eu-central-1",
+            endpoint,
+            "ca.pem",
+            "a+b/.größe/",
+            true,
+            32 << 20,
+            1000,
+            3,
+            70),
         read().orElseThrow());
     settings.put("gofka.remote.prefix", "a/");
     assertEquals("a/", read().orElseThrow().prefix());
@@ -83,6 +96,34 @@ class RemoteConfigTest {
   void whatCannotWorkIsRefusedByName(String name, String value) {
     settings.put(name, value);
     assertEquals(List.of(name), refused());
+  }
+
+  @Test
+  void caIsRefusedWithoutTls() {
+    settings.put("gofka.remote.endpoint", "http://localhost");
+    settings.put(RemoteConfig.TRUSTSTORE, "ca.pem");
+    assertEquals(List.of(RemoteConfig.TRUSTSTORE), refused());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "rsm.config.storage.s3.endpoint.url,replaced by gofka.remote.endpoint",
+    "rsm.config.storage.aws.secret.access.key,replaced by the variable AWS_SECRET_ACCESS_KEY",
+    "rsm.config.chunk.size,built in",
+    "gofka.remote.endpoint,without user and path"
+  })
+  void refusalHasTheRemedyAndNoSecret(String name, String remedy) {
+    settings.put(name, "https://id:hush@localhost");
+    ConfigError error = BrokerConfigs.validate(settings).get(0);
+    assertTrue(error.message().endsWith(remedy), error.message());
+    assertFalse(error.toString().contains("hush"), error.toString());
+  }
+
+  @Test
+  void settingsOfPlugInsAreAcceptedWhileTieredStorageIsOff() {
+    settings.put(ENABLE, "false");
+    settings.put("rsm.config.chunk.size", "4194304");
+    assertEquals(Optional.empty(), read());
   }
 
   private Optional<RemoteConfig> read() {

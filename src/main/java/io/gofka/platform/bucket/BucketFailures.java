@@ -21,7 +21,7 @@ record BucketFailures(RemoteConfig config) {
     return switch (code) {
       case "NoSuchKey" -> BucketException.missingObject(key);
       case "NoSuchBucket" -> because("doesn't exist", "create it, or correct gofka.remote.bucket");
-      case "InvalidAccessKeyId" ->
+      case "InvalidAccessKeyId", "AuthorizationQueryParametersError" ->
           because("doesn't know the access key", "correct AWS_ACCESS_KEY_ID");
       case "SignatureDoesNotMatch" ->
           because("refuses the secret key", "correct AWS_SECRET_ACCESS_KEY");

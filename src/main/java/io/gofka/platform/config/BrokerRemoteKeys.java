@@ -18,7 +18,7 @@ final class BrokerRemoteKeys {
   static final ConfigKey<Boolean> REMOTE_LOG_STORAGE_SYSTEM_ENABLE =
       REMOTE_KEYS.add(
           ofBoolean("remote.log.storage.system.enable", false),
-          "Whether topics may keep records in the bucket. Set it on every node.");
+          "Whether topics may keep records in the bucket. Set it on every broker.");
 
   static final ConfigKey<String> GOFKA_REMOTE_BUCKET =
       REMOTE_KEYS.add(

@@ -24,6 +24,7 @@ final class KafkaKeys {
           "gofka.remote.region",
           "gofka.remote.endpoint",
           "gofka.remote.prefix",
+          "gofka.remote.ssl.truststore.location",
           "gofka.remote.credentials",
           "gofka.remote.cache.bytes",
           "gofka.group.rebalance.heartbeat.interval.ms",

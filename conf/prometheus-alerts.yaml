@@ -186,3 +186,21 @@ groups:
         annotations:
           summary: "Mirror {{ $labels.mirror }} is {{ $value | humanizeDuration }} behind its source."
           description: "It is too slow, or paused. `gofka mirror MIRROR` shows the topics and the cause."
+
+  - name: gofka-tiered-storage
+    rules:
+      # Records that wait for gofka.remote.upload.ms are not overdue, however long that is.
+      - alert: GofkaUploadsBehind
+        expr: max by (job, topic) (gofka_remote_upload_overdue_seconds) > 600
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "Uploads of {{ $labels.topic }} are {{ $value | humanizeDuration }} overdue."
+          description: "The disks fill until they catch up. `gofka tiered TOPIC` shows the partitions, and what fails."
+      - alert: GofkaBucketFailing
+        expr: rate(gofka_remote_errors_total[5m]) > 0
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "Calls from {{ $labels.instance }} to the bucket keep failing."
+          description: "Consumers of old records wait, and the disks fill. `gofka tiered` and the broker's log have cause and remedy."

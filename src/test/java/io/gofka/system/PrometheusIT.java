@@ -45,6 +45,9 @@ class PrometheusIT {
   private static final String ODD_GROUP = "a \"quoted\\\" группа\nof two lines";
   private static final TopicPartition ARCHIVE = new TopicPartition("archive", 0);
 
+  /** This cluster has no bucket. TierMetricsTest checks these names. */
+  private static final String OF_BUCKET = "gofka_remote_";
+
   @TempDir Path folder;
 
   private List<String> targets;
@@ -120,6 +123,35 @@ class PrometheusIT {
                   - {labels: '{alertname="GofkaMirrorStopped",mirror="a"}', value: 1}
                   - {labels: '{alertname="GofkaMirrorBehind",mirror="b"}', value: 1}
         """;
+    testRules(cases);
+  }
+
+  @Test
+  void tieredAlertsFireForLastingTroubleAndNotForWaitingRecordsOrOneError() throws Exception {
+    assumeTrue(Prometheus.isInstalled());
+    testRules(
+        """
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: 'gofka_remote_upload_lag_seconds{topic="idle"}', values: 80000+60x30}
+              - {series: 'gofka_remote_upload_overdue_seconds{topic="idle"}', values: 0x30}
+              - {series: 'gofka_remote_upload_overdue_seconds{topic="busy"}', values: 20x30}
+              - {series: 'gofka_remote_upload_overdue_seconds{topic="t",instance="1"}', values: 0+60x30}
+              - {series: 'gofka_remote_upload_overdue_seconds{topic="t",instance="2"}', values: 0+50x30}
+              - {series: 'gofka_remote_errors_total{instance="1"}', values: 0+1x30}
+              - {series: 'gofka_remote_errors_total{instance="2"}', values: 3x16 90x13}
+            promql_expr_test:
+              - expr: count by (alertname, topic, instance) (ALERTS{alertstate="firing"})
+                eval_time: 20m
+                exp_samples:
+                  - {labels: '{alertname="GofkaUploadsBehind",topic="t"}', value: 1}
+                  - {labels: '{alertname="GofkaBucketFailing",instance="1"}', value: 1}
+        """);
+  }
+
+  private void testRules(String cases) throws Exception {
     Path file = folder.resolve("cases.yaml");
     Files.writeString(file, cases.formatted(RULES.toAbsolutePath()));
     Prometheus.promtool(file, "test", "rules", file.toString());
@@ -180,6 +212,7 @@ class PrometheusIT {
                 .replaceAll("label_values\\((.*), (\\w+)\\)", "$1 unless on ($2) vector(1)"));
       }
     }
+    queries.removeIf(query -> query.contains(OF_BUCKET));
     assertFalse(queries.isEmpty());
     for (String query : queries) {
       String filled =
@@ -208,6 +241,7 @@ class PrometheusIT {
     Pattern.compile("\\b((gofka|jvm)_\\w+?)(_bucket|_sum)?\\b")
         .matcher(Files.readString(RULES))
         .results()
+        .filter(name -> !name.group().startsWith(OF_BUCKET))
         .forEach(name -> assertTrue(all.contains("# TYPE " + name.group(1) + " "), name.group()));
     assertEquals(List.of(0.0), scraped("gofka_partitions_offline"));
     assertEquals(List.of(1.0), scraped("gofka_group_members{group=\"billing\"}"));

@@ -30,6 +30,7 @@ public record MeasureTiers(long maxCheckAgeMs) {
    * @param bucketBytes 0 until the leader has read the manifest
    * @param waitingBytes of committed records that are not uploaded; 0 while uploads are disabled
    * @param oldestWaitingMs an age
+   * @param overdueMs the part of that age in which an upload was due
    * @param problem a sentence, or empty
    * @param isManifestRead until then, borrowed folders may be missing
    * @param borrowedFolders topic folders of other clusters that it still reads
@@ -43,6 +44,7 @@ public record MeasureTiers(long maxCheckAgeMs) {
       long localBytes,
       long waitingBytes,
       long oldestWaitingMs,
+      long overdueMs,
       String problem,
       boolean isManifestRead,
       List<String> borrowedFolders) {}

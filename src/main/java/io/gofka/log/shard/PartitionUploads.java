@@ -349,6 +349,7 @@ final class PartitionUploads {
         partition.log().sizeBytes(),
         figures.waitingBytes(),
         figures.oldestWaitingMs(),
+        rules.overdueMs(host.nowMs()),
         figures.problem(),
         rules.manifest().isPresent(),
         rules.borrowedFolders());

@@ -115,6 +115,7 @@ public final class TieredPartition {
   private long expiredOffset;
   private long checkAtMs = Long.MIN_VALUE;
   private long manifestAtMs = NEVER;
+  private long dueSinceMs = NEVER;
   private boolean isSweepsTurn;
   private String obstacle = "";
 
@@ -211,6 +212,7 @@ public final class TieredPartition {
       waitingSinceMs.headMap(waitingSinceMs.floorKey(pointer.nextOffset())).clear();
     }
     waiting = segments;
+    dueSinceMs = isUploadDue(nowMs) ? Math.min(dueSinceMs, nowMs) : NEVER;
   }
 
   /** Where the log begins without the oldest pieces and segments that retention gives up. */
@@ -411,6 +413,11 @@ public final class TieredPartition {
             .filter(problem -> !problem.isEmpty())
             .findFirst()
             .orElse(""));
+  }
+
+  /** How long an upload of the oldest waiting records has been due; 0 if none is. */
+  public long overdueMs(long nowMs) {
+    return Math.min(nowMs - Math.min(dueSinceMs, nowMs), oldestWaitingMs(nowMs));
   }
 
   /** The committed one; empty until it is loaded. */

@@ -8,12 +8,13 @@ import java.util.TreeMap;
 
 /** What waits for its upload in the partitions that this broker leads, and the bucket's errors. */
 final class TierMetrics {
-  /** Topics that get series: those that have waited longest. */
+  /** Topics that get series: those that are overdue, or else have waited longest. */
   static final int MAX_TOPICS = 1_000;
 
-  private record Lag(String topic, long bytes, long ms) {
+  private record Lag(String topic, long bytes, long ms, long overdueMs) {
     Lag plus(Lag other) {
-      return new Lag(topic, bytes + other.bytes, Math.max(ms, other.ms));
+      return new Lag(
+          topic, bytes + other.bytes, Math.max(ms, other.ms), Math.max(overdueMs, other.overdueMs));
     }
   }
 
@@ -22,12 +23,13 @@ final class TierMetrics {
   static String text(MeasureTiers.Status status) {
     Map<String, Lag> all = new TreeMap<>();
     for (MeasureTiers.Partition each : status.partitions()) {
-      Lag lag = new Lag(each.id().topic(), each.waitingBytes(), each.oldestWaitingMs());
+      Lag lag =
+          new Lag(each.id().topic(), each.waitingBytes(), each.oldestWaitingMs(), each.overdueMs());
       all.merge(lag.topic, lag, Lag::plus);
     }
     List<Lag> kept =
         all.values().stream()
-            .sorted(Comparator.comparingLong(Lag::ms).reversed())
+            .sorted(Comparator.comparingLong(Lag::overdueMs).thenComparingLong(Lag::ms).reversed())
             .limit(MAX_TOPICS)
             .toList();
     MetricsText text = new MetricsText();
@@ -37,6 +39,10 @@ final class TierMetrics {
     kept.forEach(lag -> text.sample("topic", lag.topic, (double) lag.bytes));
     text.gauge("gofka_remote_upload_lag_seconds", "How long the oldest of them has waited.");
     kept.forEach(lag -> text.sample("topic", lag.topic, lag.ms / 1e3));
+    text.gauge(
+        "gofka_remote_upload_overdue_seconds",
+        "How long their upload has been due; 0 while none is.");
+    kept.forEach(lag -> text.sample("topic", lag.topic, lag.overdueMs / 1e3));
     text.gauge("gofka_metrics_omitted_remote_lags", "Tiered topics that were left out by a limit.");
     text.sample(all.size() - kept.size());
     text.counter(

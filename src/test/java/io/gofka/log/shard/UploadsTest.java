@@ -204,7 +204,7 @@ class UploadsTest {
         manifest().pieces().stream().map(Piece::endOffset).toList());
     long bytes = log().sizeBytes();
     assertEquals(
-        new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, "", true, List.of()),
+        new MeasureTiers.Partition(id, 0, 0, 12, bytes, bytes, 0, 0, 0, "", true, List.of()),
         status());
     assertEquals("604800000", manifest().topic().settings().get("retention.ms"));
     assertEquals(2, manifest().topic().replicationFactor());

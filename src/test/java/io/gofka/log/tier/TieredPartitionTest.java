@@ -76,6 +76,21 @@ class TieredPartitionTest {
   }
 
   @Test
+  void uploadIsOverdueOnlyFromWhenItIsDueUntilItsCommit() {
+    written(1);
+    leader.runAfter(HOUR_MS - MINUTE_MS);
+    assertEquals(0, leader.core.overdueMs(model.nowMs));
+    model.write(3);
+    TierStep slow = step();
+    model.nowMs += 5 * MINUTE_MS;
+    assertEquals(Optional.empty(), leader.next());
+    assertEquals(5 * MINUTE_MS, leader.core.overdueMs(model.nowMs));
+    succeed(slow);
+    leader.run();
+    assertEquals(0, leader.core.overdueMs(model.nowMs));
+  }
+
+  @Test
   void waitingTimeSurvivesAnElectionAndEndsWithTheUpload() {
     written(1);
     model.nowMs += HOUR_MS;

@@ -1,6 +1,8 @@
 # make run-all: a cluster in containers, with its dashboard at http://localhost:8080/.
 # The targets concern only the containers, networks and volumes of docker/compose.cluster.yaml.
-compose := docker compose --file $(dir $(lastword $(MAKEFILE_LIST)))compose.cluster.yaml
+# With TIERED=1, they concern another cluster, which has the bucket of docker/compose.tiered.yaml.
+folder := $(dir $(lastword $(MAKEFILE_LIST)))
+compose := docker compose --file $(folder)compose.cluster.yaml $(if $(TIERED),--file $(folder)compose.tiered.yaml)
 
 .PHONY: run-all stop clean
 

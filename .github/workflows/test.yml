@@ -30,6 +30,9 @@ jobs:
           cache: false
       - name: Install actionlint
         run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
+      - name: Install SeaweedFS and rclone where .ci/run looks for them
+        run: |
+          "$CONDA/bin/conda" create -q -y -p "$PWD/target/s3-servers" --override-channels -c conda-forge seaweedfs rclone
       - name: Allow the sandbox of Chromium
         run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
       - run: .ci/run

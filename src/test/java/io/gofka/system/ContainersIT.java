@@ -2,15 +2,23 @@ package io.gofka.system;
 
 import static io.gofka.system.KafkaClients.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.docker.ComposeFile;
+import io.gofka.system.docker.ComposeFile.Service;
 import io.gofka.system.docker.ContainerProcess;
 import io.gofka.system.process.Await;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.S3Server;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.AfterEach;
@@ -22,6 +30,10 @@ class ContainersIT {
   private static final Duration DOCKER_STOP = Duration.ofSeconds(10);
 
   private static final int STOPPED = 143;
+  private static final String ENDPOINT = "KAFKA_GOFKA_REMOTE_ENDPOINT";
+
+  /** The topic's records wait for a minute. */
+  private static final Duration UPLOAD_LIMIT = Duration.ofMinutes(3);
 
   private Map<String, ContainerProcess> containers = Map.of();
 
@@ -31,10 +43,16 @@ class ContainersIT {
   }
 
   private void start(String file) {
-    containers = ContainerProcess.of(ComposeFile.read(file));
+    start(ComposeFile.read(file), service -> Map.of());
+  }
+
+  private void start(ComposeFile file, Function<Service, Map<String, String>> otherVariables) {
+    containers = ContainerProcess.of(file);
     for (ContainerProcess container : containers.values()) {
-      container.service().startsAfter().forEach(other -> awaitHealthy(containers.get(other)));
-      container.start();
+      container.service().startsAfter().stream()
+          .filter(containers::containsKey)
+          .forEach(other -> awaitHealthy(containers.get(other)));
+      container.start(otherVariables.apply(container.service()));
     }
     containers.values().forEach(ContainersIT::awaitHealthy);
   }
@@ -54,6 +72,44 @@ class ContainersIT {
       KafkaClients.get(admin.createTopics(List.of(new NewTopic("orders", 3, (short) 1))).all());
     }
     assertEquals(STOPPED, node.stop(DOCKER_STOP), node::log);
+  }
+
+  @InLongRuns
+  @Test
+  void clusterWithABucketUploadsWhatItsProducerWrites() throws Exception {
+    ComposeFile file = ComposeFile.read("compose.cluster.yaml", "compose.tiered.yaml");
+    Service bucket = file.services().get("bucket");
+    String check = ((Map<?, ?>) bucket.values().get("healthcheck")).get("test").toString();
+    try (S3Server server = S3Server.ofContainer(script(bucket), check, bucket.environment())) {
+      start(
+          file,
+          service -> {
+            Map<String, String> variables = new HashMap<>(server.environment());
+            variables.putAll(service.environment());
+            variables.computeIfPresent(
+                ENDPOINT, (name, url) -> url.replace("bucket:8333", "127.0.0.1:" + server.port()));
+            variables.keySet().removeIf(name -> !name.startsWith("AWS_") && !name.equals(ENDPOINT));
+            return variables;
+          });
+      Shell shell = new Shell(containers.get("gofka-broker1").published(9092));
+      ForkedProcess producer = shell.start(script(file.services().get("gofka-producer")));
+      try (Bucket objects = server.open(bucket.environment());
+          Bucket withOtherKeys = server.open(Map.of())) {
+        Await.until(
+            () -> "an upload: " + producer.out() + producer.err(),
+            UPLOAD_LIMIT,
+            () ->
+                objects.list("", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
+                    .anyMatch(object -> object.key().endsWith(".manifest")));
+        assertThrows(BucketException.class, () -> withOtherKeys.check("check"));
+      } finally {
+        producer.killWithChildren();
+      }
+    }
+  }
+
+  private static String script(Service service) {
+    return service.strings("command").get(0).replace("$$", "$");
   }
 
   @InLongRuns

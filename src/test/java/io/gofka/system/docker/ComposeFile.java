@@ -20,12 +20,14 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 public record ComposeFile(Map<String, Service> services, List<String> volumes) {
   public static final Path FOLDER = Path.of("docker").toAbsolutePath();
 
-  /** Reads one of the files in docker/. */
-  public static ComposeFile read(String name) {
+  /** Reads files in docker/; each one adds to those before it. */
+  public static ComposeFile read(String... names) {
     try {
-      Map<?, ?> file =
-          new Yaml(new SafeConstructor(new LoaderOptions()))
-              .load(Files.readString(FOLDER.resolve(name)));
+      Map<?, ?> file = Map.of();
+      for (String name : names) {
+        var yaml = new Yaml(new SafeConstructor(new LoaderOptions()));
+        file = merged(file, yaml.load(Files.readString(FOLDER.resolve(name))));
+      }
       Map<String, Service> services = new LinkedHashMap<>();
       map(file, "services")
           .forEach((key, value) -> services.put(key, new Service(key, (Map<?, ?>) value)));
@@ -35,7 +37,20 @@ public record ComposeFile(Map<String, Service> services, List<String> volumes) {
     }
   }
 
-  /** Those that run a node, and not the command line. */
+  /** As Compose does it with maps, single values and commands; it would join other lists. */
+  private static Map<?, ?> merged(Map<?, ?> first, Map<?, ?> second) {
+    Map<Object, Object> all = new LinkedHashMap<>(first);
+    second.forEach(
+        (key, value) ->
+            all.put(
+                key,
+                all.get(key) instanceof Map<?, ?> old && value instanceof Map<?, ?> added
+                    ? merged(old, added)
+                    : value));
+    return all;
+  }
+
+  /** Those that run a node, and not the command line or another program. */
   public List<Service> nodes() {
     return services.values().stream()
         .filter(service -> !service.values().containsKey("entrypoint"))

@@ -9,6 +9,7 @@ import io.gofka.common.HostPort;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.config.Listener;
+import io.gofka.platform.config.RemoteConfig;
 import io.gofka.system.docker.ComposeFile.Service;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ContainerFilesTest {
   private static final String ONE = "compose.yaml";
   private static final String CLUSTER = "compose.cluster.yaml";
+  private static final String TIERED = "compose.tiered.yaml";
 
   /** As the container of this service reads it. */
   private static NodeConfig config(Service service) {
@@ -37,9 +39,9 @@ class ContainerFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {ONE, CLUSTER})
-  void everyVariableIsASetting(String file) {
-    for (Service node : ComposeFile.read(file).nodes()) {
+  @ValueSource(strings = {ONE, CLUSTER, CLUSTER + " " + TIERED})
+  void everyVariableIsASetting(String files) {
+    for (Service node : ComposeFile.read(files.split(" ")).nodes()) {
       assertEquals(List.of(), config(node).notes(), node.name());
     }
   }
@@ -69,6 +71,20 @@ class ContainerFilesTest {
 
   private static Map<String, Listener> byName(List<Listener> listeners) {
     return listeners.stream().collect(Collectors.toMap(Listener::name, listener -> listener));
+  }
+
+  @Test
+  void allBrokersHaveTheBucketAndItsKeys() {
+    ComposeFile file = ComposeFile.read(CLUSTER, TIERED);
+    Map<String, String> keys = file.services().get("bucket").environment();
+    assertEquals(9, file.nodes().size());
+    for (Service node : file.nodes()) {
+      boolean isBroker = config(node).server().isBroker();
+      assertEquals(isBroker, RemoteConfig.of(config(node).kafka()).isPresent(), node.name());
+      assertEquals(
+          isBroker, node.environment().entrySet().containsAll(keys.entrySet()), node.name());
+      assertEquals(isBroker, node.startsAfter().contains("bucket"), node.name());
+    }
   }
 
   @Test
@@ -103,7 +119,7 @@ class ContainerFilesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {ONE, CLUSTER})
+  @ValueSource(strings = {ONE, CLUSTER, TIERED})
   void nothingIsOpenToOtherMachines(String file) {
     for (Service service : ComposeFile.read(file).services().values()) {
       service

@@ -44,11 +44,15 @@ public final class ContainerProcess implements AutoCloseable {
     return byName;
   }
 
-  public void start() {
+  /** Starts it; {@code others} are variables that replace those of the service. */
+  public void start(Map<String, String> others) {
+    Map<String, String> environment = environment();
+    environment.putAll(others);
     List<String> options = new ArrayList<>(ClassArchive.options());
+    options.add("-Daws.disableEc2Metadata=true");
     options.addAll(
         List.of("-XX:TieredStopAtLevel=1", "-jar", GofkaProcess.jar().toString(), "server"));
-    process = ForkedProcess.start(Java.command("128m", options), environment(), null);
+    process = ForkedProcess.start(Java.command("128m", options), environment, null);
   }
 
   private Map<String, String> environment() {

@@ -136,6 +136,15 @@ class ManifestsTest {
   }
 
   @Test
+  void onlyBrokersGetTheKeysOfTheBucket() {
+    for (Pod pod : Manifests.with("separate-roles", "bucket-keys").pods()) {
+      assertEquals(
+          config(pod).server().isBroker() ? "value-of-gofka-bucket-secret-access-key" : null,
+          pod.environment().get("AWS_SECRET_ACCESS_KEY"));
+    }
+  }
+
+  @Test
   void brokersAndControllersGetTheSameSecret() {
     Manifests manifests = Manifests.with("separate-roles", "cluster-secret");
     check(manifests);

@@ -163,6 +163,13 @@ public final class ForkedProcess implements AutoCloseable {
     }
   }
 
+  /** SIGKILL for a script and all that it has started. */
+  public void killWithChildren() {
+    List<ProcessHandle> children = process.descendants().toList();
+    kill();
+    children.forEach(ProcessHandle::destroyForcibly);
+  }
+
   @Override
   public void close() {
     if (process.isAlive()) {

@@ -17,6 +17,9 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** A real server with the API of S3, on loopback, with one empty bucket and static keys. */
 public final class S3Server implements AutoCloseable {
@@ -52,12 +55,60 @@ public final class S3Server implements AutoCloseable {
     command.addAll(List.of("-volume.max=100", "-volume.minFreeSpace=0"));
     command.addAll(List.of("-s3", "-s3.port=" + server.port, "-s3.port.iceberg=0"));
     command.add("-s3.config=" + folder.resolve("keys.json"));
-    for (String name : List.of("master.port", "volume.port", "filer.port")) {
-      command.add("-" + name + "=" + server.newPort());
-      command.add("-" + name + ".grpc=" + server.newPort());
-    }
-    command.add("-s3.port.grpc=" + server.newPort());
+    command.addAll(server.otherPorts());
     return server.start(command);
+  }
+
+  /**
+   * SeaweedFS as the scripts of a container start it, with other ports, address and folder. Skips
+   * the test if the program is missing.
+   *
+   * @param healthCheck succeeds when the server is ready
+   */
+  public static S3Server ofContainer(
+      String script, String healthCheck, Map<String, String> variables) {
+    String weed = program("weed", "seaweedfs");
+    S3Server server = new S3Server();
+    List<String> ports = server.otherPorts();
+    String master = "127.0.0.1:" + server.ports.get(1) + "." + server.ports.get(2);
+    UnaryOperator<String> here =
+        text ->
+            text.replace("/data", server.folder.toString())
+                .replace("0.0.0.0", "127.0.0.1")
+                .replace("-s3.port=8333", "-s3.port=" + server.port + " " + String.join(" ", ports))
+                .replace("weed shell", "weed shell -master=" + master);
+    List<String> shell = new ArrayList<>(List.of("env", "-i", "HOME=" + server.folder));
+    shell.add("PATH=" + Path.of(weed).getParent() + ":/usr/bin:/bin");
+    variables.forEach((name, value) -> shell.add(name + "=" + value));
+    Function<String, List<String>> command =
+        text -> Stream.concat(shell.stream(), Stream.of("sh", "-c", here.apply(text))).toList();
+    server.process =
+        ForkedProcess.logging(command.apply(script), Map.of(), server.folder.resolve("server.log"));
+    try {
+      Await.until(
+          "the S3 server of " + server.folder + " is healthy",
+          START_LIMIT,
+          () -> ForkedProcess.run(command.apply(healthCheck), START_LIMIT).exitCode() == 0);
+    } catch (RuntimeException | AssertionError failed) {
+      server.process.killWithChildren();
+      throw failed;
+    }
+    return server;
+  }
+
+  /** The flags for SeaweedFS's other ports, beginning with the master's two. */
+  private List<String> otherPorts() {
+    List<String> flags = new ArrayList<>();
+    for (String name : List.of("master.port", "volume.port", "filer.port")) {
+      flags.add("-" + name + "=" + newPort());
+      flags.add("-" + name + ".grpc=" + newPort());
+    }
+    flags.add("-s3.port.grpc=" + newPort());
+    return flags;
+  }
+
+  public int port() {
+    return port;
   }
 
   /** A second implementation. Skips the test if the program is missing. */

@@ -31,6 +31,7 @@ public final class Benchmark {
     all.put("queue", inTurn(QueueRound::run));
     all.put("tls", inTurn(TlsRound::run));
     all.put("mirror", inTurn(MirrorRound::run));
+    all.put("tiered", TieredRound::runAll);
     all.put("jars", ClientsRound::runTwoJars);
     all.put("library", LibraryRound::runAll);
     all.put("streams", StreamsRound::runAll);

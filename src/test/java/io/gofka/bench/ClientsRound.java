@@ -81,6 +81,23 @@ final class ClientsRound {
     System.out.println("\nThe goals are those against Apache Kafka.");
   }
 
+  /** Start and idle memory of this build and of another jar, for tiered storage's goal. */
+  static void startTwoJars(String jar, Contender ours, Contender others) throws Exception {
+    var start = Measure.atMost("Start without a bucket; the other jar", START.unit(), 1.02);
+    var memory =
+        Measure.atMost("Idle memory without a bucket; the other jar", IDLE_MEMORY.unit(), 1.02);
+    // By another path, this build starts without the tests' archive of classes, like the other jar.
+    Path own = GofkaProcess.jar().resolveSibling(".").resolve(GofkaProcess.jar().getFileName());
+    for (int pass = 0; pass < 2 * PASSES; pass++) {
+      var node = new GofkaProcess(Comparison.GOFKA);
+      boolean isOurs = pass % 2 == 0;
+      node.replaceJar(isOurs ? own : Path.of(jar).toAbsolutePath());
+      try (var side = new Side(isOurs ? "Gofka" : "Other", node, isOurs ? ours : others)) {
+        side.start(start, memory);
+      }
+    }
+  }
+
   private void produceOnly() throws Exception {
     for (Side side : sides) {
       side.start();
@@ -193,13 +210,17 @@ final class ClientsRound {
     }
 
     void start() throws InterruptedException {
+      start(START, IDLE_MEMORY);
+    }
+
+    void start(Measure time, Measure memory) throws InterruptedException {
       broker.prepare();
       long begin = System.nanoTime();
       broker.launch();
       FirstAnswer.await(broker.port());
-      add(START, (System.nanoTime() - begin) / 1e6);
+      add(time, (System.nanoTime() - begin) / 1e6);
       Thread.sleep(IDLE_SECONDS * 1_000L); // Idling is what is measured.
-      add(IDLE_MEMORY, (double) ProcessStats.residentBytes(broker.pid()) / MIB);
+      add(memory, (double) ProcessStats.residentBytes(broker.pid()) / MIB);
       load = new Load(broker.bootstrap());
     }
 

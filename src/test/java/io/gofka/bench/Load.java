@@ -166,7 +166,10 @@ final class Load {
 
   private void consume(String topic, long bytes, Map<String, Object> settings) {
     try (var consumer = consumer(settings)) {
-      List<TopicPartition> partitions = partitions(topic);
+      List<TopicPartition> partitions =
+          consumer.partitionsFor(topic).stream()
+              .map(it -> new TopicPartition(topic, it.partition()))
+              .toList();
       consumer.assign(partitions);
       consumer.seekToBeginning(partitions);
       long deadline = System.nanoTime() + LIMIT_NANOS;

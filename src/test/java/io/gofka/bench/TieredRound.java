@@ -1,0 +1,281 @@
+package io.gofka.bench;
+
+import static java.util.stream.Collectors.toMap;
+
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.ForkedProcess;
+import io.gofka.system.process.S3Server;
+import io.gofka.system.process.TestFolders;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * Tiered storage in SeaweedFS behind a proxy that delays each request: rates beside rclone's, and
+ * times beside those of an untiered topic. Node 1 leads all partitions. The variable {@code
+ * GOFKA_BENCH_GB} gives the size of the new replica; the other sizes and durations follow it.
+ */
+final class TieredRound {
+  private static final double GB =
+      Double.parseDouble(System.getenv().getOrDefault("GOFKA_BENCH_GB", "10"));
+
+  private static final Measure LATENCY =
+      Measure.atMost("Produce p99 at 1,000 records/s beside 20 MB/s; untiered", "ms", 1.25);
+  private static final Measure IN_SYNC =
+      Measure.atMost("New replica of " + GB + " GB in sync; untiered", "s", 0.1);
+
+  private static final long DELAY_MS = 50;
+  private static final long REPLICA_BYTES = (long) (GB * 1e9);
+  private static final long RATE_BYTES = REPLICA_BYTES / 10;
+
+  /** Of 10 GB, half a piece: what waits for its upload on average. */
+  private static final long WAITING_BYTES = REPLICA_BYTES / 150;
+
+  private static final long BYTES_PER_SECOND = 20_000_000;
+  private static final int LATENCY_SECONDS = (int) Math.max(3, 1.5 * GB);
+  private static final int BATCH_BYTES = 262_144;
+  private static final Duration LIMIT = Duration.ofMinutes(10);
+  private static final String TIERED = "remote.storage.enable";
+  private static final String UPLOAD_MS = "gofka.remote.upload.ms";
+
+  private final Contender ours;
+  private final Contender others;
+  private final List<String> rclone;
+  private final String bootstrap;
+  private final Admin admin;
+  private final Load load;
+
+  private TieredRound(
+      Contender ours, Contender others, List<String> rclone, String bootstrap, Admin admin) {
+    this.ours = ours;
+    this.others = others;
+    this.rclone = rclone;
+    this.bootstrap = bootstrap;
+    this.admin = admin;
+    this.load = new Load(bootstrap);
+  }
+
+  static void runAll(int rounds) throws Exception {
+    var ours = new Contender();
+    var others = new Contender();
+    var settings = Comparison.GOFKA.with("log.retention.check.interval.ms", "1000");
+    for (int i = 1; i <= rounds; i++) {
+      try (var server = S3Server.seaweedFs();
+          var proxy = new DelayingProxy(server.port(), DELAY_MS);
+          var cluster =
+              Cluster.combined(
+                  2,
+                  settings,
+                  each -> server.node(each, Map.of("gofka.remote.endpoint", proxy.endpoint())))) {
+        cluster.start();
+        try (Admin admin = ReplicatedTopic.admin(cluster)) {
+          new TieredRound(ours, others, rclone(server, proxy), cluster.bootstrap(), admin).run();
+        }
+      }
+      String jar = System.getenv("GOFKA_BENCH_JAR");
+      if (jar != null) {
+        ClientsRound.startTwoJars(jar, ours, others);
+      }
+    }
+    Comparison.print(ours, others, "what follows the semicolon");
+  }
+
+  /** With its default settings, static keys, and nothing of this machine's. */
+  private static List<String> rclone(S3Server server, DelayingProxy proxy) {
+    return List.of(
+        "env",
+        "-i",
+        "PATH=" + System.getenv("PATH"),
+        "AWS_EC2_METADATA_DISABLED=true",
+        "rclone",
+        "--config=",
+        "--s3-provider=SeaweedFS",
+        "--s3-region=us-east-1",
+        "--s3-endpoint=" + proxy.endpoint(),
+        "--s3-access-key-id=" + server.environment().get("AWS_ACCESS_KEY_ID"),
+        "--s3-secret-access-key=" + server.environment().get("AWS_SECRET_ACCESS_KEY"));
+  }
+
+  private void run() throws Exception {
+    uploadAndRead("warm-up", 4);
+    rates("one", 1);
+    rates("many", 100);
+    latency();
+    newReplica();
+  }
+
+  private record Seconds(double upload, double read) {}
+
+  /** The upload counts until its last commit. The consumer has Kafka's default fetch sizes. */
+  private Seconds uploadAndRead(String topic, int count) throws Exception {
+    List<TopicPartition> partitions = create(topic, count, Map.of());
+    load.produce(topic, RATE_BYTES, BATCH_BYTES, "none");
+    double upload = upload(partitions);
+    set(topic, Map.of("local.retention.ms", "1"));
+    awaitEnd(partitions, OffsetSpec.earliestLocal());
+    PageCache.empty();
+    return new Seconds(upload, seconds(() -> load.consume(topic, RATE_BYTES)));
+  }
+
+  /** rclone downloads the topic's pieces, and uploads them to another folder. */
+  private void rates(String topic, int count) throws Exception {
+    Seconds gofka = uploadAndRead(topic, count);
+    Path folder = TestFolders.create("rclone");
+    String bucket = ":s3:" + S3Server.BUCKET;
+    // The cluster's folder, and not the copies below rclone/, which are one level deeper.
+    String pieces = "--include=/*/" + topic + "-*/*/*.log";
+    PageCache.empty();
+    double read = seconds(() -> rclone("copy", pieces, "--fast-list", bucket, folder.toString()));
+    try (var files = Files.walk(folder)) {
+      if (files.mapToLong(file -> file.toFile().length()).sum() < RATE_BYTES) {
+        throw new IllegalStateException("rclone has not copied all of " + topic + " to " + folder);
+      }
+    }
+    PageCache.empty();
+    double upload =
+        seconds(() -> rclone("copy", "--no-check-dest", folder.toString(), bucket + "/rclone"));
+    TestFolders.delete(folder);
+    double megabytes = RATE_BYTES / 1e6;
+    String of = " of " + count + (count == 1 ? " partition" : " partitions") + "; rclone";
+    add(Measure.atLeast("Upload" + of, "MB/s", 0.6), megabytes / gofka.upload, megabytes / upload);
+    add(Measure.atLeast("Cold read" + of, "MB/s", 0.6), megabytes / gofka.read, megabytes / read);
+  }
+
+  private void rclone(String... arguments) {
+    List<String> command = new ArrayList<>(rclone);
+    command.addAll(List.of(arguments));
+    ForkedProcess.Result result = ForkedProcess.run(command, LIMIT);
+    if (result.exitCode() != 0) {
+      throw new IllegalStateException(result.all());
+    }
+  }
+
+  private void latency() throws Exception {
+    create("untiered", ReplicatedTopic.NODES, Map.of());
+    var tiered = create("tiered", ReplicatedTopic.NODES, Map.of(TIERED, "true", UPLOAD_MS, "2000"));
+    p99("untiered"); // Warms up.
+    for (int pass = 0; pass < 2; pass++) {
+      double untiered = p99("untiered");
+      add(LATENCY, p99("tiered"), untiered);
+      awaitEnd(tiered, OffsetSpec.earliestPendingUpload());
+    }
+  }
+
+  /** Leaves out the first second, in which the producer connects. */
+  private double p99(String topic) throws Exception {
+    PageCache.empty();
+    var producer = new SteadyProducer(bootstrap, topic, Map.of("linger.ms", 0));
+    try (producer) {
+      for (int second = 1; second <= LATENCY_SECONDS; second++) {
+        int records = second * 1_000;
+        load.produce(topic, BYTES_PER_SECOND, BATCH_BYTES, "none");
+        Await.until(records + " records are sent", LIMIT, () -> producer.sent() >= records);
+      }
+    }
+    long[] took = producer.sortedSince(1_000);
+    return took[(int) (took.length * 0.99)] / 1e6;
+  }
+
+  /** The same partition gets a second replica before and after its upload. */
+  private void newReplica() throws Exception {
+    TopicPartition partition = create("large", 1, Map.of()).get(0);
+    load.produce("large", REPLICA_BYTES, BATCH_BYTES, "none");
+    double untiered = reassign(partition, List.of(1, 2));
+    reassign(partition, List.of(1));
+    upload(List.of(partition));
+    set("large", Map.of(UPLOAD_MS, "3600000"));
+    load.produce("large", WAITING_BYTES, BATCH_BYTES, "none");
+    add(IN_SYNC, reassign(partition, List.of(1, 2)), untiered);
+  }
+
+  private double reassign(TopicPartition partition, List<Integer> replicas) throws Exception {
+    var target = Map.of(partition, Optional.of(new NewPartitionReassignment(replicas)));
+    PageCache.empty();
+    return seconds(
+        () -> {
+          admin.alterPartitionReassignments(target).all().get();
+          Await.until(
+              partition + " is in sync on " + replicas,
+              LIMIT,
+              () -> inSync(partition) == replicas.size());
+        });
+  }
+
+  private int inSync(TopicPartition partition) throws Exception {
+    var topics = admin.describeTopics(Set.of(partition.topic())).allTopicNames().get();
+    return topics.get(partition.topic()).partitions().get(0).isr().size();
+  }
+
+  private List<TopicPartition> create(String topic, int count, Map<String, String> configs)
+      throws Exception {
+    var replicas = IntStream.range(0, count).boxed().collect(toMap(i -> i, i -> List.of(1)));
+    admin.createTopics(List.of(new NewTopic(topic, replicas).configs(configs))).all().get();
+    return IntStream.range(0, count).mapToObj(i -> new TopicPartition(topic, i)).toList();
+  }
+
+  private double upload(List<TopicPartition> partitions) throws Exception {
+    PageCache.empty();
+    return seconds(
+        () -> {
+          set(partitions.get(0).topic(), Map.of(TIERED, "true", UPLOAD_MS, "1000"));
+          awaitEnd(partitions, OffsetSpec.earliestPendingUpload());
+        });
+  }
+
+  private void set(String topic, Map<String, String> configs) throws Exception {
+    List<AlterConfigOp> changes =
+        configs.entrySet().stream()
+            .map(config -> new ConfigEntry(config.getKey(), config.getValue()))
+            .map(entry -> new AlterConfigOp(entry, AlterConfigOp.OpType.SET))
+            .toList();
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    admin.incrementalAlterConfigs(Map.of(resource, changes)).all().get();
+  }
+
+  /** Until that offset is the end of the log in all partitions. */
+  private void awaitEnd(List<TopicPartition> partitions, OffsetSpec spec) throws Exception {
+    long end = sum(partitions, OffsetSpec.latest());
+    Await.until(spec + " of " + partitions, LIMIT, () -> sum(partitions, spec) == end);
+  }
+
+  private long sum(List<TopicPartition> partitions, OffsetSpec spec) throws Exception {
+    var found = admin.listOffsets(partitions.stream().collect(toMap(it -> it, it -> spec)));
+    return found.all().get().values().stream().mapToLong(each -> each.offset()).sum();
+  }
+
+  private interface Work {
+    void run() throws Exception;
+  }
+
+  private static double seconds(Work work) throws Exception {
+    long begin = System.nanoTime();
+    work.run();
+    return ReplicatedTopic.sinceMs(begin) / 1e3;
+  }
+
+  private void add(Measure measure, double our, double other) {
+    ours.add(measure, our);
+    others.add(measure, other);
+    System.err.println(
+        measure.title()
+            + ": "
+            + Comparison.value(measure, our)
+            + "; "
+            + Comparison.value(measure, other));
+  }
+}

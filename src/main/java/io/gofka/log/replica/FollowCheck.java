@@ -52,12 +52,24 @@ final class FollowCheck {
       return Optional.of(
           new LeaderMessage.Diverged(topicId, partition, leaderEpoch, follow.session(), end.get()));
     }
+    if (endsLikeTheBucket(follow)) {
+      return Optional.empty();
+    }
     if (follow.lastFetchedEpoch() < log.firstEpoch()) {
       // The follower's log ends where this one begins. The records before that are deleted here, so
       // they can't be compared.
       return Optional.of(beginsAt(logStartOffset, follow));
     }
     return Optional.empty();
+  }
+
+  /** This log continues the bucket, so such a follower goes on also while the bucket is down. */
+  private boolean endsLikeTheBucket(Follow follow) {
+    return log.pointer()
+        .filter(bucket -> bucket.startOffset() < bucket.endOffset())
+        .filter(bucket -> bucket.endOffset() == follow.fetchOffset())
+        .filter(bucket -> bucket.lastEpoch() == follow.lastFetchedEpoch())
+        .isPresent();
   }
 
   /**

@@ -2,6 +2,7 @@ package io.gofka.log.shard;
 
 import static io.gofka.protocol.record.EndTxnMarker.Type.ABORT;
 import static io.gofka.protocol.record.EndTxnMarker.Type.COMMIT;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,6 +15,7 @@ import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.TierPointer;
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -87,6 +89,36 @@ class AdoptionTest {
   }
 
   @Test
+  void followerThatEndsWithTheBucketNeedsNoBucketWhenAnEmptyReplicaLeads() throws IOException {
+    tiered.appendPlain(4);
+    tiered.upload(4);
+    tiered.connect();
+    assertEquals(List.of(4L, 4L), tiered.local(2));
+
+    tiered.isBucketDown = true;
+    tiered.elect(2);
+    tiered.appendPlain(1);
+    tiered.cluster.advance(2_000);
+    assertEquals(5, tiered.log(1).logEndOffset());
+    assertEquals(List.of(1, 2), tiered.state().isr());
+  }
+
+  @Test
+  void followerWithOtherRecordsUpToTheBucketsEndStillAdopts() throws IOException {
+    tiered.appendPlain(1);
+    tiered.elect(2);
+    tiered.produce(PRODUCER, 0);
+    tiered.upload(1);
+    tiered.log(2).deleteBefore(1);
+    tiered.elect(2);
+    tiered.connect();
+
+    tiered.elect(1);
+    assertEquals(0, tiered.produce(PRODUCER, 0).baseOffset());
+    assertEquals(List.of(1L, 1L), tiered.local(1));
+  }
+
+  @Test
   void waitingReplicaCopiesEverythingWhenTieredStorageIsSwitchedOff() throws IOException {
     uploadFourOfSix();
     tiered.isBucketDown = true;
@@ -153,7 +185,10 @@ class AdoptionTest {
 
     tiered.connect();
     assertEquals(List.of(4L, 5L), tiered.local(1));
-    tiered.cluster.assertEqualLogs(tiered.id);
+    // The follower's segment still has the four batches before its start, all of one size.
+    byte[] leaders = tiered.cluster.broker(2).bytes(tiered.id);
+    byte[] followers = tiered.cluster.broker(1).bytes(tiered.id);
+    assertArrayEquals(leaders, Arrays.copyOfRange(followers, 4 * leaders.length, followers.length));
   }
 
   @Test

@@ -172,7 +172,7 @@ final class TieredRound {
     for (int pass = 0; pass < 2; pass++) {
       double untiered = p99("untiered");
       add(LATENCY, p99("tiered"), untiered);
-      awaitEnd(tiered, OffsetSpec.earliestPendingUpload());
+      awaitUploaded(tiered);
     }
   }
 
@@ -233,7 +233,7 @@ final class TieredRound {
     return seconds(
         () -> {
           set(partitions.get(0).topic(), Map.of(TIERED, "true", UPLOAD_MS, "1000"));
-          awaitEnd(partitions, OffsetSpec.earliestPendingUpload());
+          awaitUploaded(partitions);
         });
   }
 
@@ -251,6 +251,14 @@ final class TieredRound {
   private void awaitEnd(List<TopicPartition> partitions, OffsetSpec spec) throws Exception {
     long end = sum(partitions, OffsetSpec.latest());
     Await.until(spec + " of " + partitions, LIMIT, () -> sum(partitions, spec) == end);
+  }
+
+  private void awaitUploaded(List<TopicPartition> partitions) throws Exception {
+    long last = sum(partitions, OffsetSpec.latest()) - partitions.size();
+    Await.until(
+        partitions + " are uploaded",
+        LIMIT,
+        () -> sum(partitions, OffsetSpec.latestTiered()) == last);
   }
 
   private long sum(List<TopicPartition> partitions, OffsetSpec spec) throws Exception {

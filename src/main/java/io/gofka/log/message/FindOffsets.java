@@ -25,7 +25,7 @@ public record FindOffsets(List<Query> queries, IsolationLevel isolationLevel) {
   /** The last offset in remote storage (KIP-1005); none before the first upload. */
   public static final long LATEST_TIERED = -5;
 
-  /** The first offset not yet in remote storage (KIP-1023); none unless the topic is tiered. */
+  /** The first record of a tiered topic that is not yet uploaded (KIP-1023); there may be none. */
   public static final long EARLIEST_PENDING_UPLOAD = -6;
 
   /** Which replica may answer, and up to which offset. */

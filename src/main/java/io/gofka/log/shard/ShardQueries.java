@@ -230,7 +230,8 @@ final class ShardQueries {
     } else if (timestamp == FindOffsets.EARLIEST_PENDING_UPLOAD) {
       long start = partition.visibleStartOffset();
       long next = log.tier().pointer().map(one -> Math.max(start, one.nextOffset())).orElse(-1L);
-      reply.accept(at(query, next, -1, log.epochAt(next)));
+      reply.accept(
+          next < end ? at(query, next, -1, log.epochAt(next)) : notFound(query, ErrorCode.NONE));
     } else if (timestamp == FindOffsets.MAX_TIMESTAMP) {
       findHighest(partition, query, end, reply);
     } else if (timestamp < 0) {

@@ -266,12 +266,14 @@ class TieredReadsTest {
   @Test
   void specialOffsetsFollowThePointer() throws IOException {
     assertEquals(-1, tiered.offset(FindOffsets.LATEST_TIERED));
-    assertEquals(0, tiered.offset(FindOffsets.EARLIEST_PENDING_UPLOAD));
+    assertEquals(-1, tiered.offset(FindOffsets.EARLIEST_PENDING_UPLOAD));
     uploadFourOfSix();
     assertEquals(3, tiered.offset(FindOffsets.LATEST_TIERED));
     assertEquals(4, tiered.offset(FindOffsets.EARLIEST_PENDING_UPLOAD));
     tiered.raiseStart(5);
     assertEquals(5, tiered.offset(FindOffsets.EARLIEST_PENDING_UPLOAD));
+    tiered.upload(6);
+    assertEquals(-1, tiered.offset(FindOffsets.EARLIEST_PENDING_UPLOAD));
   }
 
   @Test

@@ -25,7 +25,8 @@ public final class MirrorOwnership {
           TopicConfigs.UNCLEAN_LEADER_ELECTION_ENABLE.name(),
           TopicConfigs.LEADER_REPLICATION_THROTTLED_REPLICAS.name(),
           TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name(),
-          TopicConfigs.GOFKA_DURABILITY.name());
+          TopicConfigs.GOFKA_DURABILITY.name(),
+          TopicConfigs.GOFKA_REMOTE_UPLOAD_MS.name());
 
   private MirrorOwnership() {}
 

@@ -78,9 +78,7 @@ record MirroredSettings(NavigableMap<String, String> overrides, NavigableSet<Str
 
   /** Without a bucket, only remote.storage.enable is named among the omitted ones. */
   private static boolean needsTiers(String name) {
-    return name.startsWith("remote.log.")
-        || name.startsWith("local.retention.")
-        || name.startsWith("gofka.remote.");
+    return name.startsWith("remote.log.") || name.startsWith("local.retention.");
   }
 
   private static boolean isCopied(String name, SourceView.Settings source) {

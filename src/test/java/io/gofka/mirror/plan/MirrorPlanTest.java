@@ -97,6 +97,7 @@ class MirrorPlanTest {
     both.mirrored("orders", 1, "segment.ms=1000");
     both.setHere("orders", "min.insync.replicas", Optional.of("2"));
     both.setHere("orders", "gofka.durability", Optional.of("fsync"));
+    both.setHere("orders", "gofka.remote.upload.ms", Optional.of("1000"));
     both.select("other", "", ".*", false);
     both.atSource("orders", 3, "retention.ms=5");
     UUID id = both.id("orders");

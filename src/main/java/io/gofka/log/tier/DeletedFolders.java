@@ -49,14 +49,21 @@ final class DeletedFolders {
     own.forEach(folder -> folders.putIfAbsent(folder, new Progress(0, Bucket.NO_TOKEN, nowMs)));
   }
 
-  /** Once no topic is tiered, there may be brokers without a bucket. */
+  /**
+   * Once no topic is tiered, there may be brokers without a bucket. While they have different ones,
+   * nobody knows which has the folder.
+   */
   private boolean isInCharge(ClusterImage image) {
-    return brokerId
-        == image.brokers().values().stream()
-            .filter(broker -> broker.isActive() && BrokerBucket.in(broker.features()).isPresent())
-            .mapToInt(BrokerImage::id)
-            .min()
-            .orElse(-1);
+    var buckets =
+        image.brokers().values().stream().flatMap(it -> BrokerBucket.in(it.features()).stream());
+    return buckets.distinct().count() == 1
+        && brokerId
+            == image.brokers().values().stream()
+                .filter(
+                    broker -> broker.isActive() && BrokerBucket.in(broker.features()).isPresent())
+                .mapToInt(BrokerImage::id)
+                .min()
+                .orElse(-1);
   }
 
   /** Folders take turns. Answered by {@link #onDone} or {@link #onFailed}. */

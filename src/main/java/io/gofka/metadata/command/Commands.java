@@ -285,7 +285,8 @@ public final class Commands {
    *
    * <p>A partition's change is refused with UNKNOWN_TOPIC_ID unless the topic has that folder,
    * UNKNOWN_TOPIC_OR_PARTITION, FENCED_LEADER_EPOCH, INVALID_UPDATE_VERSION unless it has the next
-   * generation, or INVALID_REQUEST for a lower end or a manifest outside the partition's folder.
+   * generation, INVALID_REQUEST for a lower end or a manifest outside the partition's folder, or
+   * INVALID_CONFIG for any manifest while the brokers have different buckets.
    */
   public static final Command<UpdateTiersCommand, UpdateTiersReply> UPDATE_TIERS =
       Command.ofNodes(

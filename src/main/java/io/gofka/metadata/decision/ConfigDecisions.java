@@ -116,6 +116,7 @@ public final class ConfigDecisions {
     }
     List<Result> results = new ArrayList<>();
     List<MetadataRecord> records = new ArrayList<>();
+    ClusterImage current = image;
     for (Alteration alteration : alterations) {
       ConfigResource resource = alteration.resource();
       try {
@@ -123,9 +124,10 @@ public final class ConfigDecisions {
           throw new ApiException(
               ErrorCode.INVALID_REQUEST, describe(resource) + " occurs twice in the request");
         }
-        List<MetadataRecord> changes = decide(image, alteration);
+        List<MetadataRecord> changes = decide(current, alteration);
         MirrorOwnership.checkSettings(image, resource, changes);
         records.addAll(changes);
+        current = TierSettings.after(current, changes);
         results.add(new Result(resource, ErrorCode.NONE, Optional.empty()));
       } catch (ApiException refused) {
         results.add(new Result(resource, refused.errorCode(), Optional.of(refused.getMessage())));

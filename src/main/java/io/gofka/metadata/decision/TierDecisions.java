@@ -2,6 +2,7 @@ package io.gofka.metadata.decision;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TieredTopicImage;
@@ -23,6 +24,7 @@ import io.gofka.protocol.message.UpdateTiersReply.TierRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
@@ -39,10 +41,15 @@ final class TierDecisions {
     List<MetadataRecord> records = new ArrayList<>();
     UpdateTiersReply reply = new UpdateTiersReply();
     TiersImage tiers = image.tiers(); // Each change sees those before it.
+    Optional<String> notShared = BrokerBucket.whyNotShared(image);
     for (TierUpdate update : command.partitions()) {
       try {
         TieredTopicImage topic = tiers.topics().get(update.topicId());
         checkSender(image, topic, update);
+        if (notShared.isPresent() && !update.manifest().isEmpty()) {
+          // Replicas would delete records that are in a bucket which they don't read.
+          throw new ApiException(ErrorCode.INVALID_CONFIG, notShared.get());
+        }
         TierPointer old = topic.pointer(update.partition());
         TierPointer next = committed(old, update).withStartAtLeast(update.startOffset());
         if (!next.equals(old)) {

@@ -9,6 +9,7 @@ import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.TiersImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.platform.bucket.MemoryBucket;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,10 @@ class DeletedFoldersTest {
   private final DeletedFolders folders = new DeletedFolders(2);
 
   static BrokerImage broker(int id, boolean hasBucket, boolean fenced) {
+    return broker(id, hasBucket ? BrokerBucket.addedTo(Map.of(), "any") : Map.of(), fenced);
+  }
+
+  private static BrokerImage broker(int id, Map<String, VersionRange> features, boolean fenced) {
     return new BrokerImage(
         id,
         "n" + id,
@@ -34,7 +39,7 @@ class DeletedFoldersTest {
         fenced,
         false,
         List.of(),
-        new TreeMap<>(hasBucket ? BrokerBucket.addedTo(Map.of(), "any") : Map.of()));
+        new TreeMap<>(features));
   }
 
   static ClusterImage image(BrokerImage lowest, String... deleted) {
@@ -75,6 +80,12 @@ class DeletedFoldersTest {
     assertEquals(Optional.empty(), folders.next(0));
     folders.onImage(image(broker(1, false, false), "c/t-1"), 0);
     assertEquals("c/t-1", folders.next(0).orElseThrow().folder());
+  }
+
+  @Test
+  void nobodyWorksWhileBrokersHaveDifferentBuckets() {
+    folders.onImage(image(broker(1, BrokerBucket.addedTo(Map.of(), "other"), true), "c/t-1"), 0);
+    assertEquals(Optional.empty(), folders.next(0));
   }
 
   @Test

@@ -199,6 +199,27 @@ class TierDecisionsTest {
   }
 
   @Test
+  void noUploadIsCommittedWhileBrokersHaveDifferentBuckets() {
+    create("t", ON);
+    register(2, BrokerBucket.addedTo(Features.supported(), "other"));
+    assertEquals(List.of(INVALID_CONFIG), errors(commit(1, 10), raise(3)));
+    assertEquals(TierPointer.EMPTY.withStartAtLeast(3), pointer("t", 1));
+    register(1, BrokerBucket.addedTo(Features.supported(), "other"));
+    assertEquals(List.of(), errors(commit(1, 10)));
+  }
+
+  @Test
+  void oneRequestCannotEnableTieredStorageAndMakeCompactionTheDefault() {
+    var enable = resource(ConfigResource.topic("local"), ON);
+    var compact = resource(ConfigResource.ALL_BROKERS, "log.cleanup.policy=compact");
+    for (var resources : List.of(List.of(enable, compact), List.of(compact, enable))) {
+      var request = new AlterConfigsRequest().resources(resources).validateOnly(true);
+      var results = ((AlterConfigsResponse) controller.ask(request)).responses();
+      assertEquals(List.of(true, false), results.stream().map(it -> it.errorCode() == 0).toList());
+    }
+  }
+
+  @Test
   void startMayPassTheEndAndNeverFalls() {
     create("t", ON);
     assertEquals(List.of(), errors(raise(50), raise(40), commit(1, 10).startOffset(3)));
@@ -322,8 +343,8 @@ class TierDecisionsTest {
     return set(ConfigResource.topic(topic), settings);
   }
 
-  /** Replaces all overrides. */
-  private ErrorCode set(ConfigResource resource, String... settings) {
+  private static AlterConfigsRequest.AlterConfigsResource resource(
+      ConfigResource resource, String... settings) {
     var wanted =
         new AlterConfigsRequest.AlterConfigsResource()
             .resourceType(resource.type().code())
@@ -332,6 +353,12 @@ class TierDecisionsTest {
       String[] pair = setting.split("=", -1);
       wanted.configs().add(new AlterConfigsRequest.AlterableConfig().name(pair[0]).value(pair[1]));
     }
+    return wanted;
+  }
+
+  /** Replaces all overrides. */
+  private ErrorCode set(ConfigResource resource, String... settings) {
+    var wanted = resource(resource, settings);
     var result =
         ((AlterConfigsResponse)
                 controller.ask(new AlterConfigsRequest().resources(List.of(wanted))))

@@ -43,9 +43,13 @@ public final class LogTier {
 
   private boolean hasOtherHistory(TierPointer bucket) {
     long last = bucket.endOffset() - 1;
-    return last >= Math.max(bucket.startOffset(), log.logStartOffset())
-        && last < log.logEndOffset()
-        && log.epochAt(last) != bucket.lastEpoch();
+    long end = log.logEndOffset();
+    if (last < bucket.startOffset() || last >= end || end == log.logStartOffset()) {
+      return false;
+    }
+    return last >= log.logStartOffset()
+        ? log.epochAt(last) != bucket.lastEpoch()
+        : log.epochAt(end - 1) < bucket.lastEpoch(); // Epochs never fall within one history.
   }
 
   /**

@@ -104,7 +104,8 @@ final class FollowCheck {
   }
 
   private LeaderMessage beginsAt(long logStartOffset, Follow follow) {
-    return refused(follow, ErrorCode.OFFSET_OUT_OF_RANGE, logStartOffset);
+    return refused(
+        follow, LeaderMessage.Refused.outOfRange(log.pointer().isPresent()), logStartOffset);
   }
 
   private LeaderMessage refused(FollowerMessage message, ErrorCode error, long logStartOffset) {

@@ -420,13 +420,17 @@ public final class FollowerReplica {
   }
 
   private void onRefused(Refused refused, long nowMs, List<Effect> effects) {
+    // If only the leader knows that, the follower waits for its image.
+    boolean isTiered =
+        refused.error() == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE || log.pointer().isPresent();
     boolean beginsElsewhere =
-        refused.error() == ErrorCode.OFFSET_OUT_OF_RANGE
+        (refused.error() == ErrorCode.OFFSET_OUT_OF_RANGE
+                || refused.error() == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE)
             && state == State.JOINING
             && refused.logStartOffset() >= 0
             // Records are deleted only if the leader has none of them any more.
             && (refused.logStartOffset() >= log.logEndOffset() || log.lastRecordEpoch() < 0);
-    if (beginsElsewhere && log.pointer().isEmpty()) {
+    if (beginsElsewhere && !isTiered) {
       becomeTruncating();
       effects.add(new TruncateFullyAndStartAt(refused.logStartOffset()));
     } else if (beginsElsewhere && mayAdopt(refused.logStartOffset())) {
@@ -438,7 +442,7 @@ public final class FollowerReplica {
 
   /** A log that already begins at the pointer would only risk its producer state in a crash. */
   private boolean mayAdopt(long leaderStartOffset) {
-    long offset = log.pointer().orElseThrow().nextOffset();
+    long offset = log.pointer().map(TierPointer::nextOffset).orElse(-1L);
     return offset >= leaderStartOffset && offset != log.logStartOffset();
   }
 

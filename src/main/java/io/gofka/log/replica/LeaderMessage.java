@@ -66,9 +66,10 @@ public sealed interface LeaderMessage extends ReplicaMessage {
    *
    * @param error FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH, NOT_LEADER_OR_FOLLOWER,
    *     UNKNOWN_TOPIC_ID, KAFKA_STORAGE_ERROR, FETCH_SESSION_ID_NOT_FOUND; OFFSET_OUT_OF_RANGE when
-   *     the leader's log begins after the follower's end
-   * @param logStartOffset of the leader's log, where the follower has to begin after
-   *     OFFSET_OUT_OF_RANGE; otherwise -1
+   *     the leader's log begins after the follower's end, or OFFSET_MOVED_TO_TIERED_STORAGE if the
+   *     topic is tiered
+   * @param logStartOffset of the leader's log, where the follower has to begin after these two;
+   *     otherwise -1
    */
   record Refused(
       UUID topicId,
@@ -77,5 +78,9 @@ public sealed interface LeaderMessage extends ReplicaMessage {
       long session,
       ErrorCode error,
       long logStartOffset)
-      implements LeaderMessage {}
+      implements LeaderMessage {
+    public static ErrorCode outOfRange(boolean isTiered) {
+      return isTiered ? ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE : ErrorCode.OFFSET_OUT_OF_RANGE;
+    }
+  }
 }

@@ -7,6 +7,8 @@ import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.producer.ProducerMemory;
+import io.gofka.log.producer.ProducerState;
 import io.gofka.log.shard.LogShard;
 import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 
 /**
@@ -221,7 +224,7 @@ final class ShardAdoptions {
    */
   private void endTransactions(ShardPartition partition, PieceMeta last) {
     Optional<LedPartition> led = partition.led();
-    List<Open> decided = decided(partition);
+    List<Open> decided = decided(partition).stream().filter(isKnownTo(last, partition)).toList();
     int perAppend = Math.max(1, partition.config().segmentBytes() / MARKER_BYTES);
     for (int from = 0; from < decided.size(); from += perAppend) {
       ByteBuf markers = Unpooled.buffer();
@@ -243,6 +246,21 @@ final class ShardAdoptions {
               });
       markers.release();
     }
+  }
+
+  /**
+   * A transaction whose records were deleted may still be open: a leader that has never had them
+   * uploads past it.
+   */
+  private Predicate<Open> isKnownTo(PieceMeta last, ShardPartition partition) {
+    ProducerMemory memory = partition.log().producers().memory().forWorker();
+    var stored = ProducerState.decode(last.producers(), host.timestampMs(), memory);
+    return open ->
+        last.abortsLater(open.producerId())
+            || stored
+                .flatMap(producers -> producers.describe(open.producerId()))
+                .filter(producer -> producer.transactionFirstOffset() >= 0)
+                .isPresent();
   }
 
   private ByteBuf marker(PartitionLog log, Open open, boolean aborts) {

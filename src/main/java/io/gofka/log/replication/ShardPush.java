@@ -314,7 +314,8 @@ public final class ShardPush {
     }
     PartitionLog log = partition.log();
     if (feed.nextOffset() < log.logStartOffset()) {
-      refuse(channel, feed, ErrorCode.OFFSET_OUT_OF_RANGE, log.logStartOffset());
+      ErrorCode error = Refused.outOfRange(log.tier().pointer().isPresent());
+      refuse(channel, feed, error, log.logStartOffset());
       return;
     }
     if (feed.nextOffset() >= log.logEndOffset()) {

@@ -590,7 +590,7 @@ public final class LogShard {
             .topic(partition.id().topicId())
             .filter(it -> !it.isReadOnly())
             .isPresent()) {
-      log.producers().forgetDeletedTransactions(log.logStartOffset());
+      log.producers().forgetDeletedTransactions(partition.visibleStartOffset());
     }
   }
 }

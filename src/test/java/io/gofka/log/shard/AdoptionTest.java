@@ -161,6 +161,22 @@ class AdoptionTest {
   }
 
   @Test
+  void followerThatDoesNotKnowThatTheTopicIsTieredSkipsNothing() throws IOException {
+    uploadFourOfSix();
+    tiered.log(1).deleteBefore(4);
+    Optional<TierPointer> pointer = tiered.log(2).tier().pointer();
+    ShardPartition stale = tiered.cluster.broker(2).shard().partition(tiered.id).orElseThrow();
+    stale.updatePointer(Optional.empty());
+    tiered.connect();
+    assertEquals(List.of(0L, 0L), tiered.local(2));
+
+    stale.updatePointer(pointer);
+    tiered.cluster.advance(2_000);
+    tiered.elect(2);
+    assertRepetitionIsRecognised();
+  }
+
+  @Test
   void replicaBeginsAtTheStartWithoutTheBucketIfThatHasNothing() {
     tiered.isBucketDown = true;
     tiered.appendPlain(5);
@@ -195,6 +211,18 @@ class AdoptionTest {
   void leaderWithALongerLogOfAnotherEpochGivesItUp() throws IOException {
     tiered.elect(2);
     tiered.appendPlain(9);
+    tiered.elect(1);
+    uploadFourOfSix();
+    tiered.elect(2);
+    assertEquals(List.of(4L, 4L), tiered.local(2));
+    assertRepetitionIsRecognised();
+  }
+
+  @Test
+  void leaderWhoseOlderHistoryBeginsAfterTheBucketsEndGivesItUp() throws IOException {
+    tiered.elect(2);
+    tiered.appendPlain(9);
+    tiered.log(2).deleteBefore(7); // As before the topic was tiered.
     tiered.elect(1);
     uploadFourOfSix();
     tiered.elect(2);
@@ -260,6 +288,33 @@ class AdoptionTest {
     assertEquals(1, tiered.log(2).lastStableOffset());
     assertEquals(
         List.of(new AbortedTransaction(PRODUCER, 0)), tiered.read(2, 0).abortedTransactions());
+  }
+
+  /** Broker 2 has uploaded past the transaction, because it has never seen its deleted record. */
+  @Test
+  void leaderDoesNotEndATransactionOfWhichTheBucketKnowsNothing() throws IOException {
+    tiered.produceInTransaction(PRODUCER, 0);
+    tiered.appendPlain(2);
+    tiered.raiseStart(1);
+    tiered.connect();
+    tiered.elect(2);
+    tiered.upload(3);
+    tiered.elect(1);
+    assertEquals(List.of(1L, 3L), tiered.local(1));
+    assertEquals(3, tiered.produceInTransaction(PRODUCER, 1).baseOffset());
+  }
+
+  @Test
+  void promotedMirrorKeepsATransactionWhoseRecordsAreOnlyInTheBucket() throws IOException {
+    uploadTwoOpenTransactions();
+    tiered.cluster.mirror(tiered.id, MirroredTopicImage.State.PROMOTED);
+    tiered.cluster.connect(1, 2);
+    tiered.cluster.cut(1, 2);
+    tiered.cluster.settle();
+    assertEquals(List.of(2L, 2L), tiered.local(2));
+    tiered.cluster.broker(2).shard().tidy();
+    tiered.elect(2);
+    assertEquals(4, tiered.log(2).lastStableOffset());
   }
 
   @Test

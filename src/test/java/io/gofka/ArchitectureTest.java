@@ -253,6 +253,7 @@ class ArchitectureTest {
           "io.gofka.log.segment",
           "io.gofka.log.producer",
           "io.gofka.log.partition",
+          "io.gofka.log.tier..",
           "io.gofka.log.shard");
 
   /** Who asks a shard knows its messages, not its logs. */

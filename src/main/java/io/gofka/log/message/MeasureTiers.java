@@ -18,7 +18,7 @@ public record MeasureTiers(long maxCheckAgeMs) {
 
   /**
    * @param bucketProblem a sentence; empty if the last check reached the bucket
-   * @param failedCalls of the bucket, since the start
+   * @param failedCalls of the bucket, and of the controllers for commits, since the start
    * @param partitions the tiered ones that this broker leads, in order
    */
   public record Status(String bucketProblem, long failedCalls, List<Partition> partitions) {}
@@ -28,7 +28,7 @@ public record MeasureTiers(long maxCheckAgeMs) {
    * @param uploadedEndOffset after the last uploaded batch; the bucket has no records unless it is
    *     above the start
    * @param bucketBytes 0 until the leader has read the manifest
-   * @param waitingBytes of committed records that are not uploaded; 0 while uploads are disabled
+   * @param waitingBytes of records that are not uploaded; 0 while uploads are disabled
    * @param oldestWaitingMs an age
    * @param overdueMs the part of that age in which an upload was due
    * @param problem a sentence, or empty

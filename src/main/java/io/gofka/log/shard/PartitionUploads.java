@@ -75,7 +75,7 @@ final class PartitionUploads {
     this.role = partition.led().orElseThrow();
     this.folder = folder;
     String own = ObjectKey.folderOf(folder, partition.id().partition());
-    this.rules = new TieredPartition(own, role.leaderEpoch(), random);
+    this.rules = new TieredPartition(own, role.leaderEpoch(), partition.config().moves(), random);
   }
 
   /** False for good once it is false. */
@@ -96,8 +96,11 @@ final class PartitionUploads {
     }
     onImage(shard.image());
     maybeRaiseStart();
+    PartitionLog log = partition.log();
+    List<Waiting> stable = waiting(log.lastStableOffset());
+    List<Waiting> all = waiting(log.logEndOffset());
     rules
-        .next(partition.log().logStartOffset(), waiting(), host.nowMs(), host.timestampMs())
+        .next(log.logStartOffset(), stable, all, host.nowMs(), host.timestampMs())
         .ifPresent(this::carryOut);
   }
 
@@ -126,17 +129,16 @@ final class PartitionUploads {
         host.nowMs());
   }
 
-  private List<Waiting> waiting() {
+  private List<Waiting> waiting(long endOffset) {
     PartitionLog log = partition.log();
     long from = Math.max(Math.max(pointer.nextOffset(), gapEndOffset), log.logStartOffset());
-    long stable = log.lastStableOffset();
     List<Waiting> waiting = new ArrayList<>();
     List<Segment> segments = log.reader().segmentsFrom(from);
     for (int i = 0; i < segments.size(); i++) {
       Segment segment = segments.get(i);
-      long end = Math.min(stable, segment.endOffset());
+      long end = Math.min(endOffset, segment.endOffset());
       if (Math.max(from, segment.baseOffset()) < end && segment.sizeBytes() > 0) {
-        boolean isComplete = i < segments.size() - 1 && segment.endOffset() <= stable;
+        boolean isComplete = i < segments.size() - 1 && segment.endOffset() <= endOffset;
         long newestMs = segment.newestMs(partition.config().moves());
         waiting.add(new Waiting(end, segment.estimateBytes(from, end), newestMs, isComplete));
       }
@@ -243,7 +245,7 @@ final class PartitionUploads {
   // ---- a piece
 
   void onTurn() {
-    List<Waiting> waiting = isStillDue() ? waiting() : List.of();
+    List<Waiting> waiting = isStillDue() ? waiting(put.stableOffset()) : List.of();
     pay(waiting.isEmpty() ? 0 : Math.min(waiting.get(0).sizeBytes(), put.maxBytes()));
   }
 

@@ -564,7 +564,8 @@ final class ShardQueries {
       deleteLocally(partition, offset, timeoutMs, reply);
       return;
     }
-    // The records are deleted with the commit. The replicas follow, as they do for retention.
+    // The commit deletes the records. The disks have to follow: disabling forgets the pointer.
+    long deadlineMs = host.nowMs() + timeoutMs;
     Consumer<ErrorCode> failed =
         error -> {
           boolean isFenced = error == ErrorCode.FENCED_LEADER_EPOCH; // The request names no epoch.
@@ -575,11 +576,14 @@ final class ShardQueries {
             partition,
             offset,
             raised -> {
-              if (raised.log().tier().pointer().isEmpty()) {
-                deleteLocally(deletable(id), offset, timeoutMs, reply);
-              } else {
-                reply.accept(new Deleted(id, ErrorCode.NONE, raised.visibleStartOffset()));
-              }
+              long start = Math.max(offset, raised.visibleStartOffset());
+              deleteLocally(
+                  deletable(id),
+                  offset,
+                  (int) Math.max(0, deadlineMs - host.nowMs()),
+                  it ->
+                      reply.accept(
+                          new Deleted(id, it.error(), Math.min(start, it.lowWatermark()))));
             });
   }
 

@@ -1,6 +1,8 @@
 package io.gofka.log.tier;
 
+import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.disk.LogCorruptException;
 import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
@@ -28,6 +30,7 @@ public final class PieceUpload {
   private final long timestampMs;
   private final long endOffset;
   private final List<AbortedTransaction> aborted;
+  private final List<OffsetAndEpoch> epochStarts;
   private final ProducerMemory memory;
   private final byte[] logProducers;
   private final Segment segment;
@@ -43,6 +46,7 @@ public final class PieceUpload {
     this.timestampMs = timestampMs;
     this.endOffset = Math.min(put.stableOffset(), first.endOffset());
     this.aborted = log.reader().aborted(put.fromOffset(), endOffset);
+    this.epochStarts = log.epochStarts();
     this.memory = log.producers().memory().forWorker();
     this.logProducers = put.previous().isEmpty() ? log.producers().encode() : new byte[0];
     this.segment = first.frozen();
@@ -67,8 +71,24 @@ public final class PieceUpload {
     Scanned scanned =
         new PieceScan(file, start, end - start, aborted, timestampMs)
             .run(producers(bucket), config.producerIdExpirationMs(), PieceScan.CHUNK_BYTES);
+    checkLastBatch(scanned, end);
     bucket.put(put.key().toString(), this::read, start, end - start, scanned.md5());
     return Optional.of(scanned);
+  }
+
+  /**
+   * No checksum covers the offset and the epoch that the pointer gets. Replicas would delete
+   * records below a wrong end, and whole logs because of a wrong epoch.
+   */
+  private void checkLastBatch(Scanned scanned, int endPosition) throws IOException {
+    long end = scanned.meta().chunks().get(scanned.meta().chunks().size() - 1).endOffset();
+    var epoch = epochStarts.stream().filter(it -> it.offset() < end).reduce((a, later) -> later);
+    if (end > endOffset
+        || segment.positionOf(end) != endPosition
+        || epoch.filter(it -> it.leaderEpoch() != scanned.lastEpoch()).isPresent()) {
+      throw new LogCorruptException(
+          "The batch before byte " + endPosition + " of " + segment.path() + " is damaged.");
+    }
   }
 
   private ProducerState producers(Bucket bucket) {

@@ -86,6 +86,7 @@ public final class TierVerticle extends VerticleBase {
   private boolean hasAskedInTick;
   private Future<?> check = Future.succeededFuture();
   private long checkedAtMs;
+  private long failedUpdates;
   private String problem = "";
   private long logFailuresFromMs = Long.MIN_VALUE;
 
@@ -151,7 +152,7 @@ public final class TierVerticle extends VerticleBase {
     var asked = new Asked(update, Promise.promise());
     waiting.add(asked);
     maybeAsk();
-    return asked.answer().future();
+    return asked.answer().future().onFailure(cause -> failedUpdates++);
   }
 
   private void maybeAsk() {
@@ -256,7 +257,8 @@ public final class TierVerticle extends VerticleBase {
     return checked.transform(
         done -> {
           String sentence = done.failed() && problem.isEmpty() ? silent : problem;
-          return partitions(query).map(led -> new Status(sentence, bucket.failedCalls(), led));
+          return partitions(query)
+              .map(led -> new Status(sentence, bucket.failedCalls() + failedUpdates, led));
         });
   }
 

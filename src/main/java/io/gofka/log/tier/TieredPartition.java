@@ -1,6 +1,7 @@
 package io.gofka.log.tier;
 
 import io.gofka.common.Backoff;
+import io.gofka.common.ClockMoves;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.Commit;
 import io.gofka.log.tier.TierStep.Delete;
@@ -43,6 +44,9 @@ public final class TieredPartition {
   /** A new start or setting waits this long for an upload, before it gets a manifest of its own. */
   static final long MANIFEST_WAIT_MS = 60_000;
 
+  /** Records above the last stable offset are a problem when they are overdue by this time. */
+  private static final long HELD_MS = 600_000;
+
   static final long FIRST_PAUSE_MS = 500;
   static final long LONGEST_PAUSE_MS = 30_000;
   private static final long NEVER = Long.MAX_VALUE;
@@ -58,7 +62,7 @@ public final class TieredPartition {
       int maxPieces) {}
 
   /**
-   * The batches of one segment between the pointer's next offset and the last stable offset.
+   * The batches of one segment from the pointer's next offset on.
    *
    * @param sizeBytes above 0
    * @param newestMs from which the segment's retention counts
@@ -92,6 +96,7 @@ public final class TieredPartition {
 
   private final String folder;
   private final int leaderEpoch;
+  private final ClockMoves moves;
   private final RandomGenerator random;
   private final Orphans orphans;
   private final Retry uploads;
@@ -106,6 +111,7 @@ public final class TieredPartition {
   private Topic topic;
   private Rules rules;
   private List<Waiting> waiting;
+  private List<Waiting> notUploaded;
   private Manifest manifest;
   private PutManifest proposed;
   private TierStep decided;
@@ -122,9 +128,10 @@ public final class TieredPartition {
   /**
    * @param folder see {@link ObjectKey#folderOf}
    */
-  public TieredPartition(String folder, int leaderEpoch, RandomGenerator random) {
+  public TieredPartition(String folder, int leaderEpoch, ClockMoves moves, RandomGenerator random) {
     this.folder = folder;
     this.leaderEpoch = leaderEpoch;
+    this.moves = moves;
     this.random = random;
     this.orphans = new Orphans(folder);
     this.uploads = new Retry(random);
@@ -167,11 +174,17 @@ public final class TieredPartition {
    * Empty while a step is unanswered, and when nothing is due. Call it after each event, and about
    * once a second.
    *
-   * @param segments in order, for the pointer of the last image
+   * @param stable in order, for the pointer of the last image, up to the last stable offset
+   * @param all the same up to the log's end
    */
   public Optional<TierStep> next(
-      long localStartOffset, List<Waiting> segments, long nowMs, long timestampMs) {
-    noteWaiting(segments, nowMs, timestampMs);
+      long localStartOffset,
+      List<Waiting> stable,
+      List<Waiting> all,
+      long nowMs,
+      long timestampMs) {
+    waiting = stable;
+    noteWaiting(all, nowMs, timestampMs);
     if (inFlight != null) {
       return Optional.empty();
     }
@@ -181,11 +194,9 @@ public final class TieredPartition {
       checkAtMs = nowMs + rules.retentionCheckMs();
     }
     long start = Math.max(pointer.startOffset(), expiredOffset);
-    // Without records in the bucket, the log begins where the local one does. Also after a hole:
-    // this replica had deleted more than the last leader when the topic was tiered. But objects of
-    // the next generation may be a commit that restored metadata has lost, and fill the hole.
+    // Without records in the bucket, the log begins where the local one does.
     boolean hasHole = localStartOffset > pointer.nextOffset();
-    if (start >= pointer.endOffset() || (hasHole && orphans.hasNothingAhead(nowMs))) {
+    if (start >= pointer.endOffset() || (hasHole && isHoleHarmless(nowMs))) {
       start = Math.max(start, localStartOffset);
     }
     if (start > pointer.startOffset() && nowMs >= retention.atMs) {
@@ -201,27 +212,39 @@ public final class TieredPartition {
     return Optional.ofNullable(inFlight);
   }
 
+  /**
+   * Whether this replica can have deleted more than the last leader before the topic was tiered:
+   * then the bucket has no record that is newer than its first upload. Objects of the next
+   * generation may be a commit that restored metadata has lost, and fill the hole.
+   */
+  private boolean isHoleHarmless(long nowMs) {
+    return manifest != null
+        && orphans.hasNothingAhead(nowMs)
+        && manifest.pieces().stream()
+            .allMatch(piece -> piece.newestMs() <= manifest.pieces().get(0).uploadedMs());
+  }
+
   private void noteWaiting(List<Waiting> segments, long nowMs, long timestampMs) {
     if (segments.isEmpty()) {
       waitingSinceMs.clear();
     } else if (waitingSinceMs.isEmpty()) {
       // Only timestamps tell how long records have waited under earlier leaders.
-      long ageMs = waiting == null ? Math.max(0, timestampMs - segments.get(0).newestMs()) : 0;
+      long ageMs = notUploaded == null ? Math.max(0, timestampMs - segments.get(0).newestMs()) : 0;
       waitingSinceMs.put(0L, nowMs - ageMs);
     } else {
       waitingSinceMs.headMap(waitingSinceMs.floorKey(pointer.nextOffset())).clear();
     }
-    waiting = segments;
-    dueSinceMs = isUploadDue(nowMs) ? Math.min(dueSinceMs, nowMs) : NEVER;
+    notUploaded = segments;
+    dueSinceMs = isDue(segments, nowMs) ? Math.min(dueSinceMs, nowMs) : NEVER;
   }
 
   /** Where the log begins without the oldest pieces and segments that retention gives up. */
   private long expiredOffset(long timestampMs) {
     long start = pointer.startOffset();
-    long bytes = bucketBytes + waitingBytes();
+    long bytes = bucketBytes + bytesOf(waiting);
     for (Piece piece : manifest.pieces()) {
       bytes -= piece.sizeBytes();
-      if (piece.endOffset() > start && isRetained(piece.newestMs(), bytes, timestampMs)) {
+      if (piece.endOffset() > start && isRetained(newestMs(piece), bytes, timestampMs)) {
         return start;
       }
       start = Math.max(start, piece.endOffset());
@@ -234,6 +257,10 @@ public final class TieredPartition {
       start = Math.max(start, segment.endOffset());
     }
     return start;
+  }
+
+  private long newestMs(Piece piece) {
+    return piece.newestMs() + (piece.maxTimestampMs() < 0 ? 0 : moves.totalMs(piece.uploadedMs()));
   }
 
   private boolean isRetained(long newestMs, long laterBytes, long timestampMs) {
@@ -257,9 +284,13 @@ public final class TieredPartition {
     if (localStartOffset > Math.max(retainedStart, pointer.nextOffset())) {
       obstacle =
           ("Offsets %s to %s are neither in the bucket nor on the leader. Uploads continue when the"
-                  + " records before %s are deleted.")
+                  + " records before %s are deleted. To keep the bucket's, first copy the topic's"
+                  + " folder, and restore it under another name.")
               .formatted(pointer.nextOffset(), localStartOffset - 1, localStartOffset);
       return null; // A commit would make orphans of the objects that may have them.
+    }
+    if (!isDue(waiting, nowMs) && overdueMs(nowMs) >= HELD_MS) {
+      obstacle = "Uploads wait until an open transaction ends, or enough replicas are in sync.";
     }
     boolean isOutdated = isOutdated();
     boolean isWanted = isOutdated || orphans.needsCommit();
@@ -269,7 +300,7 @@ public final class TieredPartition {
     if (isOutdated && nowMs >= manifestAtMs) {
       return manifestAlone(nowMs); // First, so that retention frees space even if each piece fails.
     }
-    if (retainedStart <= pointer.nextOffset() && isUploadDue(nowMs)) {
+    if (retainedStart <= pointer.nextOffset() && isDue(waiting, nowMs)) {
       List<Piece> kept = manifest.from(pointer.startOffset());
       obstacle = obstacle(kept.size());
       if (obstacle.isEmpty()) {
@@ -295,11 +326,11 @@ public final class TieredPartition {
     return pointer.hasManifest() && !pointer.manifest().startsWith(folder + "/");
   }
 
-  private boolean isUploadDue(long nowMs) {
+  private boolean isDue(List<Waiting> segments, long nowMs) {
     return !rules.isCopyDisabled()
-        && !waiting.isEmpty()
-        && (waiting.get(0).isComplete()
-            || waitingBytes() >= rules.pieceBytes()
+        && !segments.isEmpty()
+        && (segments.get(0).isComplete()
+            || bytesOf(segments) >= rules.pieceBytes()
             || oldestWaitingMs(nowMs) >= rules.uploadMs());
   }
 
@@ -407,7 +438,7 @@ public final class TieredPartition {
     boolean waits = waiting != null && !rules.isCopyDisabled();
     return new Figures(
         bucketBytes,
-        waits ? waitingBytes() : 0,
+        waits ? bytesOf(notUploaded) : 0,
         waits ? oldestWaitingMs(nowMs) : 0,
         Stream.of(orphans.problem(), obstacle, uploads.problem, retention.problem, sweeps.problem)
             .filter(problem -> !problem.isEmpty())
@@ -437,8 +468,8 @@ public final class TieredPartition {
         .toList();
   }
 
-  private long waitingBytes() {
-    return waiting.stream().mapToLong(Waiting::sizeBytes).sum();
+  private static long bytesOf(List<Waiting> segments) {
+    return segments.stream().mapToLong(Waiting::sizeBytes).sum();
   }
 
   private long oldestWaitingMs(long nowMs) {

@@ -35,7 +35,7 @@ final class TierMetrics {
     MetricsText text = new MetricsText();
     text.gauge(
         "gofka_remote_upload_lag_bytes",
-        "Committed records of the partitions led by this broker that are not in the bucket yet.");
+        "Records of the partitions led by this broker that are not in the bucket yet.");
     kept.forEach(lag -> text.sample("topic", lag.topic, (double) lag.bytes));
     text.gauge("gofka_remote_upload_lag_seconds", "How long the oldest of them has waited.");
     kept.forEach(lag -> text.sample("topic", lag.topic, lag.ms / 1e3));
@@ -47,7 +47,7 @@ final class TierMetrics {
     text.sample(all.size() - kept.size());
     text.counter(
         "gofka_remote_errors_total",
-        "Calls of the bucket that have failed or returned damaged bytes.");
+        "Calls of the bucket that have failed or returned damaged bytes, and failed commits.");
     return text.sample((double) status.failedCalls()).toString();
   }
 }

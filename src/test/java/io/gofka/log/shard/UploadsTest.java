@@ -29,6 +29,7 @@ import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.disk.DiskFile;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
@@ -45,6 +46,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shards that upload to a bucket in memory. Broker 1 leads, and is alone in the ISR. */
 class UploadsTest {
@@ -280,7 +283,7 @@ class UploadsTest {
     copy(1, 10, Batches.transactional(7, 0, 0, NOW, "t"));
     runFor(5);
     assertEquals(1, pointer(id).endOffset());
-    assertEquals(List.of(0L, ""), List.of(status().waitingBytes(), status().problem()));
+    assertEquals("", status().problem());
 
     copy(11, 11, Batches.marker(EndTxnMarker.Type.ABORT, 7, 0, 1, NOW));
     copy(12, 12, Batches.plain(NOW, "x".repeat(50)));
@@ -294,6 +297,33 @@ class UploadsTest {
     var last = TierObjects.meta(bucket, manifest().from(12).get(0));
     var key = manifest().pieces().get(0).metaKey();
     assertTrue(last.producerState(key, NOW, new ProducerMemory(10)).isKnown(8));
+  }
+
+  @Test
+  void recordsBehindAnOpenTransactionCountAsWaitingAndItIsNamedInTheEnd() {
+    cluster.mirror(id, State.COPYING);
+    copy(0, 0, Batches.transactional(7, 0, 0, NOW, "open"));
+    copy(1, 1, Batches.plain(NOW, "behind"));
+    runFor(5);
+    assertEquals(
+        List.of(log().sizeBytes(), 4_000L, ""),
+        List.of(status().waitingBytes(), status().oldestWaitingMs(), status().problem()));
+    cluster.broker(1).host().advance(600_000);
+    assertEquals(603_000, status().overdueMs());
+    assertTrue(status().problem().startsWith("Uploads wait until an open"), status().problem());
+  }
+
+  /** The checksum of a batch covers neither its base offset nor its leader epoch. */
+  @ParameterizedTest
+  @ValueSource(ints = {5, 7, 15})
+  void damagedHeaderNeverReachesThePointer(int damagedByte) throws IOException {
+    append(id, 1);
+    try (DiskFile file = log().segments().get(0).file().retain()) {
+      file.write(Unpooled.wrappedBuffer(new byte[] {1}), 0, 1, damagedByte);
+    }
+    runFor(3);
+    assertEquals(TierPointer.EMPTY, pointer(id));
+    assertTrue(status().problem().contains("is damaged"), status().problem());
   }
 
   @Test
@@ -369,6 +399,7 @@ class UploadsTest {
   @Test
   void deleteRecordsAnswersAfterTheCommitWhileAnUploadHangs() {
     configure("internal.segment.bytes", "300");
+    cluster.setFenced(2, true);
     append(id, 3);
     cluster.advance(1_000);
     assertEquals(1, first.transfers.size());
@@ -386,6 +417,23 @@ class UploadsTest {
     assertEquals("", status().problem()); // It has read the deleted segment.
     runFor(4);
     assertEquals(List.of(2L), manifest().pieces().stream().map(Piece::baseOffset).toList());
+  }
+
+  /** The pointer is forgotten when tiered storage is disabled. */
+  @Test
+  void deleteRecordsAnswersWhenAllLiveReplicasHaveDeletedThem() {
+    configure("internal.segment.bytes", "300", "local.retention.bytes", "0");
+    append(id, 3);
+    runFor(5);
+    assertEquals(3, log().logStartOffset());
+    List<Deleted> answer = deleteBefore(2);
+    runFor(1);
+    cluster.advance(100);
+    assertEquals(List.of(), answer);
+
+    cluster.connect(1, 2);
+    cluster.advance(1_000);
+    assertEquals(List.of(new Deleted(id, ErrorCode.NONE, 2)), answer);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.common.ClockMoves;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.Commit;
 import io.gofka.log.tier.TierStep.Delete;
@@ -48,6 +49,7 @@ final class TierModel {
   Topic topic = new Topic("t", 1, 3, Map.of());
   Rules rules = new Rules(-1, -1, 1000, 3_600_000, false, 40, 100);
   TierPointer pointer = TierPointer.EMPTY;
+  ClockMoves moves = ClockMoves.NONE;
   int epoch;
   long localStart;
   long nowMs;
@@ -83,7 +85,8 @@ final class TierModel {
     private Leader(int itsEpoch, int perSegment) {
       this.itsEpoch = itsEpoch;
       this.perSegment = perSegment;
-      core = new TieredPartition(folder, itsEpoch, random);
+      core =
+          new TieredPartition(folder, itsEpoch, timestampMs -> moves.totalMs(timestampMs), random);
     }
 
     void see() {
@@ -104,7 +107,7 @@ final class TierModel {
         int bytes = (int) (end - at) * RECORD_BYTES;
         waiting.add(new Waiting(end, bytes, timestamps.get(end - 1), end == segmentEnd(at)));
       }
-      return core.next(itsStart, waiting, nowMs, WALL_MS + nowMs);
+      return core.next(itsStart, waiting, waiting, nowMs, WALL_MS + nowMs);
     }
 
     private Scanned scan(PutPiece put) {

@@ -113,5 +113,6 @@ class TierVerticleTest {
     var refused = assertThrows(ApiException.class, answers.get(1)::await);
     assertEquals(ErrorCode.FENCED_LEADER_EPOCH, refused.errorCode());
     assertEquals(List.of(1, 2), commands.stream().map(it -> it.partitions().size()).toList());
+    assertEquals(new Status("Set the keys.", 2, List.of()), status(MeasureTiers.CHECKED));
   }
 }

@@ -160,6 +160,17 @@ class TieredPartitionTest {
   }
 
   @Test
+  void pieceThatWasUploadedAfterAMoveOfTheClockIsAsYoungAsItsRecords() {
+    model.write(4);
+    model.nowMs += 2 * HOUR_MS;
+    model.moves = timestampMs -> timestampMs > TierModel.WALL_MS ? 2 * HOUR_MS : 0;
+    leader.run();
+    rules(HOUR_MS, -1, false, 100);
+    assertEquals(List.of(), leader.runAfter(HOUR_MS));
+    assertEquals(List.of(new RaiseStart(4)), leader.runAfter(1000));
+  }
+
+  @Test
   void retentionBySizeCountsTheBucketAndWhatWaitsAlsoWhileUploadsAreDisabled() {
     written(8);
     rules(-1, 70, true, 100);
@@ -212,6 +223,22 @@ class TieredPartitionTest {
   }
 
   @Test
+  void holeNeverDeletesRecordsThatWereWrittenAfterTheFirstUpload() {
+    written(4);
+    model.nowMs++;
+    written(4);
+    model.localStart = 10;
+    leader = model.elect(10);
+    written(6);
+    for (int i = 0; i < 4; i++) {
+      leader.runAfter(HOUR_MS);
+    }
+    assertEquals(0, model.pointer.startOffset());
+    assertTrue(figures().problem().startsWith("Offsets 8 to 9 are neither"), figures().problem());
+    model.assertNothingIsLost();
+  }
+
+  @Test
   void holeThatALostCommitMayExplainIsNotSkipped() {
     written(4);
     var backup = model.pointer;
@@ -225,7 +252,8 @@ class TieredPartitionTest {
     assertEquals(backup, model.pointer);
     assertEquals(
         "Offsets 4 to 9 are neither in the bucket nor on the leader. Uploads continue when the"
-            + " records before 10 are deleted.",
+            + " records before 10 are deleted. To keep the bucket's, first copy the topic's"
+            + " folder, and restore it under another name.",
         figures().problem());
     model.pointer = model.pointer.withStartAtLeast(10);
     assertEquals(UPLOAD, kinds(leader.run()));

@@ -25,6 +25,9 @@ final class Orphans {
 
   static final long LIST_INTERVAL_MS = 24 * 3_600_000L;
 
+  /** A PUT of the previous leader may land after the first listing. */
+  static final long SECOND_LIST_AFTER_MS = 60_000;
+
   /** While the bucket is ahead of the pointer. */
   static final long CHECK_INTERVAL_MS = 600_000;
 
@@ -43,12 +46,14 @@ final class Orphans {
   private Optional<Manifest> manifest = Optional.empty();
   private String token = Bucket.NO_TOKEN;
   private long listAtMs = Long.MIN_VALUE;
+  private long listIntervalMs;
   private boolean isChecked;
   private boolean hasSkipped;
   private String problem = "";
 
-  Orphans(String folder) {
+  Orphans(String folder, int leaderEpoch) {
     this.folder = folder;
+    this.listIntervalMs = leaderEpoch == 0 ? LIST_INTERVAL_MS : SECOND_LIST_AFTER_MS;
   }
 
   /** Whether a whole listing has shown that the bucket is not ahead of the pointer. */
@@ -133,7 +138,8 @@ final class Orphans {
     if (page.isLast()) {
       isChecked = true;
       problem = "";
-      listAtMs = nowMs + LIST_INTERVAL_MS;
+      listAtMs = nowMs + listIntervalMs;
+      listIntervalMs = LIST_INTERVAL_MS;
     }
   }
 

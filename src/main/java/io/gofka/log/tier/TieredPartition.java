@@ -133,7 +133,7 @@ public final class TieredPartition {
     this.leaderEpoch = leaderEpoch;
     this.moves = moves;
     this.random = random;
-    this.orphans = new Orphans(folder);
+    this.orphans = new Orphans(folder, leaderEpoch);
     this.uploads = new Retry(random);
     this.retention = new Retry(random);
     this.sweeps = new Retry(random);

@@ -69,7 +69,7 @@ class TieredPartitionTest {
     assertEquals(UPLOAD, written(5));
     assertEquals(UPLOAD, written(1));
     assertEquals("", written(1));
-    assertEquals("Delete", kinds(leader.runAfter(HOUR_MS - 1)));
+    assertEquals("ListPage Delete", kinds(leader.runAfter(HOUR_MS - 1)));
     assertEquals(new Figures(100, 10, HOUR_MS - 1, ""), figures());
     assertEquals(UPLOAD, kinds(leader.runAfter(1)));
     assertEquals(new Figures(110, 0, 0, ""), figures());
@@ -295,6 +295,19 @@ class TieredPartitionTest {
   }
 
   @Test
+  void deposedLeadersPutThatLandsAfterTheFirstListingIsFoundByASecondOne() {
+    written(4);
+    leader = model.elect(10);
+    leader.run();
+    model.bucket.put("c/t-1/0/2-0-00000000.log", new byte[0]);
+    written(4);
+    assertEquals("ListPage Delete", kinds(leader.runAfter(MINUTE_MS)));
+    assertEquals("Delete", kinds(leader.runAfter(MINUTE_MS)));
+    model.assertNoOrphans();
+    assertEquals("", kinds(leader.runAfter(HOUR_MS)));
+  }
+
+  @Test
   void orphansBeyondTheLimitAreFoundByAnotherListing() {
     written(4);
     for (int i = 0; i < Orphans.MAX_KEYS + 5; i++) {
@@ -353,7 +366,7 @@ class TieredPartitionTest {
     model.bucket.remove(model.pointer.manifest());
     leader = model.elect(10);
     assertEquals("Load ListPage", written(4));
-    assertEquals("Load", kinds(leader.runAfter(HOUR_MS)));
+    assertEquals("Load ListPage", kinds(leader.runAfter(HOUR_MS)));
     assertEquals("The manifest is missing.", figures().problem());
 
     model.pointer = model.pointer.withStartAtLeast(4);

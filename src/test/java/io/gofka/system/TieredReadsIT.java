@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.platform.bucket.Bucket;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.S3Server;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -19,12 +22,13 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Test;
 
-/** Kafka's consumer reads from SeaweedFS under a quota, and through a small cache. */
+/** Reading from SeaweedFS: past a damaged piece, under a quota, and through a small cache. */
 @InLongRuns
 class TieredReadsIT {
   private static final Map<String, String> TIERED =
@@ -48,6 +52,69 @@ class TieredReadsIT {
         partition + " is only in the bucket",
         LIMIT,
         () -> offset(admin, partition, OffsetSpec.earliestLocal()) == end);
+  }
+
+  private static String gofka(Broker node, String line) {
+    CommandLineCalls calls = new CommandLineCalls();
+    int code = calls.run(List.of((line + " -b " + node.bootstrap()).split(" ")));
+    assertEquals(0, code, calls.err::toString);
+    return calls.out.toString();
+  }
+
+  @Test
+  void ownClientMirrorAndShareGroupWaitForADamagedPieceAndSkipNothing() throws Exception {
+    try (S3Server server = S3Server.seaweedFs();
+        Bucket bucket = server.open(Map.of());
+        Broker node = server.node(settings().allowingInLog("\\.log is damaged"));
+        Broker mirror = server.node(BrokerSettings.named("tiered-mirror"))) {
+      node.start();
+      mirror.start();
+      try (ShareQueue queue = new ShareQueue(node.bootstrap())) {
+        KafkaClients.createTopic(
+            queue.admin, "dlq.old", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+        queue
+            .create(TIERED)
+            .set("errors.deadletterqueue.topic.name", "dlq.old")
+            .set("errors.deadletterqueue.copy.record.enable", "true")
+            .send("a", "b");
+        awaitAllInBucketOnly(queue.admin, queue.partition(), 2);
+        Bucket.Entry piece =
+            bucket.list("", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
+                .filter(object -> object.key().endsWith(".log"))
+                .findFirst()
+                .orElseThrow();
+        byte[] sound = new byte[(int) piece.sizeBytes()];
+        bucket.get(piece.key(), 0, ByteBuffer.wrap(sound));
+        bucket.put(piece.key(), new byte[sound.length]);
+        queue.send("c");
+
+        var member = queue.member(ShareQueue.EXPLICIT);
+        List<String> all = List.of("a", "b", "c");
+        try (var own = new Shell(node.bootstrap()).startAlone("consume", queue.name, "--end")) {
+          gofka(
+              mirror, "mirror create old --topics " + queue.name + " --source " + node.bootstrap());
+          Await.until(
+              "the mirror's failure",
+              LIMIT,
+              () -> gofka(mirror, "mirror old").contains("KAFKA_STORAGE_ERROR"));
+          assertTrue(member.poll(Duration.ofSeconds(7)).isEmpty());
+          assertTrue(own.isAlive());
+          assertTrue(node.log().contains(piece.key()));
+
+          bucket.put(piece.key(), sound);
+
+          assertEquals(all, own.await(LIMIT).out().lines().toList());
+        }
+        assertEquals(all, valuesOf(KafkaClients.readAll(mirror.bootstrap(), queue.partition(), 3)));
+        for (int rejected = 0; rejected < all.size(); ) {
+          var records = ShareQueue.next(member);
+          ShareQueue.acknowledge(member, records, record -> AcknowledgeType.REJECT);
+          rejected += records.size();
+        }
+        var letters = new TopicPartition("dlq.old", 0);
+        assertEquals(all, valuesOf(KafkaClients.readAll(node.bootstrap(), letters, 3)));
+      }
+    }
   }
 
   @Test

@@ -108,6 +108,12 @@ final class StateLoadShell {
         .map(
             all -> {
               FindOffsets.Found found = all.get(0);
+              // A search waits for the bucket: a client that got the error would ask without a
+              // pause.
+              if (timestamp >= 0 && found.error() == ErrorCode.KAFKA_STORAGE_ERROR) {
+                throw new ApiException(
+                    ErrorCode.OFFSET_NOT_AVAILABLE, "the records at the start time can't be read");
+              }
               checkLog(found.error());
               return found.offset();
             });

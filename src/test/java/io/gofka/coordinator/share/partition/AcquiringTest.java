@@ -131,6 +131,18 @@ class AcquiringTest extends SharePartitionScenario {
   }
 
   @Test
+  void fetchWaitsWhileTheSearchForTheStartTimeFails() {
+    set("share.auto.offset.reset", "by_duration:PT1M");
+    log.append(1);
+    log.error = ErrorCode.KAFKA_STORAGE_ERROR;
+    Future<String> answer = ask("a", atMost(1));
+    assertFalse(answer.isComplete());
+    log.error = ErrorCode.NONE;
+    pass(20);
+    assertEquals("0-0#1", answer.result());
+  }
+
+  @Test
   void deletedRecordsAreSkippedButThoseThatAreLockedCanStillBeAccepted() {
     log.append(5);
     log.append(5);

@@ -107,8 +107,9 @@ final class ShareWorld extends Bus {
     if (message instanceof FindOffsets find) {
       FindOffsets.Query query = find.queries().get(0);
       long offset = log(query.partition()).offsetAt(query.timestamp());
+      ErrorCode error = query.timestamp() < 0 ? ErrorCode.NONE : log(query.partition()).error;
       return Future.succeededFuture(
-          List.of(new FindOffsets.Found(query.partition(), ErrorCode.NONE, offset, -1, -1)));
+          List.of(new FindOffsets.Found(query.partition(), error, offset, -1, -1)));
     }
     ListLeaderEpochs list = (ListLeaderEpochs) message;
     Map<Integer, Long> ends = log(list.partition()).epochEnds;

@@ -127,15 +127,14 @@ final class DataAdmin {
   }
 
   private void deleteRecords(int index) {
-    CommittedRecords records = workload.records(ReplicationWorkload.TOPIC, index);
-    long before = world.between(0, records.end());
+    long before = world.between(0, workload.committedEnd(index));
     SimulatedBroker leader =
         clients
             .ask(ReplicationWorkload.TOPIC, index)
             .flatMap(state -> workload.broker(state.leader()))
             .orElse(null);
     if (leader != null) {
-      records.mayDelete(before);
+      workload.mayDelete(index, before);
       workload
           .calls()
           .ask(

@@ -2,6 +2,8 @@ package io.gofka.simulation;
 
 import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.controller.ControllerSettings;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.Snapshot;
@@ -69,6 +71,11 @@ class MetadataWorkload implements Workload {
 
   BrokerConfig config() {
     return CONFIG;
+  }
+
+  /** Those that brokers register. */
+  Map<String, VersionRange> features() {
+    return Features.supported();
   }
 
   ControllerSettings settings() {

@@ -56,6 +56,7 @@ public final class MutationProof {
             CompactionMutants.all(),
             SchemaMutants.all(),
             MirrorMutants.all(),
+            TierMutants.all(),
             GroupMutants.all(),
             TransactionMutants.all(),
             AllGroupsMutants.all())
@@ -107,6 +108,9 @@ public final class MutationProof {
     if (MirrorMutants.all().contains(mutant)) {
       return "MirrorSimulation";
     }
+    if (TierMutants.all().contains(mutant)) {
+      return "TierSimulation";
+    }
     if (AllGroupsMutants.all().contains(mutant)) {
       return "AllGroupsSimulation";
     }
@@ -125,6 +129,7 @@ public final class MutationProof {
             "compaction", CompactionMutants.all(),
             "schemas", SchemaMutants.all(),
             "mirrors", MirrorMutants.all(),
+            "tiers", TierMutants.all(),
             "groups", GroupMutants.all(),
             "all-groups", AllGroupsMutants.all(),
             "transactions", TransactionMutants.all(),

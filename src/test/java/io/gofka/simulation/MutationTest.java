@@ -36,7 +36,8 @@ class MutationTest {
                     ReplicationMutants.COMMITTING,
                     CompactionMutants.all(),
                     FormationMutants.all(),
-                    MirrorMutants.all())
+                    MirrorMutants.all(),
+                    TierMutants.all())
                 .flatMap(mutants -> mutants.stream().limit(SAMPLE))
                 .toList();
     List<MutationProof.Outcome> outcomes = MutationProof.hunt(hunted);

@@ -107,6 +107,25 @@ class ReplicationWorkload extends MetadataWorkload {
     return records.get(topic).get(partition);
   }
 
+  /** Of a partition of {@link #TOPIC}. */
+  long committedEnd(int partition) {
+    return records(TOPIC, partition).end();
+  }
+
+  /** Somebody wants the records of {@link #TOPIC} before this offset to be deleted. */
+  void mayDelete(int partition, long before) {
+    records(TOPIC, partition).mayDelete(before);
+  }
+
+  final MemoryDisk disk(SimulatedBroker broker) {
+    return disks.get(broker);
+  }
+
+  /** Called once in each life of a broker; empty if it has no bucket. */
+  Optional<SimulatedShard.Tier> startTier(SimulatedBroker broker) {
+    return Optional.empty();
+  }
+
   /** Replaces the topics that must exist, and whose partitions are checked. */
   final void watchOnly(Map<String, List<CommittedRecords>> topics) {
     records.clear();

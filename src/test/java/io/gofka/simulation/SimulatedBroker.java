@@ -7,7 +7,6 @@ import io.gofka.metadata.command.BrokerHeartbeat;
 import io.gofka.metadata.command.CommandAddresses;
 import io.gofka.metadata.command.MetadataFeed;
 import io.gofka.metadata.command.RegisterBroker;
-import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerLease;
 import io.gofka.metadata.image.BrokerSecurity;
@@ -133,7 +132,7 @@ final class SimulatedBroker extends SimulatedProcess {
             Optional.of("r" + index() % 2),
             List.of(logDir),
             previousEpoch,
-            SECURITY.addedTo(Features.supported()));
+            SECURITY.addedTo(workload.features()));
     previousEpoch = OptionalLong.empty();
     lifecycle =
         new BrokerLifecycleVerticle(

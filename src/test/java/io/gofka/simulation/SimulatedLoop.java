@@ -5,6 +5,7 @@ import io.vertx.core.Handler;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
+import io.vertx.core.WorkerExecutor;
 import io.vertx.core.impl.future.PromiseImpl;
 import io.vertx.core.internal.ContextInternal;
 import java.lang.reflect.Method;
@@ -12,6 +13,7 @@ import java.lang.reflect.Proxy;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /**
  * The event loop of one life of a simulated process, for verticles as they are: what they ask of
@@ -28,6 +30,7 @@ final class SimulatedLoop {
   private final Vertx vertx = proxy(Vertx.class, this::onVertx);
   private final ContextInternal context = proxy(ContextInternal.class, this::onContext);
   private long nextTimer;
+  private Function<Callable<Object>, Future<Object>> pools = this::executeBlocking;
 
   /** What a call comes to. */
   private interface Calls {
@@ -41,6 +44,11 @@ final class SimulatedLoop {
   SimulatedLoop(SimulatedProcess process, long leastPeriodMs) {
     this.process = process;
     this.leastPeriodMs = leastPeriodMs;
+  }
+
+  /** Who runs the work that verticles give to pools of their own. */
+  void runPoolsBy(Function<Callable<Object>, Future<Object>> workers) {
+    pools = workers;
   }
 
   /** Starts a verticle. A bug in what it does at once breaks the run. */
@@ -76,6 +84,7 @@ final class SimulatedLoop {
       case "cancelTimer" -> timers.remove((long) arguments[0]);
       case "runOnContext" -> runOnContext((Handler<Void>) arguments[0]);
       case "executeBlocking" -> executeBlocking((Callable<Object>) arguments[0]);
+      case "createSharedWorkerExecutor" -> proxy(WorkerExecutor.class, this::onPool);
       case "hashCode" -> System.identityHashCode(this);
       case "toString" -> "simulated";
       default -> throw new UnsupportedOperationException(method);
@@ -92,6 +101,14 @@ final class SimulatedLoop {
       case "toString" -> "simulated";
       default -> throw new UnsupportedOperationException(method);
     };
+  }
+
+  @SuppressWarnings("unchecked") // As above.
+  private Object onPool(String method, Object[] arguments) {
+    if (!method.equals("executeBlocking")) {
+      throw new UnsupportedOperationException(method);
+    }
+    return pools.apply((Callable<Object>) arguments[0]);
   }
 
   private long setTimer(long delayMs, Handler<Long> handler) {

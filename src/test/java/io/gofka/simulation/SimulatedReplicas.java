@@ -24,6 +24,7 @@ import io.vertx.core.Promise;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -245,6 +246,11 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
   }
 
   @Override
+  public Optional<SimulatedShard.Tier> startTier() {
+    return workload.startTier(broker);
+  }
+
+  @Override
   public UUID unique() {
     return new UUID(broker.world().random().nextLong(), broker.world().random().nextLong());
   }
@@ -256,6 +262,8 @@ final class SimulatedReplicas implements SimulatedShard.Surroundings {
 
   @Override
   public void failed(Throwable bug) {
-    throw new Violation("shards don't fail", broker.name() + ": " + bug, bug);
+    if (!workload.disk(broker).hasDied()) {
+      throw new Violation("shards don't fail", broker.name() + ": " + bug, bug);
+    }
   }
 }

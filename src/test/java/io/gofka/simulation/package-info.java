@@ -14,7 +14,9 @@
  * <p>{@link io.gofka.simulation.AllGroupsSimulation} is such a cluster with a consumer, a streams
  * and a share group, whose clients and invariants are in {@link io.gofka.simulation.group}. {@link
  * io.gofka.simulation.MirrorSimulation} is one that mirrors a {@link
- * io.gofka.simulation.MirrorSource}, checked by {@link io.gofka.simulation.MirrorHistory}.
+ * io.gofka.simulation.MirrorSource}, checked by {@link io.gofka.simulation.MirrorHistory}. {@link
+ * io.gofka.simulation.TierSimulation} is one with a tiered topic in a {@link
+ * io.gofka.simulation.SimulatedBucket}, checked by {@link io.gofka.simulation.TierHistory}.
  *
  * <p>{@link io.gofka.simulation.World} is time and randomness, {@link io.gofka.simulation.Network},
  * {@link io.gofka.simulation.SimulatedStorage} and {@link io.gofka.simulation.NodeClock} what a

@@ -68,9 +68,10 @@ public final class PieceUpload {
       end =
           Math.max(segment.batchEnd(start), segment.lastWholeBatch(start, start + put.maxBytes()));
     }
+    int chunkBytes = Math.min(PieceScan.CHUNK_BYTES, put.maxBytes() / 4); // For tests' tiny pieces.
     Scanned scanned =
         new PieceScan(file, start, end - start, aborted, timestampMs)
-            .run(producers(bucket), config.producerIdExpirationMs(), PieceScan.CHUNK_BYTES);
+            .run(producers(bucket), config.producerIdExpirationMs(), chunkBytes);
     checkLastBatch(scanned, end);
     bucket.put(put.key().toString(), this::read, start, end - start, scanned.md5());
     return Optional.of(scanned);

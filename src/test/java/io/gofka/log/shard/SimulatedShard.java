@@ -16,6 +16,7 @@ import io.gofka.log.message.FindDoubtfulTransactions;
 import io.gofka.log.message.FindEpochEnds;
 import io.gofka.log.message.FindMirroredEnds;
 import io.gofka.log.message.FindOffsets;
+import io.gofka.log.message.FindOpenTransactions.Open;
 import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.LogDirState;
@@ -40,6 +41,7 @@ import io.gofka.log.replica.StreamChanged;
 import io.gofka.log.replication.LedPartition;
 import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.tier.UploadHost;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
@@ -97,6 +99,9 @@ public final class SimulatedShard {
     void askTransactionCoordinator(
         PartitionsInTransaction asked, Consumer<List<ErrorCode>> answered);
 
+    /** Empty without a bucket. */
+    Optional<Tier> startTier();
+
     UUID unique();
 
     /** The shard has done something. */
@@ -104,6 +109,18 @@ public final class SimulatedShard {
 
     /** It has found out that something is wrong which can't be. */
     void failed(Throwable bug);
+  }
+
+  /** The broker's uploads to its bucket, and its reads from it: see {@link ShardHost}. */
+  public interface Tier extends UploadHost {
+    void readLastMeta(TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed);
+
+    void read(ReadRemote asked, Consumer<List<ReadRemote.Result>> read);
+
+    void await(ReadRemote asked, Consumer<Boolean> ended);
+
+    void find(
+        FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed);
   }
 
   /**
@@ -315,6 +332,18 @@ public final class SimulatedShard {
             led == null ? -1 : led.leaderEpoch()));
   }
 
+  /** As far as this replica knows it; empty if the topic is not tiered. */
+  public Optional<TierPointer> pointer(TopicIdPartition partition) {
+    return log(partition).flatMap(log -> log.tier().pointer());
+  }
+
+  public List<Open> openTransactions(TopicIdPartition partition) {
+    return log(partition)
+        .orElseThrow()
+        .producers()
+        .oldestOpen(partition.topicPartition(), 0, Integer.MAX_VALUE);
+  }
+
   /** Whether it has the partition's log open. */
   public boolean has(TopicIdPartition partition) {
     return log(partition).isPresent();
@@ -392,27 +421,34 @@ public final class SimulatedShard {
 
   /** Its world. Work on workers is done as a whole, some time later. */
   private final class Host implements ShardHost {
+    private final Optional<Tier> tier = around.startTier();
+
+    @Override
+    public Optional<UploadHost> uploads() {
+      return tier.map(UploadHost.class::cast);
+    }
+
     @Override
     public void readLastMeta(
         TierPointer asked, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-      soon(() -> failed.accept(new IllegalStateException("there is no bucket")));
+      tier.orElseThrow().readLastMeta(asked, found, failed);
     }
 
     @Override
     public void readRemote(
         ReadRemote asked, Consumer<List<ReadRemote.Result>> read, Consumer<Throwable> failed) {
-      soon(() -> failed.accept(new IllegalStateException("there is no bucket")));
+      tier.orElseThrow().read(asked, read);
     }
 
     @Override
     public void awaitRemote(ReadRemote asked, Consumer<Boolean> ended) {
-      soon(() -> ended.accept(false));
+      tier.orElseThrow().await(asked, ended);
     }
 
     @Override
     public void findRemote(
         FindRemote asked, Consumer<Optional<FindOffsets.Found>> found, Consumer<Throwable> failed) {
-      soon(() -> failed.accept(new IllegalStateException("there is no bucket")));
+      tier.orElseThrow().find(asked, found, failed);
     }
 
     @Override

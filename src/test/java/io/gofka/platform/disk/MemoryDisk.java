@@ -53,6 +53,7 @@ public final class MemoryDisk implements Disk {
   private boolean resident = true;
   private boolean hidesResidence;
   private int changesToLive;
+  private boolean hasDied;
   private final TreeMap<String, Content> durableNames = new TreeMap<>();
   private final TreeMap<String, List<NameChange>> unsyncedNames = new TreeMap<>();
   // Not durable yet, the newest first.
@@ -128,12 +129,14 @@ public final class MemoryDisk implements Disk {
 
   /** The process dies, and nothing else: what it has written stays. */
   public void kill() {
+    hasDied = false;
     changesToLive = 0;
     names.values().forEach(content -> content.references = 0);
   }
 
   /** The machine loses its power. */
   public void losePower(RandomGenerator random) {
+    hasDied = false;
     changesToLive = 0;
     TreeMap<String, Content> after = new TreeMap<>(durableNames);
     List<NameChange> ofRoot = unsyncedNames.remove(ROOT);
@@ -208,9 +211,15 @@ public final class MemoryDisk implements Disk {
     changesToLive = change;
   }
 
+  /** Whether a change has failed because of {@link #dieAfter}, in this life of the process. */
+  public boolean hasDied() {
+    return hasDied;
+  }
+
   private void live() {
     if (changesToLive > 0 && --changesToLive == 0) {
       changesToLive = 1;
+      hasDied = true;
       throw new UncheckedIOException(new IOException("the process has died"));
     }
   }

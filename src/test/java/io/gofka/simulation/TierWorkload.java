@@ -1,0 +1,435 @@
+package io.gofka.simulation;
+
+import io.gofka.common.ProducerIds;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.ReadRecords.IsolationLevel;
+import io.gofka.log.shard.SimulatedShard;
+import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.VersionRange;
+import io.gofka.metadata.raft.LogEntry;
+import io.gofka.platform.bucket.MemoryBucket;
+import io.gofka.platform.config.ConfigResource;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.gofka.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
+import io.gofka.protocol.message.RestoreTopicCommand;
+import io.gofka.support.Requests;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The brokers of {@link ReplicationWorkload} with a tiered topic of tiny pieces in a {@link
+ * SimulatedBucket}. Besides the usual faults, disks are emptied, brokers crash at any step of an
+ * upload or adoption, and tiering is switched off and on. In <em>lossy</em> seeds, any replica may
+ * be elected and any disks lost: then only the bucket's records are safe.
+ */
+final class TierWorkload extends ReplicationWorkload {
+  private static final int CACHE_ENTRY_BYTES = 512;
+
+  /** What a run may get into. */
+  enum Situation {
+    READ_FROM_THE_BUCKET,
+    REPEATED_FROM_THE_BUCKET,
+    FOLLOWER_ADOPTS,
+    LEADER_ADOPTS,
+    FAULT_DURING_AN_UPLOAD,
+    FAULT_DURING_AN_ADOPTION,
+    CRASH_WITHIN_DISK_WORK,
+    EMPTY_DISK,
+    COMMITTED_RECORDS_LOST,
+    START_ABOVE_END,
+    DISABLED,
+    RESTORED_AMID_UPLOADS,
+    RESTORED_AN_OPEN_TRANSACTION
+  }
+
+  private enum Mode {
+    TIERED,
+    WITHOUT_UPLOADS,
+    UNTIERED
+  }
+
+  private final World world;
+  private final Optional<TierWorkload> lost;
+  private final SimulatedBucket bucket;
+  private final DataAdmin admin;
+  private final boolean isLossy;
+  private final boolean switches;
+  private final int pieceBytes;
+  private final long retentionMs;
+  private final long retentionBytes;
+  private final long localRetentionBytes;
+  private final List<TierHistory> histories = new ArrayList<>();
+  private final List<TierReader> readers = new ArrayList<>();
+  private final Map<SimulatedBroker, SimulatedTier> tiers = new HashMap<>();
+  private final Map<SimulatedBroker, Long> stepsUntilFault = new HashMap<>();
+  private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
+  private String folder = "";
+  private boolean isWriting;
+  private long latestTimestampMs;
+  private long largestIndexBytes;
+  private long producers;
+
+  /**
+   * @param lost the cluster whose topic this one restores; then nothing is deleted
+   */
+  TierWorkload(Cluster cluster, MemoryBucket objects, Optional<TierWorkload> lost) {
+    super(cluster);
+    this.world = cluster.world();
+    this.lost = lost;
+    this.bucket = new SimulatedBucket(world, objects, this::beforeDelete);
+    this.admin = new DataAdmin(dataClients(), Set.of(TOPIC));
+    this.isLossy = lost.isEmpty() && world.chance(0.6);
+    this.switches = world.chance(0.25);
+    this.pieceBytes = (int) world.between(400, 1_500);
+    this.retentionMs = lost.isEmpty() && world.chance(0.15) ? world.between(10_000, 200_000) : -1;
+    this.retentionBytes = lost.isEmpty() && world.chance(0.15) ? world.between(2_000, 10_000) : -1;
+    this.localRetentionBytes = world.chance(0.5) ? 1 : 2_000;
+    this.isWriting = lost.isEmpty();
+    watchOnly(Map.of(TOPIC, List.of()));
+    for (int i = 0; i < PARTITIONS; i++) {
+      histories.add(new TierHistory(this, i));
+      for (IsolationLevel level : IsolationLevel.values()) {
+        readers.add(new TierReader(this, i, level));
+      }
+    }
+  }
+
+  SimulatedBucket bucket() {
+    return bucket;
+  }
+
+  TierHistory history(int partition) {
+    return histories.get(partition);
+  }
+
+  /** Those of both isolation levels. */
+  List<TierReader> readers(int partition) {
+    return readers.subList(2 * partition, 2 * partition + 2);
+  }
+
+  /** Of the topic; empty while it is not tiered. */
+  String folder() {
+    return folder;
+  }
+
+  Optional<TopicIdPartition> id(int partition) {
+    return topic(TOPIC).map(topic -> topic.partition(partition));
+  }
+
+  boolean isLeader(SimulatedBroker broker, int partition) {
+    return topic(TOPIC).orElseThrow().partitions().get(partition).leader() == idOf(broker);
+  }
+
+  boolean isLossy() {
+    return isLossy;
+  }
+
+  int pieceBytes() {
+    return pieceBytes;
+  }
+
+  boolean isWriting() {
+    return isWriting;
+  }
+
+  /** Transactions are ended in any case. */
+  void setWriting(boolean writes) {
+    isWriting = writes;
+  }
+
+  /** A quarter of an id that a restored topic accepts, too. */
+  long nextProducerNumber() {
+    return agreed().image().nextProducerId() / 4 + ++producers;
+  }
+
+  boolean isOwnProducer(long producerId) {
+    return lost.isEmpty() || producerId >= ProducerIds.FIRST_HIGH_ID;
+  }
+
+  /** Whether the total retention may delete a batch, by the clock of any broker. */
+  boolean hasExpired(long timestampMs, long laterBytes) {
+    return (retentionMs >= 0 && timestampMs < latestTimestampMs - retentionMs)
+        || (retentionBytes >= 0 && laterBytes >= retentionBytes);
+  }
+
+  /** In a cache, of any manifest or meta. */
+  long largestIndexBytes() {
+    return CACHE_ENTRY_BYTES + largestIndexBytes;
+  }
+
+  void noteIndex(long bytes) {
+    largestIndexBytes = Math.max(largestIndexBytes, bytes);
+  }
+
+  Set<Situation> situations() {
+    return situations;
+  }
+
+  void count(Situation situation) {
+    situations.add(situation);
+  }
+
+  // ---- brokers and clients
+
+  @Override
+  Map<String, VersionRange> features() {
+    return BrokerBucket.addedTo(super.features(), "simulated");
+  }
+
+  /** Commits go once a second. */
+  @Override
+  long leastPeriodMs() {
+    return Math.min(1_000, super.leastPeriodMs());
+  }
+
+  @Override
+  long checkpointIntervalMs() {
+    return 10_000;
+  }
+
+  @Override
+  Optional<SimulatedShard.Tier> startTier(SimulatedBroker broker) {
+    Optional.ofNullable(tiers.put(broker, new SimulatedTier(this, broker)))
+        .ifPresent(SimulatedTier::close);
+    return Optional.of(tiers.get(broker));
+  }
+
+  /** Ends the run; returns how many answers still held memory of a cache. */
+  int close() {
+    return tiers.values().stream().mapToInt(SimulatedTier::close).sum();
+  }
+
+  @Override
+  void onLogsOpened(SimulatedBroker broker) {
+    for (int i = 0; i < PARTITIONS; i++) {
+      broker.afterwards(0, new TierWriter(this, broker, i)::start);
+    }
+  }
+
+  @Override
+  void startClients() {
+    readers.forEach(TierReader::poll);
+    if (lost.isEmpty()) {
+      Map<String, String> configs = new TreeMap<>(topicConfigs());
+      configs.putAll(settings(switches && world.chance(0.5) ? Mode.UNTIERED : Mode.TIERED));
+      configs.put("internal.segment.bytes", String.valueOf(world.between(300, 1_500)));
+      configs.put("gofka.remote.upload.ms", String.valueOf(world.chance(0.5) ? 1 : 10_000));
+      configs.put("retention.ms", String.valueOf(retentionMs));
+      configs.put("retention.bytes", String.valueOf(retentionBytes));
+      configs.put("remote.log.delete.on.disable", "true");
+      if (isLossy) {
+        configs.put("unclean.leader.election.enable", "true");
+        configs.put("min.insync.replicas", "1");
+      }
+      dataClients().createTopic(Requests.topic(TOPIC, PARTITIONS, 3, configs));
+      admin.start();
+    }
+  }
+
+  private Map<String, String> settings(Mode mode) {
+    return new TreeMap<>(
+        Map.of(
+            "remote.storage.enable",
+            String.valueOf(mode != Mode.UNTIERED),
+            "remote.log.copy.disable",
+            String.valueOf(mode == Mode.WITHOUT_UPLOADS),
+            "local.retention.bytes",
+            String.valueOf(mode == Mode.TIERED ? localRetentionBytes : -2)));
+  }
+
+  private void switchTo(Mode mode) {
+    var change =
+        new AlterConfigsResource()
+            .resourceType(ConfigResource.Type.TOPIC.code())
+            .resourceName(TOPIC);
+    settings(mode)
+        .forEach(
+            (key, value) -> change.configs().add(new AlterableConfig().name(key).value(value)));
+    admin.command(
+        Commands.INCREMENTAL_ALTER_CONFIGS,
+        new IncrementalAlterConfigsRequest().resources(List.of(change)));
+  }
+
+  /** Asks for uploads unless the topic has them. */
+  void enableUploads() {
+    Map<String, String> configs = agreed().image().overrides(ConfigResource.topic(TOPIC));
+    if (!configs.entrySet().containsAll(settings(Mode.TIERED).entrySet())) {
+      switchTo(Mode.TIERED);
+    }
+  }
+
+  void restore(RestoreTopicCommand command) {
+    admin.command(Commands.RESTORE_TOPIC, command);
+  }
+
+  @Override
+  long committedEnd(int partition) {
+    // Mostly a part, so that the bucket keeps something.
+    return history(partition).committedEnd() / (world.chance(0.3) ? 1 : 3);
+  }
+
+  @Override
+  void mayDelete(int partition, long before) {
+    history(partition).mayDelete(before);
+  }
+
+  // ---- what goes wrong
+
+  @Override
+  void strike() {
+    if (isHealed()) {
+      return;
+    }
+    super.strike();
+    SimulatedBroker broker = brokers().get((int) world.between(0, brokers().size() - 1));
+    long micros = world.between(1, 3 * sessionTimeoutMs() * World.MILLIS);
+    switch ((int) world.between(0, 5)) {
+      case 0 -> bucket.strike(micros);
+      case 1 -> broker.stallMetadata(micros);
+      case 2 -> strike(broker);
+      case 3, 4 -> {
+        if (isLossy) {
+          electUncleanly(broker, micros);
+        }
+      }
+      default -> {}
+    }
+    if (switches && world.chance(0.5)) {
+      switchTo(folder.isEmpty() ? Mode.TIERED : Mode.values()[(int) world.between(0, 2)]);
+    }
+  }
+
+  /** A broker falls behind, and is then the only one that the controllers hear. */
+  private void electUncleanly(SimulatedBroker away, long extraMicros) {
+    long session = sessionTimeoutMs() * World.MILLIS;
+    long behind = lagTimeMaxMs() * World.MILLIS + extraMicros;
+    brokers().forEach(other -> cut(away, other, behind + 2 * session, true));
+    world.after(
+        behind,
+        () ->
+            brokers().stream()
+                .filter(other -> other != away && !isHealed())
+                .forEach(other -> cutOff(other, 2 * session, false)));
+  }
+
+  /** It crashes, loses its power, or loses its disk: as far as the seed allows that. */
+  private void strike(SimulatedBroker broker) {
+    if (!broker.isUp()) {
+      return;
+    }
+    if (world.chance(0.7)) {
+      if (isLossy) {
+        crash(broker);
+      } else {
+        losePower(broker);
+      }
+      if (!broker.isUp() && world.chance(0.4)) {
+        broker.trace("loses its disk");
+        count(Situation.EMPTY_DISK);
+        disk(broker).restore(Map.of());
+      } else if (!broker.isUp()) {
+        disk(broker).losePower(new Random(world.random().nextLong()));
+      }
+    }
+    crash(broker);
+  }
+
+  /** After one of the broker's next steps, or between two changes of its disk. */
+  void maybeStrikeWithin(SimulatedBroker broker, Situation situation, double probability) {
+    if (!isHealed() && world.chance(probability)) {
+      count(situation);
+      if (isLossy && world.chance(0.5)) {
+        disk(broker).dieAfter((int) world.between(1, 15));
+      } else {
+        stepsUntilFault.put(broker, world.between(1, 12));
+      }
+    }
+  }
+
+  @Override
+  void onTouched(SimulatedBroker broker) {
+    if (disk(broker).hasDied()) {
+      count(Situation.CRASH_WITHIN_DISK_WORK);
+      broker.afterwards(0, () -> strikeDying(broker));
+      return;
+    }
+    super.onTouched(broker);
+    if (stepsUntilFault.merge(broker, -1L, Long::sum) == 0 && !isHealed()) {
+      broker.afterwards(0, () -> strike(broker));
+    }
+  }
+
+  private void strikeDying(SimulatedBroker broker) {
+    if (isHealed()) {
+      crash(broker);
+    } else {
+      strike(broker);
+    }
+  }
+
+  @Override
+  public void heal() {
+    super.heal();
+    bucket.heal();
+    brokers().forEach(broker -> disk(broker).dieAfter(0));
+  }
+
+  // ---- what must hold
+
+  @Override
+  void checkLogs(SimulatedBroker broker, SimulatedShard shard) {
+    latestTimestampMs = Math.max(latestTimestampMs, broker.timestampMs());
+    TopicImage topic = topic(TOPIC).orElse(null);
+    for (int i = 0; topic != null && i < PARTITIONS; i++) {
+      history(i).look(broker, shard, topic.partition(i), topic.partitions().get(i).leaderEpoch());
+    }
+  }
+
+  @Override
+  public void onCommitted(LogEntry entry) {
+    boolean isNew = topic(TOPIC).isEmpty();
+    super.onCommitted(entry);
+    TopicImage topic = topic(TOPIC).orElse(null);
+    if (topic == null) {
+      return;
+    }
+    Optional<TieredTopicImage> tiered = agreed().image().tiers().topic(topic.id());
+    String next = tiered.map(TieredTopicImage::folder).orElse("");
+    if (!next.equals(folder) && !folder.isEmpty()) {
+      count(Situation.DISABLED);
+      histories.forEach(TierHistory::onDisabled);
+    }
+    folder = next;
+    for (int i = 0; tiered.isPresent() && i < topic.partitions().size(); i++) {
+      TierPointer pointer = tiered.get().pointer(i);
+      if (isNew && lost.isPresent()) {
+        history(i).onRestored(pointer, lost.get().history(i));
+      }
+      history(i).onPointer(pointer, topic.partitions().get(i).leaderEpoch());
+      if (pointer.startOffset() > pointer.endOffset()) {
+        count(Situation.START_ABOVE_END);
+      }
+    }
+  }
+
+  private void beforeDelete(String key) {
+    if (histories.stream().anyMatch(history -> history.named().contains(key))) {
+      throw new Violation("the committed manifest's objects exist", key + " is deleted");
+    }
+    if (!key.startsWith(agreed().image().clusterId() + "/")) {
+      throw new Violation("other clusters' objects stay", key + " is deleted");
+    }
+  }
+}

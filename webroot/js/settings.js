@@ -11,6 +11,7 @@ const names = {
   'retention.ms': 'Keep records for', 'cleanup.policy': 'Old records are', 'min.insync.replicas': 'Replicas that must have a record', 'max.message.bytes': 'Largest batch',
   'compression.type': 'Compress with', 'retention.bytes': 'Largest size of a partition', 'segment.bytes': 'New file after', 'message.timestamp.type': 'Time of a record',
 };
+const tierNames = { 'remote.storage.enable': 'Tiered storage', 'local.retention.ms': 'Keep on disk for', 'local.retention.bytes': 'Largest size on disk', 'gofka.remote.upload.ms': 'Upload at the latest after', 'remote.log.copy.disable': 'Stop uploads' };
 const usual = { topic: Object.keys(names), broker: ['log.retention.ms', 'log.retention.bytes', 'log.segment.bytes', 'message.max.bytes', 'min.insync.replicas', 'compression.type'] };
 const policies = ['delete', 'compact', 'compact,delete'];
 const sources = { OWN: 'set for this topic', BROKER: 'set for a broker', ALL_BROKERS: 'set for all brokers', FILE: 'from the brokers’ file', DEFAULT: '' };
@@ -33,7 +34,7 @@ export class Settings {
 
   /**
    * `owner` is `{ topic }`, or `{ broker }` with an id or `all`. `draw` is called when something has changed; for a topic,
-   * `facts()` gives `{ copies }` for consequences.
+   * `facts()` gives `{ copies, tiered }` for consequences.
    */
   constructor(owner, draw, facts) {
     this.#owner = owner;
@@ -59,7 +60,7 @@ export class Settings {
     const isOther = one => one.source === 'OWN' || (one.source !== 'DEFAULT' && one.value !== one.default);
     const found = this.#all.filter(one => one.name.includes(this.#filter)), differing = this.#all.filter(isOther).length;
     const differs = found.filter(isOther), rest = found.filter(one => !isOther(one));
-    const most = this.#filter ? rest : usual[this.#kind].map(name => rest.find(one => one.name === name)).filter(Boolean);
+    const most = this.#filter ? rest : [...usual[this.#kind], ...Object.keys(this.facts?.().tiered ? tierNames : {})].map(name => rest.find(one => one.name === name)).filter(Boolean);
     const others = rest.filter(one => !most.includes(one));
     return html`<section class="panel" id="settings"><header><h2>Configuration</h2><span class="quiet small">${!this.#all.length ? '' : differing ? `${differing} of ${this.#all.length} differ from the default` : `all ${this.#all.length} are the default`}</span>${controls}</header>
       ${this.#kind === 'broker' && this.#all.length ? html`<div class="pad"><label class="field"><span>Name contains</span><input autocomplete="off" spellcheck="false" .value=${this.#filter} @input=${event => { this.#filter = event.target.value.trim().toLowerCase(); this.#draw(); }}></label></div>` : nothing}
@@ -73,9 +74,9 @@ export class Settings {
   #rows = list => repeat(list, one => `${this.#label} ${one.name}`, one => this.#row(one));
 
   #row(one) {
-    const label = names[one.name] ?? one.name, own = one.source === 'OWN';
+    const title = names[one.name] ?? tierNames[one.name], label = title ?? one.name, own = one.source === 'OWN';
     const source = own && this.#kind === 'broker' ? `set for ${this.#label}` : sources[one.source];
-    return html`<tr title=${one.about}><td>${names[one.name] ? html`<b>${label}</b><code>${one.name}</code>` : html`<code>${one.name}</code>`}</td>
+    return html`<tr title=${one.about}><td>${title ? html`<b>${label}</b><code>${one.name}</code>` : html`<code>${one.name}</code>`}</td>
       <td>${one.readOnly || one.mirrored ? html`<span class="fixed">${this.#text(one, one.value)}</span> <span class="small quiet">${one.readOnly ? 'read-only' : nothing}</span>` : html`<label class="field ${this.#draft.has(one.name) ? 'edited' : ''}">${this.#control(one, label)}</label>`}
         ${own && this.#kind === 'broker' ? html`<button class="btn bare tiny back" type="button" aria-label=${`Unset ${one.name}`} @click=${() => this.#edit(one, undefined)}>Unset</button>` : nothing}</td>
       <td class="small quiet wide">${one.mirrored ? 'set by the mirror' : own && this.#kind === 'topic' ? html`default: ${readable(one.name, one.standard) || 'none'}<br>${source}
@@ -125,6 +126,7 @@ export class Settings {
     if (name === 'min.insync.replicas') return Number(value) > copies ? `There are only ${copies} replicas: nobody could write with acks=all.` : Number(value) === copies && copies > 1 ? 'One failed broker stops all writes with acks=all.' : Number(value) === 1 ? 'A record may be acknowledged with a single replica.' : `${plural(copies - Number(value), 'broker')} may fail.`;
     if (name === 'cleanup.policy') return value.includes('compact') ? 'Only the newest record of each key is kept. Records without a key are refused.' : 'Records go when they are old enough.';
     if (name === 'retention.bytes') return 'The oldest files of larger partitions are deleted within 5 min.';
+    if (name === 'remote.storage.enable') return value === 'true' ? 'Records are uploaded to the bucket, also the old ones. The cluster can’t go back to a release without tiered storage.' : 'The records in the bucket are deleted for good; those on the disks stay. It needs remote.log.delete.on.disable.';
     if (name === 'max.message.bytes') return 'Larger batches are refused.';
     return this.#find(name)?.about ?? '';
   }

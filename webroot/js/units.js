@@ -8,6 +8,7 @@ const others = {
   size: { b: 1n, byte: 1n, kb: 1_000n, mb: 1_000_000n, gb: 1_000_000_000n, tb: 1_000_000_000_000n },
 };
 const ENDLESS = 9_223_372_036_854_775_807n;
+const SAME = 'same as total';
 
 const unitsOf = name => (/\.ms$/.test(name) ? times : /\.bytes$/.test(name) ? sizes : undefined);
 
@@ -16,6 +17,7 @@ export function readable(name, value) {
   const units = unitsOf(name);
   if (!units || !/^-?\d+$/.test(value)) return value;
   const n = BigInt(value);
+  if (n === -2n && name.includes('local.retention.')) return SAME;
   if (n < 0n || n === ENDLESS) return 'no limit';
   const [unit, one] = n === 0n ? units.at(-1) : units.find(([, each]) => n % each === 0n);
   const amount = n / one;
@@ -27,6 +29,7 @@ export function written(name, text, now) {
   const units = unitsOf(name);
   const plain = text.replace(/[\s\u00a0]+/g, ' ').trim();
   if (!units) return plain;
+  if (plain === SAME) return '-2';
   if (/^(no limit|ever|forever)$/i.test(plain)) return BigInt(/^-?\d+$/.test(now) ? now : 0) === ENDLESS || /^(flush|max\.compaction|message\.timestamp)/.test(name) ? String(ENDLESS) : '-1';
   const [, amount, unit] = /^(\d+(?:\.\d+)?) ?([a-z]+)$/i.exec(plain) ?? [];
   if (!unit) return plain;

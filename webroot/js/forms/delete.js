@@ -17,7 +17,7 @@ export function open({ topic = '' }) {
       return {
         go: name ? `Delete ${name}` : 'Delete topic',
         bad: !name ? 'No topic was deleted. Type its name first.' : typed === name ? '' : typed ? `${name} was not deleted. You typed “${typed}”.` : `${name} was not deleted. Type its name first.`,
-        text: what ? html`<b>${what.records ? `${plural(what.records, 'record')}, ${size(what.size)}, ${what.records === 1 ? 'is' : 'are'} ${what.mirror?.level === 'info' ? 'deleted here' : 'gone for good'}` : 'It is empty'}.</b><br><span class="quiet">${readers ? `${plural(readers, 'group')} ${readers === 1 ? 'reads' : 'read'} it` : 'Nobody reads it'}. ${what.mirror ? `The mirror ${what.mirror.name} copies it again if the source has it and the mirror’s patterns match; records that only this cluster has are lost.` : 'Producers that still write to it get errors.'}</span>`
+        text: what ? html`<b>${what.records ? `${plural(what.records, 'record')}, ${size(what.size)}${what.tiered ? ` on disk and ${size(what.tiered.bucketBytes ?? 0)} in the bucket` : ''}, ${what.records === 1 ? 'is' : 'are'} ${what.mirror?.level === 'info' ? 'deleted here' : 'gone for good'}` : 'It is empty'}.</b><br><span class="quiet">${readers ? `${plural(readers, 'group')} ${readers === 1 ? 'reads' : 'read'} it` : 'Nobody reads it'}. ${what.mirror ? `The mirror ${what.mirror.name} copies it again if the source has it and the mirror’s patterns match; records that only this cluster has are lost.` : 'Producers that still write to it get errors.'}</span>`
           : html`<b>All its records are gone for good.</b><br><span class="quiet">Producers that still write to it get errors.</span>`,
       };
     },

@@ -2,7 +2,7 @@
 import { html, nothing } from '/lib/lit-html/lit-html.js';
 import { now } from '../feed.js';
 import { ago, count, plural } from '../format.js';
-import { empty, note } from '../parts.js';
+import { empty, note, sentences } from '../parts.js';
 import { bootstrap } from '../shell.js';
 import { sendButton } from '../topic.js';
 import { addressOfTransaction } from '../transaction.js';
@@ -34,6 +34,7 @@ export function gaps(name, query, found, isEmpty) {
   const lasts = transactions.some(one => now() - one.began > LONG_OPEN_MS);
   const holds = query.isolation !== 'read_uncommitted' && (isTail(query) ? lasts : held && (found.total || !isEmpty));
   return html`${offline.length && (found.total || !isEmpty || isTail(query)) ? note('warn', withoutLeader(offline), `${offline.length === 1 ? 'Its' : 'Their'} records are missing here until a broker with a replica is back.`) : nothing}
+    ${found.bucket ? note('warn', ...sentences(`${found.bucket} ${found.state === 'failed' ? 'Search again later.' : 'The list goes on by itself when they arrive.'}`)) : nothing}
     ${found.registry ? note('warn', 'Some records are shown and searched as bytes, because their schema is missing.', found.registry) : nothing}
     ${holds ? note(lasts ? 'warn' : '', heldBack(found), holders(found), uncommitted(name, query)) : nothing}
     ${query.isolation === 'read_uncommitted' ? note('', 'Records of open and aborted transactions are included.', 'Consumers of committed records don’t get them.') : nothing}`;

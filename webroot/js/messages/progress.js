@@ -5,11 +5,11 @@ import { css } from '../parts.js';
 import { isFiltered, isOldestFirst } from './query.js';
 
 /** One strip for each partition shows how far it was read; dark ticks are hits. `on` has `again()` and `steer(change)`. */
-export function progress(query, found, begunAt, on, actions) {
+export function progress(query, found, begunAt, on, actions, tiered) {
   const { state, searched = 0, total = 0, records = 0, strips = [] } = found;
   const gone = searched - records;
   const deleted = found.firstOffset > Number(query.offset || found.firstOffset) ? `Records before offset ${count(found.firstOffset)} were deleted. ` : '';
-  if (!isFiltered(query)) return html`<div class="progress plain"><p role="status"><b>${state === 'starting' ? 'Looking for records' : !total ? 'No records here' : `${plural(Object.keys(found.rows ?? {}).length, 'record')}${state === 'over' ? '' : `, the ${isOldestFirst(query) ? 'oldest' : 'newest'} of ${count(total)}`}`}</b>
+  if (!isFiltered(query)) return html`<div class="progress plain"><p role="status"><b>${state === 'starting' || (tiered && state === 'running' && !Object.keys(found.rows).length) ? 'Looking for records' : !total ? 'No records here' : `${plural(Object.keys(found.rows ?? {}).length, 'record')}${state === 'over' ? '' : `, the ${isOldestFirst(query) ? 'oldest' : 'newest'} of ${count(total)}`}`}</b>
     <span class="quiet">${deleted}${state === 'over' && gone ? `${plural(gone, 'offset')} ${gone === 1 ? 'has' : 'have'} no record: removed by compaction, aborted, or markers of transactions.` : isOldestFirst(query) ? 'oldest first' : 'newest first'}</span></p><div class="bar">${actions}</div></div>`;
   const elapsed = (Date.now() - begunAt) / 1000, left = searched ? elapsed * (total - searched) / searched : 0;
   return html`<div class="progress"><div class="scan ${isOldestFirst(query) ? '' : 'back'}" role="img" aria-label=${`${Math.round(100 * searched / (total || 1))} % searched`}>${strips.map((strip, p) => html`<i class=${strip.ticks.length > 20 ? 'many' : ''} data-p=${(query.p ? Number(query.p) : p) % 6} ${css({ '--x': strip.far })}>${strip.ticks.map(tick => html`<u ${css({ '--x': tick / 60 })}></u>`)}</i>`)}</div>

@@ -133,7 +133,7 @@ export function open(main, place) {
     const all = rows();
     const shown = steady.arrange(all, idOf, isHeld(main.querySelector('.grid')));
     const nothingYet = !all.length && (found.state === 'over' || tailing());
-    return html`${tailing() ? tailHead(found) : found.state === 'failed' ? note('bad', ...sentences(found.why)) : progress(query, found, begunAt, { again, steer }, actions())}
+    return html`${tailing() ? tailHead(found) : found.state === 'failed' ? note('bad', ...sentences(found.why)) : progress(query, found, begunAt, { again, steer }, actions(), topic.tiered)}
       <div class="gaps">${gaps(name, query, found, nothingYet)}</div>
       <div class="grid" role="region" tabindex="0" aria-label="Records"><button class="chip" type="button" ?hidden=${!steady.waiting} @click=${() => { steady.release(); draw(); }}>${count(steady.waiting)} new</button>
       ${nothingYet ? whyEmpty(name, topic, query, found) : html`<table class=${columns().length ? 'fields' : nothing} ${css({ '--columns': columns().length })}><thead><tr><th aria-sort=${oldestFirst() ? 'ascending' : 'descending'}>${tailing() ? `Time, ${zone()}` : html`<a href=${messagesAt(name, { ...query, order: oldestFirst() ? 'newest' : 'oldest' })} title=${oldestFirst() ? 'Newest first' : 'Oldest first'}>Time, ${zone()} ${oldestFirst() ? '↑' : '↓'}</a>`}</th><th class="num">Partition</th><th class="num">Offset</th><th>Key</th>${columns().length ? columns().map(column => html`<th title=${column}>${column.replace(/^value\./, '')}</th>`) : html`<th class="v">Value</th>`}</tr></thead>

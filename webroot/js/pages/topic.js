@@ -1,7 +1,7 @@
 // One topic: its partitions, its configuration, and who uses it.
 import { html, nothing, render } from '/lib/lit-html/lit-html.js';
 import { call, watch } from '../feed.js';
-import { count, plural, size, span } from '../format.js';
+import { ago, count, plural, size, span } from '../format.js';
 import { Moves, planning } from '../moves.js';
 import { css, empty, health, note, partition, sentences, state as stateWord, toast } from '../parts.js';
 import { Settings } from '../settings.js';
@@ -13,6 +13,7 @@ export const title = 'Topic';
 const SKEWED = 1.3;
 const PAGE_ROWS = 100;
 const columns = [['', 'Partition', ''], [undefined, 'Leader', ''], ['state', 'Replicas', 'wide'], [undefined, 'First offset', 'num wider'], [undefined, 'Log end', 'num'], ['size', 'Size', 'num wider'], ['rate', 'Records a second, and the mean', 'ax wide']];
+const tieredColumns = [...columns.slice(0, 3), [undefined, 'First offset', 'num'], [undefined, 'First local', 'num'], [undefined, 'Last uploaded', 'num'], [undefined, 'Log end', 'num'], ['size', 'On disk', 'num wider'], [undefined, 'In the bucket', 'num wider'], ['rate', 'Records a second', 'ax wider widest']];
 
 export function open(main, place) {
   let name, query, state, settings, stop = () => {}, asking, failure = '', refused = '';
@@ -23,7 +24,7 @@ export function open(main, place) {
     if (params.topic !== name) {
       settings?.close();
       name = params.topic;
-      settings = new Settings({ topic: name }, draw, () => ({ copies: state?.replicas ?? 1 }));
+      settings = new Settings({ topic: name }, draw, () => ({ copies: state?.replicas ?? 1, tiered: Boolean(state?.tiered) }));
       document.title = `${name} · Gofka`;
     }
     query = next;
@@ -48,6 +49,7 @@ export function open(main, place) {
     ${tabs(name, 'Overview')}
     ${moves.panel()}
     ${state.mirror ? mirror(state.mirror) : nothing}
+    ${state.tiered ? tiers(state.tiered) : nothing}
     ${state.records === 0 && !state.internal && !state.mirror ? html`<section class="panel">${empty('Send a first record.', 'From here, or from a terminal:', `echo hello | kcat -b ${bootstrap()} -t ${name} -P`, html`<a class="btn" href=${`#send?topic=${encodeURIComponent(name)}`}>Send message</a><a class="btn" href=${`#producer?topic=${encodeURIComponent(name)}`}>Add producer</a>`)}</section>` : nothing}
     ${partitions()}
     <div class="cols">${settings.panel()}<div class="stack">${settings.difference()}${uses()}</div></div>`;
@@ -55,6 +57,7 @@ export function open(main, place) {
   function sentence() {
     const wrong = trouble(name, state);
     if (wrong) return health(state.level, ...wrong);
+    if (state.tiered?.fails) return health('warn', name, 'Its tiered storage fails.');
     if (state.mirror) return health(state.mirror.level === 'info' ? undefined : state.mirror.level, name, state.mirror.level === 'info' ? 'It is mirrored, and read-only until it is promoted.' : `Its mirror is ${state.mirror.state.split(':')[0]}.`);
     const rest = state.records === 0 ? 'It is empty.' : state.busiest ? `Partition ${state.busiest.partition} takes ${state.busiest.times.toFixed(1)} times its share.`
       : state.rate ? `${plural(state.rate, 'record')} a second${state.partitions > 1 ? `, spread evenly over ${state.partitions} partitions` : ''}.` : `${state.records === undefined ? plural(state.partitions, 'partition') : plural(state.records, 'record')}, kept for ${kept(state)}. Nobody writes now.`;
@@ -63,8 +66,14 @@ export function open(main, place) {
 
   const mirror = one => html`<section class="panel"><header><h2>Mirror</h2>${stateWord(one.level, one.state)}</header><div class="pad mirror"><dl class="facts">
     ${[['Copied by', one.name], ['Source', one.source], ['Lag', mirrorLag(one)]].map(([term, text]) => (text ? html`<dt>${term}</dt><dd>${text}</dd>` : nothing))}</dl>
-    ${(one.notes ?? (one.level === 'info' ? [] : ['Users who may describe the cluster see the cause and what to do.'])).map(text => html`<p class="note ${one.level}"><span>${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part))}</span></p>`)}
+    ${(one.notes ?? (one.level === 'info' ? [] : ['Users who may describe the cluster see the cause and what to do.'])).map(text => remark(one.level, text))}
     <p class="quiet">Until <code>gofka mirror promote</code>, nobody can send or delete records here, or add partitions. While the topic is copied, most settings follow the source.</p></div></section>`;
+
+  const remark = (level, text) => html`<p class="note ${level}"><span>${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part))}</span></p>`;
+
+  const tiers = one => html`<section class="panel tiers"><header><h2>Tiered storage</h2>${one.fails ? stateWord('warn', 'fails') : nothing}</header><dl class="figures">
+    ${[['In the bucket', known(one.bucketBytes, size)], ['On the leaders', known(one.localBytes, size)], ['To upload', known(one.waitingBytes, size)], ['Oldest waiting', one.waitingBytes ? ago(one.oldestWaitingMs / 1000) : '–']].map(([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`)}</dl>
+    <div class="pad mirror">${(one.notes ?? (one.fails ? ['Users who may describe the cluster see the cause and what to do.'] : [])).map(text => remark(one.fails ? 'warn' : 'info', text))}</div></section>`;
 
   function partitions() {
     const mean = (state.rate ?? 0) / state.partitions;
@@ -72,7 +81,7 @@ export function open(main, place) {
     return html`<section class="panel" id="parts"><header><h2>Partitions</h2><span class="quiet small">${state.busiest ? `partition ${state.busiest.partition} is a busy one` : ''}</span>${state.mirror ? html`<span class="push"></span>` : html`<button class="btn tiny push" type="button" @click=${() => ask('more')}>Add partitions</button>`}
       ${state.nodes ? html`<a class="btn tiny" href=${planning('replicas', { topic: name, replicas: state.replicas })}>Change replicas</a><a class="btn tiny" href=${planning('leaders', { topic: name })}>Elect leaders</a>` : nothing}</header>
       ${asking === 'more' ? more() : nothing}
-      <div class="scroll"><table class="glist dense"><thead><tr>${columns.map(([key, text, kind]) => html`<th class=${kind} aria-sort=${key !== undefined && (query.sort ?? '') === key ? (key ? 'descending' : 'ascending') : nothing}>${key === undefined ? text : html`<a href=${address({ sort: key })}>${text}</a>`}</th>`)}</tr></thead>
+      <div class="scroll"><table class="glist dense ${state.tiered ? 'tiered' : ''}"><thead><tr>${(state.tiered ? tieredColumns : columns).map(([key, text, kind]) => html`<th class=${kind} aria-sort=${key !== undefined && (query.sort ?? '') === key ? (key ? 'descending' : 'ascending') : nothing}>${key === undefined ? text : html`<a href=${address({ sort: key })}>${text}</a>`}</th>`)}</tr></thead>
       <tbody>${state.order.map(p => row(p, state.rows[p], mean, top))}</tbody></table></div>
       ${state.pages > 1 ? html`<nav class="bar pad" aria-label="Pages of partitions"><span class="quiet">${count((state.page - 1) * PAGE_ROWS + 1)} to ${count(Math.min(state.page * PAGE_ROWS, state.partitions))} of ${count(state.partitions)}</span>
         ${state.page > 1 ? html`<a class="btn tiny" href=${address({ page: state.page - 1 })}>Back</a>` : nothing}${state.page < state.pages ? html`<a class="btn tiny" href=${address({ page: state.page + 1 })}>Next</a>` : nothing}</nav>` : nothing}</section>`;
@@ -81,8 +90,11 @@ export function open(main, place) {
   const row = (p, one, mean, top) => html`<tr><td><a href=${withQuery(addressOf(name, '/messages'), { p })} aria-label=${`Messages of partition ${p}`}>${partition(p)}</a></td>
     <td>${one.leader < 0 ? stateWord('bad', 'none') : state.nodes?.[one.leader] ? html`<a class="thin-a" href=${`/nodes/${encodeURIComponent(state.nodes[one.leader])}`}>★ broker ${one.leader}</a>` : `★ broker ${one.leader}`}</td>
     <td class="wide"><span class="where">${(state.brokers ?? one.replicas).map(id => html`<span class="cell ${!one.replicas.includes(id) ? 'none' : id === one.leader ? 'lead' : one.inSync.includes(id) ? '' : 'stale'}" title=${!one.replicas.includes(id) ? `broker ${id} has no replica` : id === one.leader ? `broker ${id} leads` : one.inSync.includes(id) ? `broker ${id} is in sync` : `broker ${id} is not in sync`}>${id}</span>`)}</span></td>
-    <td class="num wider">${known(one.start, count)}</td><td class="num t">${known(one.end, count)}</td><td class="num wider">${known(one.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
-    <td class="ax wide">${one.rate === undefined ? '–' : html`<div class="load-bar ${state.rate ? '' : 'none'} ${state.partitions > 1 && mean >= 1 && one.rate > SKEWED * mean ? 'warn' : ''}" ${css({ '--x': (one.rate / top).toFixed(3), '--m': (mean / top).toFixed(3) })}><div><i></i></div><span class="num">${count(one.rate)}</span></div>`}</td></tr>`;
+    ${state.tiered ? tieredCells(one) : html`<td class="num wider">${known(one.start, count)}</td><td class="num t">${known(one.end, count)}</td><td class="num wider">${known(one.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>`}
+    <td class="ax ${state.tiered ? 'wider widest' : 'wide'}">${one.rate === undefined ? '–' : html`<div class="load-bar ${state.rate ? '' : 'none'} ${state.partitions > 1 && mean >= 1 && one.rate > SKEWED * mean ? 'warn' : ''}" ${css({ '--x': (one.rate / top).toFixed(3), '--m': (mean / top).toFixed(3) })}><div><i></i></div><span class="num">${count(one.rate)}</span></div>`}</td></tr>`;
+
+  const tieredCells = one => html`${[one.start, one.localStart, one.lastUploaded].map((offset, i) => html`<td class="num" data-term=${tieredColumns[3 + i][1]}>${known(offset, count)}</td>`)}
+    <td class="num t" data-term="Log end">${known(one.end, count)}</td><td class="num wider">${known(one.size, size)}</td><td class="num wider">${one.bucketBytes ? size(one.bucketBytes) : '–'}</td>`;
 
   const known = (value, text) => (value === undefined ? '–' : text(value));
 

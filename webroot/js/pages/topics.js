@@ -69,9 +69,9 @@ export function open(main, { query: asked }) {
     return html`<th class=${kind} aria-sort=${sort === key ? 'ascending' : sort === `-${key}` ? 'descending' : nothing}><a href=${address({ sort: sort === key ? `-${key}` : key })}>${name}</a></th>`;
   }
 
-  const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.name}</a></td><td>${topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}</td>
+  const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.name}</a></td><td>${topic.tiered?.fails && topic.level !== 'bad' ? stateWord('warn', 'tiering fails') : topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}</td>
     <td class="num wide">${count(topic.partitions)}</td><td class="num wide">${topic.replicas}${topic.mostReplicas > topic.replicas ? ` to ${topic.mostReplicas}` : ''}</td>
-    <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes ? size(bytes) : 'empty'))}</td>
+    <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes || topic.tiered?.bucketBytes ? size(bytes) : 'empty'))}${topic.tiered?.bucketBytes ? html`<div class="small quiet">bucket: ${size(topic.tiered.bucketBytes)}</div>` : nothing}</td>
     <td class="num t wide">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
     <td class="wider">${kept(topic)}</td><td class="wider readby clip">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
 

@@ -10,11 +10,16 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.system.browser.Browser;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.S3Server;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -98,6 +103,36 @@ class TieredStorageIT {
     Await.until(() -> "an empty folder: " + topic.keys(), LIMIT, () -> topic.keys().size() <= 1);
     assertEquals(Set.of(foreign), topic.keys());
     assertFalse(node.log().contains("Tiered storage fails"));
+  }
+
+  private void awaitOnPage(String path, String pattern) {
+    var request =
+        HttpRequest.newBuilder(URI.create(Browser.pageOf(node) + "/api/v1" + path)).build();
+    HttpClient http = HttpClient.newHttpClient();
+    String[] last = {""};
+    Await.until(
+        () -> pattern + " in " + last[0],
+        LIMIT,
+        () -> {
+          last[0] = http.send(request, BodyHandlers.ofString()).body();
+          return last[0].matches(pattern);
+        });
+  }
+
+  @Test
+  void dashboardShowsAndReadsBothTiers() throws Exception {
+    KafkaClients.createTopic(admin, "shown", 1, ONLY_IN_THE_BUCKET);
+    var topic = new TieredTopic("shown", admin, bucket);
+    KafkaClients.send(node.bootstrap(), topic.partition(), List.of("old0", "old1"));
+    topic.awaitOffset(OffsetSpec.earliestLocal(), 2);
+    topic.set("local.retention.ms", "3600000");
+    KafkaClients.send(node.bootstrap(), topic.partition(), List.of("new"));
+
+    awaitOnPage("/views/topic?topic=shown", ".*\"start\":0,\"end\":3,.*\"localStart\":2,.*");
+    awaitOnPage("/topics/shown/export?format=csv&query=from%3D1h", ".*old0.*old1.*new.*");
+    awaitOnPage("/topics/shown/partitions/0/records/0/batch", ".\"first\":0,.*");
+    awaitOnPage("/record-times?records=shown/0/1", ".*\"offset\":1,\"at\":.*");
+    get(admin.deleteTopics(List.of("shown")).all());
   }
 
   @Test

@@ -7,6 +7,8 @@ import io.gofka.cli.text.Printable;
 import io.gofka.cli.text.TextTable;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.dashboard.area.topic.TieredTopic;
+import io.gofka.dashboard.report.ReportedTier;
 import io.gofka.protocol.message.DescribeTiersResponse;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierPartition;
 import io.gofka.protocol.message.DescribeTiersResponse.DescribedTierTopic;
@@ -14,7 +16,6 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,8 +26,6 @@ import java.util.stream.Stream;
 
 /** What all brokers say about tiered storage, as text and as JSON. */
 final class TierReport {
-  private static final String NO_LEADER =
-      "No leader answers, so its figures and folders are missing.";
   private static final String[] FIGURES = {
     "IN THE BUCKET", "ON THE LEADERS", "TO UPLOAD", "OLDEST WAITING"
   };
@@ -82,7 +81,7 @@ final class TierReport {
     out.println(
         Printable.of(
             "Bucket " + bucket + ": " + who + (reach <= 1 ? " reaches it." : " reach it.")));
-    printOnce(problems, "Broker ", "other broker", out);
+    TieredTopic.brokerNotes(problems).forEach(note -> out.println(Printable.of(note)));
     if (!latest.notShared().isEmpty()) {
       out.println("The brokers have no common bucket: " + Printable.of(latest.notShared()) + ".");
     }
@@ -95,34 +94,32 @@ final class TierReport {
       printPartitions(latest.topics().get(0), out);
     } else {
       TextTable table = new TextTable(row(FIGURES, "TOPIC")).numbers(FIGURES);
-      latest.topics().forEach(it -> table.add((Object[]) row(figures(sum(it)), it.name())));
+      latest
+          .topics()
+          .forEach(it -> table.add((Object[]) row(figures(joined(it).sum()), it.name())));
       table.print(out);
     }
-    Map<String, String> notes = new LinkedHashMap<>();
-    for (DescribedTierTopic topic : latest.topics()) {
-      for (int i = 0; i < topic.partitionCount(); i++) {
-        notes.put(
-            topic.name() + "-" + i,
-            led(topic).containsKey(i) ? led(topic).get(i).problem() : NO_LEADER);
-      }
-    }
-    notes.values().removeIf(note -> note.isEmpty() || problems.containsValue(note));
+    var notes = TieredTopic.partitionNotes(latest.topics().stream().map(this::joined).toList());
     out.print(notes.isEmpty() ? "" : System.lineSeparator());
-    printOnce(notes, "", "other partition", out);
+    notes.forEach(note -> out.println(Printable.of(note)));
   }
 
   private void printPartitions(DescribedTierTopic topic, PrintWriter out) {
     String[] head = row(FIGURES, "PARTITION", "FIRST OFFSET", "FIRST LOCAL", "LAST UPLOADED");
     TextTable table = new TextTable(head).numbers(head);
-    for (DescribedTierPartition it : led(topic).values()) {
-      Object last = it.uploadedEndOffset() > it.startOffset() ? it.uploadedEndOffset() - 1 : "-";
-      table.add(
-          (Object[]) row(figures(it), it.index(), it.startOffset(), it.localStartOffset(), last));
-    }
+    joined(topic)
+        .led()
+        .forEach(
+            (index, it) -> {
+              String last = it.lastUploaded().map(String::valueOf).orElse("-");
+              table.add(
+                  (Object[])
+                      row(figures(it), index, it.startOffset(), it.localStartOffset(), last));
+            });
     table.print(out);
     out.println();
     out.println("Folder: " + Printable.of(topic.folder()));
-    sum(topic).borrowed().forEach(it -> out.println("Also reads: " + Printable.of(it)));
+    borrowed(topic).forEach(it -> out.println("Also reads: " + Printable.of(it)));
     if (unknownFolders(topic) > 0) {
       String some = Counts.of(unknownFolders(topic), "partition");
       out.println("Also reads: unknown for " + some + ". Don't delete an old folder yet.");
@@ -135,26 +132,13 @@ final class TierReport {
     return topic.restored() ? topic.partitionCount() - known : 0;
   }
 
-  /** A sentence that several have comes once. */
-  private static void printOnce(
-      Map<String, String> byName, String kind, String other, PrintWriter out) {
-    Map<String, List<String>> names = new LinkedHashMap<>();
-    byName.forEach((name, it) -> names.computeIfAbsent(it, first -> new ArrayList<>()).add(name));
-    names.remove("");
-    names.forEach(
-        (sentence, all) -> {
-          String more = all.size() > 1 ? " and " + Counts.of(all.size() - 1, other) : "";
-          out.println(Printable.of(kind + all.get(0) + more + ": " + sentence));
-        });
-  }
-
   private static String[] row(String[] figures, Object... first) {
     return Stream.concat(Stream.of(first), Stream.of(figures))
         .map(String::valueOf)
         .toArray(String[]::new);
   }
 
-  private static String[] figures(DescribedTierPartition it) {
+  private static String[] figures(ReportedTier it) {
     String age =
         it.waitingBytes() == 0 ? "-" : Ages.text(Duration.ofSeconds(it.oldestWaitingMs() / 1_000));
     return new String[] {
@@ -162,14 +146,26 @@ final class TierReport {
     };
   }
 
-  private DescribedTierPartition sum(DescribedTierTopic topic) {
-    var all = led(topic).values();
-    return new DescribedTierPartition()
-        .bucketBytes(all.stream().mapToLong(it -> it.bucketBytes()).sum())
-        .localBytes(all.stream().mapToLong(it -> it.localBytes()).sum())
-        .waitingBytes(all.stream().mapToLong(it -> it.waitingBytes()).sum())
-        .oldestWaitingMs(all.stream().mapToLong(it -> it.oldestWaitingMs()).max().orElse(0))
-        .borrowed(all.stream().flatMap(it -> it.borrowed().stream()).distinct().toList());
+  private TieredTopic joined(DescribedTierTopic topic) {
+    Map<Integer, ReportedTier> led = new TreeMap<>();
+    led(topic).forEach((index, it) -> led.put(index, reported(it)));
+    return new TieredTopic(topic.name(), topic.partitionCount(), led, problems);
+  }
+
+  private static ReportedTier reported(DescribedTierPartition it) {
+    return new ReportedTier(
+        it.startOffset(),
+        it.localStartOffset(),
+        it.uploadedEndOffset(),
+        it.bucketBytes(),
+        it.localBytes(),
+        it.waitingBytes(),
+        it.oldestWaitingMs(),
+        it.problem());
+  }
+
+  private List<String> borrowed(DescribedTierTopic topic) {
+    return led(topic).values().stream().flatMap(it -> it.borrowed().stream()).distinct().toList();
   }
 
   JsonObject json() {
@@ -190,8 +186,8 @@ final class TierReport {
       JsonObject json = new JsonObject().put("partition", i);
       all.add(
           it == null
-              ? json.put("problem", NO_LEADER)
-              : withFigures(json.put("problem", orNull(it.problem())), it)
+              ? json.put("problem", TieredTopic.NO_LEADER)
+              : TieredTopic.withSizes(json.put("problem", orNull(it.problem())), reported(it))
                   .put(
                       "borrowedFolders",
                       topic.restored() && !it.manifestRead() ? null : it.borrowed())
@@ -200,16 +196,9 @@ final class TierReport {
                   .put("uploadedEndOffset", it.uploadedEndOffset()));
     }
     var json = new JsonObject().put("name", topic.name()).put("folder", topic.folder());
-    return withFigures(json, sum(topic))
-        .put("borrowedFolders", unknownFolders(topic) > 0 ? null : sum(topic).borrowed())
+    return TieredTopic.withSizes(json, joined(topic).sum())
+        .put("borrowedFolders", unknownFolders(topic) > 0 ? null : borrowed(topic))
         .put("partitions", all);
-  }
-
-  private static JsonObject withFigures(JsonObject json, DescribedTierPartition it) {
-    return json.put("bucketBytes", it.bucketBytes())
-        .put("localBytes", it.localBytes())
-        .put("waitingBytes", it.waitingBytes())
-        .put("oldestWaitingMs", it.oldestWaitingMs());
   }
 
   static String orNull(String text) {

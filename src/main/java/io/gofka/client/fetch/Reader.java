@@ -60,7 +60,9 @@ public final class Reader {
 
   /** Where a place is in these partitions. The topic's other partitions need no leader. */
   public Uni<Map<TopicPartition, Long>> offsets(List<TopicPartition> partitions, Place place) {
-    return cluster.loop().uni(() -> lookup.find(partitions, place));
+    // A search by time can wait for a bucket, and would hold up all others on a kept connection.
+    OffsetLookup by = place.isTime() ? new OffsetLookup(cluster, settings.readCommitted()) : lookup;
+    return cluster.loop().uni(() -> by.find(partitions, place));
   }
 
   /**

@@ -66,4 +66,8 @@ public sealed interface Place extends Position {
     }
     throw OwnTypes.refuse("Position", "its methods, such as Position.earliest()");
   }
+
+  default boolean isTime() {
+    return this instanceof At || this instanceof Ago;
+  }
 }

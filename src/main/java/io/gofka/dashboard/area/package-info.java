@@ -4,7 +4,7 @@
  * <ul>
  *   <li>{@code now}: the first page.
  *   <li>{@code node}: nodes, the settings of brokers, and the quorum.
- *   <li>{@code topic}: topics, their partitions, and how they are mirrored.
+ *   <li>{@code topic}: topics, their partitions, and how they are mirrored and tiered.
  *   <li>{@code move}: moves of replicas and leaders.
  *   <li>{@code message}: browsing and sending records.
  *   <li>{@code schema}: subjects and their versions.

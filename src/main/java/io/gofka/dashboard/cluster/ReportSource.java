@@ -16,6 +16,10 @@ public interface ReportSource<T> {
 
   /** A source that needs no interest, and measures nothing between two reads. */
   static <T> ReportSource<T> of(Section<T> section, Supplier<Future<T>> content) {
+    return of(section, FAST_MS, content);
+  }
+
+  static <T> ReportSource<T> of(Section<T> section, long everyMs, Supplier<Future<T>> content) {
     return new ReportSource<>() {
       @Override
       public Section<T> section() {
@@ -25,6 +29,11 @@ public interface ReportSource<T> {
       @Override
       public Future<T> read(JsonObject interest) {
         return content.get();
+      }
+
+      @Override
+      public long everyMs() {
+        return everyMs;
       }
     };
   }

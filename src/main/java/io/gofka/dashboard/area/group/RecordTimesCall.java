@@ -1,8 +1,10 @@
 package io.gofka.dashboard.area.group;
 
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.dashboard.DashboardContext;
+import io.gofka.dashboard.area.message.BucketWaits;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
 import io.gofka.dashboard.call.Call;
@@ -37,6 +39,9 @@ final class RecordTimesCall {
 
   /** Records of one batch that are no further apart count as written at the same time. */
   private static final long SAME_TIME_MS = 100;
+
+  /** For all records of one question; the asker repeats those that are left out. */
+  private static final long BUCKET_WAIT_MS = 2_000;
 
   private final DashboardContext context;
 
@@ -73,6 +78,7 @@ final class RecordTimesCall {
               + ". Ask for fewer at a time.");
     }
     JsonObject answer = new JsonObject();
+    long endMs = Clock.SYSTEM.nowMs() + BUCKET_WAIT_MS;
     Future<Void> all = Future.succeededFuture();
     for (String record : records) {
       String[] parts = record.split("/", -1);
@@ -85,7 +91,7 @@ final class RecordTimesCall {
         TopicIdPartition partition = topic.get().partition(number);
         long offset = Long.parseLong(parts[2]);
         all =
-            all.compose(previous -> find(partition, offset, MAX_SKIPPED))
+            all.compose(previous -> find(partition, offset, MAX_SKIPPED, endMs))
                 .map(
                     found -> {
                       found.ifPresent(time -> answer.put(record, time));
@@ -96,15 +102,19 @@ final class RecordTimesCall {
     return all.map(answer);
   }
 
-  /** Empty when this node isn't the leader or the offset is after the log's end. */
-  private Future<Optional<JsonObject>> find(TopicIdPartition partition, long offset, int left) {
+  /**
+   * Empty when this node isn't the leader, the offset is after the log's end, or the bucket is
+   * late.
+   */
+  private Future<Optional<JsonObject>> find(
+      TopicIdPartition partition, long offset, int left, long endMs) {
     ReadRecords read =
         new ReadRecords(
             NEXT_READ_ID.getAndIncrement(),
             List.of(new PartitionRead(partition, offset, 1, -1, -1)),
             0,
             1,
-            ReadRecords.BUCKET_WAIT_MS,
+            (int) Math.max(0, endMs - Clock.SYSTEM.nowMs()),
             IsolationLevel.READ_UNCOMMITTED,
             ReadRecords.Form.BUFFER);
     return context
@@ -113,10 +123,11 @@ final class RecordTimesCall {
         .compose(
             results -> {
               ReadResult result = results.get(0);
-              if (result.error() != ErrorCode.NONE) {
+              if (result.error() != ErrorCode.NONE
+                  || BucketWaits.isLate(context.cluster(), partition, offset, result)) {
                 result.records().release();
                 return offset < result.logStartOffset() && left > 0
-                    ? find(partition, result.logStartOffset(), left - 1)
+                    ? find(partition, result.logStartOffset(), left - 1, endMs)
                     : Future.succeededFuture(Optional.empty());
               }
               return context
@@ -126,7 +137,7 @@ final class RecordTimesCall {
                       found ->
                           found.containsKey("at") || found.getLong("offset") == offset || left == 0
                               ? Future.succeededFuture(Optional.of(found))
-                              : find(partition, found.getLong("offset"), left - 1));
+                              : find(partition, found.getLong("offset"), left - 1, endMs));
             });
   }
 

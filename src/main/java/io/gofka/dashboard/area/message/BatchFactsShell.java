@@ -62,7 +62,7 @@ final class BatchFactsShell {
         Permission.onTopic(Operation.READ),
         "The batch in which a record is stored.",
         FIELDS,
-        asked -> atLeader(CALL, asked, this::batch));
+        asked -> BucketWaits.limit(context, asked, atLeader(CALL, asked, this::batch)));
   }
 
   Call markersCall() {
@@ -74,7 +74,7 @@ final class BatchFactsShell {
         Permission.onTopic(Operation.READ),
         "The next markers of transactions from an offset on, within 2 MB of the log.",
         FIELDS,
-        asked -> atLeader(MARKERS_CALL, asked, this::markers));
+        asked -> BucketWaits.limit(context, asked, atLeader(MARKERS_CALL, asked, this::markers)));
   }
 
   private Future<JsonObject> atLeader(
@@ -173,7 +173,16 @@ final class BatchFactsShell {
     return context
         .bus()
         .request(LogAddresses.LOG_READ.at(shard), read)
-        .map(results -> results.get(0));
+        .map(results -> results.get(0))
+        .map(
+            result -> {
+              if (BucketWaits.isLate(context.cluster(), partition, offset, result)) {
+                result.records().release();
+                throw Refused.unavailable(
+                    BucketWaits.said(partition.topic(), partition.partition()));
+              }
+              return result;
+            });
   }
 
   private static JsonObject facts(ReadResult result, long offset) {

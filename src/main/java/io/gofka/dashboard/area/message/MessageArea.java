@@ -105,7 +105,7 @@ public final class MessageArea implements Area {
                 Field.optional("paused", Field.Type.TRUTH, "Whether it pauses."),
                 Field.optional("more", Field.Type.TRUTH, "Whether more rows are wanted.")),
             this::steer);
-    RecordQuestions questions = new RecordQuestions(context.vertx(), client, batches, schemas);
+    RecordQuestions questions = new RecordQuestions(context, client, batches, schemas);
     WriteChecks checks =
         new WriteChecks(
             context.cluster(), new Standards(context.cluster(), client, context.logins().rule()));

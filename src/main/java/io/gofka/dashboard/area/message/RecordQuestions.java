@@ -4,6 +4,7 @@ import io.gofka.client.KafkaRecord;
 import io.gofka.client.inspect.DecodedRecord;
 import io.gofka.client.inspect.RecordDecoder;
 import io.gofka.client.inspect.SchemaText;
+import io.gofka.dashboard.DashboardContext;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Arguments;
@@ -44,6 +45,7 @@ final class RecordQuestions {
           Field.required("offset", Field.Type.WHOLE, "Offset of the record."),
           ISOLATION);
 
+  private final DashboardContext context;
   private final Vertx vertx;
   private final ClientAnswers client;
   private final Call batches;
@@ -55,9 +57,11 @@ final class RecordQuestions {
   private boolean lastIsUncommitted;
   private long forget = -1;
 
-  RecordQuestions(Vertx vertx, ClientAnswers client, Call batches, TopicSchemas schemas) {
+  RecordQuestions(
+      DashboardContext context, ClientAnswers client, Call batches, TopicSchemas schemas) {
     this.schemas = schemas;
-    this.vertx = vertx;
+    this.context = context;
+    this.vertx = context.vertx();
     this.batches = batches;
     this.client = client;
   }
@@ -78,7 +82,7 @@ final class RecordQuestions {
                             "keyFormat", Field.Type.TEXT, "How to read the key, such as int64."),
                         Field.optional("valueFormat", Field.Type.TEXT, "How to read the value.")))
                 .toList(),
-            this::show),
+            asked -> BucketWaits.limit(context, asked, show(asked))),
         new Call(
             "record.bytes",
             "GET",
@@ -94,7 +98,8 @@ final class RecordQuestions {
                             "json", Field.Type.TRUTH, "Those of the JSON that its schema reads."),
                         Field.optional("from", Field.Type.WHOLE, "First byte; 0 if missing.")))
                 .toList(),
-            asked -> bytes(asked).map(bytes -> part(bytes, asked))));
+            asked ->
+                BucketWaits.limit(context, asked, bytes(asked)).map(bytes -> part(bytes, asked))));
   }
 
   private Future<JsonObject> show(Arguments asked) {

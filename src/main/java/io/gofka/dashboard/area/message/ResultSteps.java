@@ -78,7 +78,8 @@ final class ResultSteps {
       Arguments asked, Selection selection, Predicate<KafkaRecord<byte[], byte[]>> taker) {
     SelectedPartitions partitions = SelectedPartitions.of(context.cluster().image(), selection);
     JsonObject answer = new JsonObject();
-    Step step = new Step(selection, partitions.offline(), taker);
+    BucketWaits waits = new BucketWaits(context, asked.caller(), selection.topic());
+    Step step = new Step(selection, partitions.offline(), taker, waits);
     Optional<List<Window>> given = asked.optionalText("ranges").map(ResultSteps::parse);
     return context
         .client()
@@ -88,7 +89,11 @@ final class ResultSteps {
             reads ->
                 given
                     .map(Future::succeededFuture)
-                    .orElseGet(() -> firstRanges(reads, selection, partitions, answer))
+                    .orElseGet(
+                        () ->
+                            waits.limit(
+                                BucketWaits.beginnings(selection, partitions.online()),
+                                firstRanges(reads, selection, partitions, answer)))
                     .compose(ranges -> step.read(reads, ranges)))
         .compose(
             over ->
@@ -146,13 +151,19 @@ final class ResultSteps {
     private final Selection selection;
     private final List<Integer> offline;
     private final Predicate<KafkaRecord<byte[], byte[]>> taker;
+    private final BucketWaits waits;
     private long endMs = Clock.SYSTEM.nowMs() + MAX_STEP_MS;
     private final Deque<Window> rest = new ArrayDeque<>();
     private final List<Window> read = new ArrayList<>();
     private long bytes;
     private OptionalLong stoppedAt = OptionalLong.empty();
 
-    Step(Selection selection, List<Integer> offline, Predicate<KafkaRecord<byte[], byte[]>> taker) {
+    Step(
+        Selection selection,
+        List<Integer> offline,
+        Predicate<KafkaRecord<byte[], byte[]>> taker,
+        BucketWaits waits) {
+      this.waits = waits;
       this.selection = selection;
       this.offline = offline;
       this.taker = taker;
@@ -173,7 +184,8 @@ final class ResultSteps {
       if (offline.contains(window.partition())) {
         throw Refused.unavailable(partition + " has no leader.");
       }
-      return Gofka.toFuture(
+      var records =
+          Gofka.toFuture(
               reads
                   .read(window, selection.decoder())
                   .select()
@@ -185,7 +197,9 @@ final class ResultSteps {
                   .failWith(
                       () ->
                           Refused.unavailable(
-                              partition + " was not read within " + MAX_WAIT.toSeconds() + " s.")))
+                              partition + " was not read within " + MAX_WAIT.toSeconds() + " s.")));
+      return waits
+          .limit(List.of(window), records)
           .compose(
               over -> {
                 long reached = stoppedAt.orElse(window.until());

@@ -1,6 +1,7 @@
 package io.gofka.dashboard.area.message;
 
 import io.gofka.client.Gofka;
+import io.gofka.common.Clock;
 import io.gofka.dashboard.area.message.Lane.Window;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -28,6 +29,9 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
   /** Read by the view's thread. */
   private volatile JsonObject shown = new JsonObject().put("state", "starting");
 
+  private volatile List<Window> awaited = List.of();
+  private volatile long awaitedSinceMs;
+
   SearchVerticle(Gofka client, Selection selection, ReadBudget budget) {
     this.reads = selection.reads(client);
     this.selection = selection;
@@ -40,6 +44,16 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
   }
 
   @Override
+  public List<Window> stalled() {
+    return Clock.SYSTEM.nowMs() - awaitedSinceMs < BucketWaits.SLOW_MS ? List.of() : awaited;
+  }
+
+  private void await(List<Window> windows) {
+    awaitedSinceMs = Clock.SYSTEM.nowMs();
+    awaited = windows;
+  }
+
+  @Override
   public Future<?> start() {
     vertx.setPeriodic(SHOW_MS, due -> show());
     return Future.succeededFuture();
@@ -48,6 +62,7 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
   @Override
   public Future<?> stop() {
     stopped = true;
+    reads.abandon();
     reading.forEach(WindowReaderShell::cancel);
     return Future.succeededFuture();
   }
@@ -61,6 +76,7 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
           reading.forEach(WindowReaderShell::cancel);
           reading.clear();
           search = null;
+          await(BucketWaits.beginnings(selection, online));
           reads
               .extent(selection, online)
               .onComplete(
@@ -134,6 +150,7 @@ final class SearchVerticle extends VerticleBase implements ShownSearch {
   private void show() {
     if (changed && search != null && !stopped) {
       changed = false;
+      await(reading.stream().map(WindowReaderShell::window).toList());
       JsonObject next = search.shown();
       selection.partition().stream()
           .filter(extent.firstOffsets()::containsKey)

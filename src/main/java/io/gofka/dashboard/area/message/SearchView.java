@@ -22,8 +22,8 @@ import java.util.function.Function;
 /**
  * Shows a search or a tail, which runs as long as somebody looks. See {@link Search#shown} and
  * {@link Tail#shown} for the state. It also has the names of the {@code columns}, the {@code
- * offline} partitions, which are left out, why the {@code registry} has not given a schema, and the
- * {@code transactions} of {@link HoldingTransactions}.
+ * offline} partitions, which are left out, why the {@code registry} has not given a schema, why it
+ * waits for the {@code bucket}, and the {@code transactions} of {@link HoldingTransactions}.
  */
 final class SearchView implements View {
   private final Vertx vertx;
@@ -31,6 +31,7 @@ final class SearchView implements View {
   private final Selection selection;
   private final Caller caller;
   private final Runnable closed;
+  private final BucketWaits waits;
   private JsonObject failure = new JsonObject().put("state", "starting");
   private ShownSearch search;
   private String deployment;
@@ -51,6 +52,7 @@ final class SearchView implements View {
     this.selection = selection;
     this.caller = caller;
     this.closed = closed;
+    this.waits = new BucketWaits(context, caller, selection.topic());
     context
         .client()
         .apply(caller)
@@ -90,8 +92,9 @@ final class SearchView implements View {
       online = partitions.online();
       search.onPartitions(online);
     }
-    return TopicSchemas.withTrouble(
-            new JsonObject(new LinkedHashMap<>(search.shown().getMap())), selection.decoder())
+    JsonObject shown = new JsonObject(new LinkedHashMap<>(search.shown().getMap()));
+    waits.why(search.stalled()).ifPresent(why -> shown.put("bucket", why));
+    return TopicSchemas.withTrouble(shown, selection.decoder())
         .put("columns", new JsonArray(selection.columns().stream().map(Field::name).toList()))
         .put("offline", new JsonArray(partitions.offline()))
         .put("transactions", HoldingTransactions.shown(cluster, selection, caller));

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.area.message;
 
+import io.gofka.dashboard.area.message.Lane.Window;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.function.Consumer;
@@ -11,6 +12,11 @@ interface ShownSearch {
 
   /** Reads these partitions from here on. Nothing is read before the first call. */
   void onPartitions(List<Integer> online);
+
+  /** What is being read, if nothing has arrived for {@link BucketWaits#SLOW_MS}. */
+  default List<Window> stalled() {
+    return List.of();
+  }
 
   /** Pauses the search, or lets it go on. */
   default void steer(Consumer<Search> change) {}

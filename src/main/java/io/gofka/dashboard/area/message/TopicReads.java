@@ -41,6 +41,7 @@ final class TopicReads {
   private final String topic;
   private final Reader all;
   private final Reader reader;
+  private volatile boolean isAbandoned;
 
   TopicReads(Gofka client, String topic, boolean uncommitted) {
     Reader committed = ClientParts.of(client).reader();
@@ -111,11 +112,19 @@ final class TopicReads {
             });
   }
 
+  /** Offsets that are found later are dropped: a bucket can delay them until the node stops. */
+  void abandon() {
+    isAbandoned = true;
+  }
+
   private Future<Map<Integer, Long>> offsets(
       Reader by, List<Integer> partitions, Position position) {
     List<TopicPartition> named =
         partitions.stream().map(partition -> new TopicPartition(topic, partition)).toList();
-    return Gofka.toFuture(by.offsets(named, Place.of(position)))
+    return Gofka.toFuture(
+            by.offsets(named, Place.of(position))
+                .eventually(
+                    () -> isAbandoned ? Uni.createFrom().nothing() : Uni.createFrom().voidItem()))
         .map(
             found -> {
               Map<Integer, Long> offsets = new TreeMap<>();

@@ -56,6 +56,10 @@ final class WindowReaderShell implements Flow.Subscriber<KafkaRecord<byte[], byt
     return over.future();
   }
 
+  Window window() {
+    return window;
+  }
+
   void cancel() {
     if (subscription != null) {
       subscription.cancel();

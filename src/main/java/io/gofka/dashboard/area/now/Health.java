@@ -5,6 +5,7 @@ import io.gofka.dashboard.area.group.GroupTrouble;
 import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
 import io.gofka.dashboard.area.topic.MirroredTopic;
+import io.gofka.dashboard.area.topic.TieredTopic;
 import io.gofka.metadata.image.PartitionCount;
 import java.util.List;
 import java.util.Locale;
@@ -146,6 +147,19 @@ record Health(Level level, String said, String rest, Optional<String> group) {
             .filter(sentence -> sentence.length() <= MAX_CAUSE_CHARS)
             .orElse("");
     return new Health(isStopped ? Level.BAD : Level.WARN, first, cause + others + said);
+  }
+
+  /** Tiered topics that have a problem come first, unless there is other trouble. */
+  Health withTiered(List<TieredTopic> failing) {
+    if (failing.isEmpty()) {
+      return this;
+    }
+    int more = failing.size() - 1;
+    String others = more == 0 ? "" : " and " + number(more) + (more == 1 ? " other" : " others");
+    String first = "Tiered storage fails for " + failing.get(0).name() + others + ".";
+    return level == Level.OK
+        ? new Health(Level.WARN, first, "Its page says why. " + said)
+        : new Health(level, said, rest + " " + first, group);
   }
 
   private Health(Level level, String said, String rest) {

@@ -13,6 +13,7 @@ import io.gofka.dashboard.area.node.Placement.Copies;
 import io.gofka.dashboard.area.node.Quorum;
 import io.gofka.dashboard.area.now.Health.Situation;
 import io.gofka.dashboard.area.topic.MirroredTopic;
+import io.gofka.dashboard.area.topic.TieredTopic;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.feed.View;
@@ -177,8 +178,14 @@ final class NowView implements View {
   }
 
   /** A stopped mirror weighs more than a group that leaves records unread; other mirrors less. */
-  private JsonObject show(Health own, List<GroupLag> groups) {
+  private JsonObject show(Health ofNodes, List<GroupLag> groups) {
     ClusterImage image = cluster.image();
+    List<TieredTopic> failing =
+        image.tiers().topics().keySet().stream()
+            .flatMap(id -> image.topic(id).flatMap(it -> TieredTopic.of(cluster, it)).stream())
+            .filter(TieredTopic::fails)
+            .toList();
+    Health own = ofNodes.withTiered(failing);
     List<MirroredTopic> needy =
         image.mirrors().topics().keySet().stream()
             .flatMap(id -> image.topic(id).flatMap(it -> MirroredTopic.of(cluster, it)).stream())
@@ -186,7 +193,8 @@ final class NowView implements View {
             .sorted(Comparator.comparingInt(topic -> -topic.weight()))
             .toList();
     if (needy.isEmpty()) {
-      return show(own.with(groups));
+      JsonObject shown = show(own.with(groups));
+      return failing.isEmpty() ? shown : shown.put("topic", failing.get(0).name());
     }
     MirroredTopic worst = needy.get(0);
     int more = needy.size() - 1;

@@ -79,7 +79,10 @@ public final class TopicArea implements Area {
 
   @Override
   public List<ReportSource<?>> sources() {
-    return List.of(new MirrorSource(context.bus(), context.cluster()));
+    return Stream.concat(
+            Stream.of(new MirrorSource(context.bus(), context.cluster())),
+            new TierSources(context.bus(), context.cluster()).all().stream())
+        .toList();
   }
 
   @Override

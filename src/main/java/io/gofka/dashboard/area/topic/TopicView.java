@@ -6,6 +6,7 @@ import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
+import io.gofka.dashboard.report.ReportedTier;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.ConfigResource;
@@ -25,10 +26,11 @@ import java.util.TreeSet;
  *
  * <p>{@code {name, internal, level, words, partitions, replicas, page, pages, records, size, rate,
  * busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id], order: [partition], rows:
- * {partition: {leader, replicas, inSync, moving, start, end, size, rate}}, writers: {client: rate},
- * readers: {group: {records, seconds}}, mirror}}. Figures that no leader has reported yet are
- * missing. {@code nodes} has the names of the brokers by id, if the caller may open their pages. Of
- * a topic that doesn't exist there is only its {@code name}.
+ * {partition: {leader, replicas, inSync, moving, start, end, size, rate, localStart, lastUploaded,
+ * bucketBytes}}, writers: {client: rate}, readers: {group: {records, seconds}}, mirror, tiered}}.
+ * Figures that no leader has reported yet are missing. {@code nodes} has the names of the brokers
+ * by id, if the caller may open their pages. Of a topic that doesn't exist there is only its {@code
+ * name}.
  */
 final class TopicView implements View {
   private static final int MAX_BROKER_COLUMNS = 6;
@@ -104,13 +106,17 @@ final class TopicView implements View {
   }
 
   private void rows(TopicImage topic, LeaderReports reports, JsonObject state) {
+    Optional<TieredTopic> tiered = TieredTopic.of(cluster, topic);
+    tiered.ifPresent(it -> state.put("tiered", it.shown(caller)));
     List<Integer> onPage = order.onPage(topic, reports);
     JsonObject rows = new JsonObject();
     SortedSet<Integer> brokers = new TreeSet<>();
     for (int partition : onPage) {
       PartitionImage image = topic.partitions().get(partition);
       brokers.addAll(image.replicas());
-      rows.put(Integer.toString(partition), row(image, reports.of(topic, partition)));
+      JsonObject row = row(image, reports.of(topic, partition));
+      tiered.map(it -> it.led().get(partition)).ifPresent(it -> addTier(it, row));
+      rows.put(Integer.toString(partition), row);
     }
     state.put("order", new JsonArray(List.copyOf(onPage))).put("rows", rows);
     if (caller.seesEverything()) {
@@ -138,6 +144,11 @@ final class TopicView implements View {
                 .put("size", known.sizeBytes())
                 .put("rate", rounded(known.recordsPerSecond())));
     return row;
+  }
+
+  private static void addTier(ReportedTier tier, JsonObject row) {
+    row.put("localStart", tier.localStartOffset()).put("bucketBytes", tier.bucketBytes());
+    tier.lastUploaded().ifPresent(offset -> row.put("lastUploaded", offset));
   }
 
   private static double rounded(double value) {

@@ -176,7 +176,7 @@ class MirroredTopicTest {
     assertFalse(limited.encode().contains("kafka-1"), limited.encode());
   }
 
-  private static final class OnlyTopics implements Authorizer {
+  static final class OnlyTopics implements Authorizer {
     @Override
     public boolean may(
         Principal who, InetAddress host, Operation operation, ResourceType type, String name) {

@@ -1,0 +1,133 @@
+package io.gofka.dashboard.area.topic;
+
+import io.gofka.dashboard.call.Caller;
+import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.NodeState;
+import io.gofka.dashboard.report.ReportedBucket;
+import io.gofka.dashboard.report.ReportedTier;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.security.Operation;
+import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
+
+/**
+ * What the brokers say about a tiered topic, for the page and for {@code gofka tiered}.
+ *
+ * @param led by index, the partitions whose leader has answered
+ * @param brokers by name, why each can't use the bucket; empty for one that can
+ */
+public record TieredTopic(
+    String name, int partitions, Map<Integer, ReportedTier> led, Map<String, String> brokers) {
+  public static final String NO_LEADER =
+      "No leader answers, so its figures and folders are missing.";
+
+  /** From the nodes' reports; empty if the topic is not tiered. */
+  public static Optional<TieredTopic> of(Cluster cluster, TopicImage topic) {
+    if (cluster.image().tiers().topic(topic.id()).isEmpty()) {
+      return Optional.empty();
+    }
+    Map<Integer, ReportedTier> led = new HashMap<>();
+    Map<String, String> brokers = new LinkedHashMap<>();
+    for (NodeState node : cluster.nodes().values()) {
+      if (node.lost().isEmpty()) {
+        node.find(ReportedBucket.SECTION).ifPresent(it -> brokers.put(node.nodeId(), it.problem()));
+        led.putAll(ledBy(node, topic));
+      }
+    }
+    return Optional.of(new TieredTopic(topic.name(), topic.partitions().size(), led, brokers));
+  }
+
+  private static Map<Integer, ReportedTier> ledBy(NodeState node, TopicImage topic) {
+    var led =
+        new HashMap<>(node.section(ReportedBucket.TIERS).getOrDefault(topic.name(), Map.of()));
+    var all = topic.partitions();
+    led.keySet().removeIf(index -> index >= all.size() || all.get(index).leader() != node.id());
+    return led;
+  }
+
+  /** The sizes of all partitions, and the longest wait; without offsets. */
+  public ReportedTier sum() {
+    return new ReportedTier(
+        0,
+        0,
+        0,
+        sum(ReportedTier::bucketBytes),
+        sum(ReportedTier::localBytes),
+        sum(ReportedTier::waitingBytes),
+        led.values().stream().mapToLong(ReportedTier::oldestWaitingMs).max().orElse(0),
+        "");
+  }
+
+  private long sum(ToLongFunction<ReportedTier> figure) {
+    return led.values().stream().mapToLong(figure).sum();
+  }
+
+  /** Why a broker can't use the bucket. */
+  public Optional<String> bucketProblem() {
+    return brokers.values().stream().filter(it -> !it.isEmpty()).findFirst();
+  }
+
+  public boolean fails() {
+    return bucketProblem().isPresent()
+        || led.values().stream().anyMatch(it -> !it.problem().isEmpty());
+  }
+
+  /** The brokers' problems, each once. */
+  public static List<String> brokerNotes(Map<String, String> brokers) {
+    return once(brokers, "Broker ", "other broker");
+  }
+
+  /** The partitions' problems that no broker has, each once. */
+  public static List<String> partitionNotes(List<TieredTopic> topics) {
+    Map<String, String> notes = new LinkedHashMap<>();
+    for (TieredTopic topic : topics) {
+      for (int i = 0; i < topic.partitions; i++) {
+        String note = topic.led.containsKey(i) ? topic.led.get(i).problem() : NO_LEADER;
+        notes.put(topic.name + "-" + i, topic.brokers.containsValue(note) ? "" : note);
+      }
+    }
+    return once(notes, "", "other partition");
+  }
+
+  private static List<String> once(Map<String, String> byName, String kind, String other) {
+    Map<String, List<String>> names = new LinkedHashMap<>();
+    byName.forEach((name, it) -> names.computeIfAbsent(it, first -> new ArrayList<>()).add(name));
+    names.remove("");
+    List<String> notes = new ArrayList<>();
+    names.forEach(
+        (sentence, all) -> {
+          int more = all.size() - 1;
+          String others = String.format(Locale.ROOT, " and %,d %s", more, other);
+          String who = all.get(0) + (more == 0 ? "" : more == 1 ? others : others + "s");
+          notes.add(kind + who + ": " + sentence);
+        });
+    return notes;
+  }
+
+  /** {@code {fails, bucketBytes, localBytes, waitingBytes, oldestWaitingMs}}, as far as known. */
+  JsonObject brief() {
+    JsonObject shown = new JsonObject().put("fails", fails());
+    return led.isEmpty() ? shown : withSizes(shown, sum());
+  }
+
+  /** Also {@code notes}, which name the bucket, for those who may run {@code gofka tiered}. */
+  JsonObject shown(Caller caller) {
+    List<String> notes = new ArrayList<>(brokerNotes(brokers));
+    notes.addAll(partitionNotes(List.of(this)));
+    return caller.mayOnCluster(Operation.DESCRIBE) ? brief().put("notes", notes) : brief();
+  }
+
+  public static JsonObject withSizes(JsonObject json, ReportedTier it) {
+    return json.put("bucketBytes", it.bucketBytes())
+        .put("localBytes", it.localBytes())
+        .put("waitingBytes", it.waitingBytes())
+        .put("oldestWaitingMs", it.oldestWaitingMs());
+  }
+}

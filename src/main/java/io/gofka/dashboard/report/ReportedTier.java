@@ -1,0 +1,23 @@
+package io.gofka.dashboard.report;
+
+import java.util.Optional;
+
+/**
+ * A tiered partition, as its leader reports it; see {@link
+ * io.gofka.log.message.MeasureTiers.Partition}.
+ */
+public record ReportedTier(
+    long startOffset,
+    long localStartOffset,
+    long uploadedEndOffset,
+    long bucketBytes,
+    long localBytes,
+    long waitingBytes,
+    long oldestWaitingMs,
+    String problem) {
+
+  /** Empty while the bucket has none of its records. */
+  public Optional<Long> lastUploaded() {
+    return Optional.of(uploadedEndOffset - 1).filter(last -> last >= startOffset);
+  }
+}

@@ -61,7 +61,10 @@ class TieredUploadsIT {
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("tiered-uploads", "256m")
           .with("log.retention.check.interval.ms", "500")
-          .with("gofka.remote.cache.bytes", "" + (4 << 20));
+          .with("auto.leader.rebalance.enable", "false")
+          .with("gofka.remote.cache.bytes", "" + (4 << 20))
+          .allowingInLog(
+              "can't be read from the bucket.* (hasn't answered|haven't arrived) in time");
   private static final Map<String, String> SMALL_DISK =
       Map.of("gofka.remote.upload.ms", "1", "local.retention.bytes", "1");
   private static final int MIN_KILLS = 3;

@@ -7,8 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.utils.AppInfoParser;
 
 /**
  * Apache Kafka from its Maven jars: a KRaft node, broker and controller in one when it is alone.
@@ -28,6 +30,39 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     this.classPath = classPath;
     this.controllerPort = settings.place().map(ClusterPlace::port).orElseGet(Ports::free);
     this.config = folder.resolve("server.properties");
+  }
+
+  /** A single node that tiers into a folder, with the plug-in of Kafka's own tests. */
+  public static Broker withLocalTieredStorage(BrokerSettings settings) throws IOException {
+    // Not a dependency of the tests: its log4j2.yaml would configure all of their JVMs.
+    String version = AppInfoParser.getVersion();
+    Path jar = GofkaProcess.jar().resolveSibling("kafka-storage-" + version + "-test.jar");
+    SharedFile.makeOnce(
+        jar,
+        Optional.empty(),
+        folder -> {
+          var maven = new ArrayList<>(List.of("mvn", "-B", "-q"));
+          maven.add("-Dmaven.repo.local=" + System.getProperty("gofka.repository"));
+          maven.add("org.apache.maven.plugins:maven-dependency-plugin:3.9.0:copy");
+          maven.add("-Dartifact=org.apache.kafka:kafka-storage:" + version + ":jar:test");
+          maven.add("-DoutputDirectory=" + folder);
+          EarlierRelease.run(maven, Duration.ofMinutes(5));
+          return folder.resolve(jar.getFileName());
+        });
+    return new ApacheKafkaProcess(
+        settings
+            .with("remote.log.storage.system.enable", "true")
+            .with("remote.log.storage.manager.class.path", jar.toString())
+            .with(
+                "remote.log.storage.manager.class.name",
+                "org.apache.kafka.server.log.remote.storage.LocalTieredStorage")
+            .with("rsm.config.dir", TestFolders.create("local-tiered-storage").toString())
+            .with("log.initial.task.delay.ms", "100")
+            .with("remote.log.manager.task.interval.ms", "200")
+            .with("remote.log.metadata.manager.listener.name", "PLAINTEXT")
+            .with("rlmm.config.remote.log.metadata.topic.num.partitions", "1")
+            .with("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
+            .with("rlmm.config.remote.log.metadata.topic.min.isr", "1"));
   }
 
   @Override

@@ -83,9 +83,10 @@ final class ClientsRound {
 
   /** Start and idle memory of this build and of another jar, for tiered storage's goal. */
   static void startTwoJars(String jar, Contender ours, Contender others) throws Exception {
-    var start = Measure.atMost("Start without a bucket; the other jar", START.unit(), 1.02);
+    var start = Measure.atMost("Start without a bucket, beside another jar", START.unit(), 1.02);
     var memory =
-        Measure.atMost("Idle memory without a bucket; the other jar", IDLE_MEMORY.unit(), 1.02);
+        Measure.atMost(
+            "Idle memory without a bucket, beside another jar", IDLE_MEMORY.unit(), 1.02);
     // By another path, this build starts without the tests' archive of classes, like the other jar.
     Path own = GofkaProcess.jar().resolveSibling(".").resolve(GofkaProcess.jar().getFileName());
     for (int pass = 0; pass < 2 * PASSES; pass++) {

@@ -35,11 +35,13 @@ final class TieredRound {
       Double.parseDouble(System.getenv().getOrDefault("GOFKA_BENCH_GB", "10"));
 
   private static final Measure LATENCY =
-      Measure.atMost("Produce p99 at 1,000 records/s beside 20 MB/s; untiered", "ms", 1.25);
+      Measure.atMost(
+          "Produce p99 at 1,000 records/s and 20 MB/s more, beside untiered", "ms", 1.25);
   private static final Measure IN_SYNC =
-      Measure.atMost("New replica of " + GB + " GB in sync; untiered", "s", 0.1);
+      Measure.atMost("New replica of " + GB + " GB in sync, beside untiered", "s", 0.1);
 
   private static final long DELAY_MS = 50;
+  private static final long POLL_MS = 50;
   private static final long REPLICA_BYTES = (long) (GB * 1e9);
   private static final long RATE_BYTES = REPLICA_BYTES / 10;
 
@@ -92,7 +94,7 @@ final class TieredRound {
         ClientsRound.startTwoJars(jar, ours, others);
       }
     }
-    Comparison.print(ours, others, "what follows the semicolon");
+    Comparison.print(ours, others, "the other");
   }
 
   /** With its default settings, static keys, and nothing of this machine's. */
@@ -112,7 +114,7 @@ final class TieredRound {
   }
 
   private void run() throws Exception {
-    uploadAndRead("warm-up", 4);
+    uploadAndRead("warm-up", 4, RATE_BYTES / 2);
     rates("one", 1);
     rates("many", 100);
     latency();
@@ -122,19 +124,19 @@ final class TieredRound {
   private record Seconds(double upload, double read) {}
 
   /** The upload counts until its last commit. The consumer has Kafka's default fetch sizes. */
-  private Seconds uploadAndRead(String topic, int count) throws Exception {
+  private Seconds uploadAndRead(String topic, int count, long bytes) throws Exception {
     List<TopicPartition> partitions = create(topic, count, Map.of());
-    load.produce(topic, RATE_BYTES, BATCH_BYTES, "none");
+    load.produce(topic, bytes, BATCH_BYTES, "none");
     double upload = upload(partitions);
     set(topic, Map.of("local.retention.ms", "1"));
     awaitEnd(partitions, OffsetSpec.earliestLocal());
     PageCache.empty();
-    return new Seconds(upload, seconds(() -> load.consume(topic, RATE_BYTES)));
+    return new Seconds(upload, seconds(() -> load.consume(topic, bytes)));
   }
 
   /** rclone downloads the topic's pieces, and uploads them to another folder. */
   private void rates(String topic, int count) throws Exception {
-    Seconds gofka = uploadAndRead(topic, count);
+    Seconds gofka = uploadAndRead(topic, count, RATE_BYTES);
     Path folder = TestFolders.create("rclone");
     String bucket = ":s3:" + S3Server.BUCKET;
     // The cluster's folder, and not the copies below rclone/, which are one level deeper.
@@ -151,7 +153,7 @@ final class TieredRound {
         seconds(() -> rclone("copy", "--no-check-dest", folder.toString(), bucket + "/rclone"));
     TestFolders.delete(folder);
     double megabytes = RATE_BYTES / 1e6;
-    String of = " of " + count + (count == 1 ? " partition" : " partitions") + "; rclone";
+    String of = " of " + count + (count == 1 ? " partition" : " partitions") + ", beside rclone";
     add(Measure.atLeast("Upload" + of, "MB/s", 0.6), megabytes / gofka.upload, megabytes / upload);
     add(Measure.atLeast("Cold read" + of, "MB/s", 0.6), megabytes / gofka.read, megabytes / read);
   }
@@ -250,7 +252,13 @@ final class TieredRound {
   /** Until that offset is the end of the log in all partitions. */
   private void awaitEnd(List<TopicPartition> partitions, OffsetSpec spec) throws Exception {
     long end = sum(partitions, OffsetSpec.latest());
-    Await.until(spec + " of " + partitions, LIMIT, () -> sum(partitions, spec) == end);
+    Await.until(
+        spec + " of " + partitions,
+        LIMIT,
+        () -> {
+          Thread.sleep(POLL_MS); // Asking more often would slow the upload down.
+          return sum(partitions, spec) == end;
+        });
   }
 
   private void awaitUploaded(List<TopicPartition> partitions) throws Exception {

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.ObjectKey.Kind;
+import io.gofka.platform.bucket.Bucket;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -153,6 +156,33 @@ class TieredRestoreIT {
     } finally {
       server.resume();
     }
+  }
+
+  @Test
+  void partitionWithoutItsLastUploadEndsBeforeIt() throws Exception {
+    String folder = createAndUpload();
+    upload("clicks", 100, 200);
+    loseTheCluster(SETTINGS);
+    try (Bucket bucket = server.open(Map.of())) {
+      List<ObjectKey> keys =
+          bucket.list(folder + "/0/", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
+              .map(it -> ObjectKey.parse(it.key()).orElseThrow())
+              .toList();
+      long last = keys.stream().mapToLong(ObjectKey::generation).max().orElseThrow();
+      keys.stream()
+          .filter(it -> it.kind() == (it.generation() == last ? Kind.LOG : Kind.MANIFEST))
+          .forEach(it -> bucket.delete(it.toString()));
+    }
+
+    assertPrints(0, "tiered restore", "Partition 0 has only offsets 0 to ");
+    int end = new JsonObject(gofka(0, "tiered restore clicks --json")).getInteger("records");
+    assertTrue(100 <= end && end < 200, () -> "it ends at " + end);
+    assertReads("clicks", end);
+    String second = upload("clicks", end, 300);
+
+    loseTheCluster(SETTINGS);
+    gofka(0, "tiered restore " + second);
+    assertReads("clicks", 300);
   }
 
   @Test

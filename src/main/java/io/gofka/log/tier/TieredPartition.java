@@ -357,7 +357,7 @@ public final class TieredPartition {
 
   public void onLoaded(Manifest loaded, long nowMs) {
     if (((Load) answered()).key().toString().equals(pointer.manifest())) {
-      setManifest(loaded, nowMs);
+      setManifest(loaded.until(pointer.endOffset()), nowMs);
     }
   }
 

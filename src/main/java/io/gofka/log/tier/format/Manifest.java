@@ -15,7 +15,7 @@ import java.util.function.Predicate;
  *
  * @param startOffset the log's start when it was written; the pointer's may be higher
  * @param endOffset after the last batch that was uploaded, also if retention has removed it
- * @param lastEpoch the leader epoch of that batch, -1 without one
+ * @param lastEpoch the leader epoch of that batch, -1 if that is unknown
  * @param pieces without a hole from the start to the end; borrowed ones come first
  */
 public record Manifest(
@@ -56,6 +56,14 @@ public record Manifest(
   /** The pieces that end after {@code offset}: a read at that offset begins in the first. */
   public List<Piece> from(long offset) {
     return pieces.subList(first(piece -> piece.endOffset() > offset), pieces.size());
+  }
+
+  /** Without the pieces that end after {@code offset}, which a restore may have left out. */
+  public Manifest until(long offset) {
+    List<Piece> kept = pieces.subList(0, first(piece -> piece.endOffset() > offset));
+    return kept.size() == pieces.size() || kept.isEmpty()
+        ? this
+        : new Manifest(topic, startOffset, kept.get(kept.size() - 1).endOffset(), -1, kept);
   }
 
   /**

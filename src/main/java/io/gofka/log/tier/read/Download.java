@@ -50,8 +50,9 @@ sealed interface Download {
 
     /** Those from the one with this offset on, which is before the pointer's end. */
     List<Piece> from(long offset, TierPointer pointer) {
-      List<Piece> pieces = manifest.from(offset);
-      if (manifest.endOffset() != pointer.endOffset() || pieces.get(0).baseOffset() > offset) {
+      Manifest used = manifest.until(pointer.endOffset());
+      List<Piece> pieces = used.from(offset);
+      if (used.endOffset() != pointer.endOffset() || pieces.get(0).baseOffset() > offset) {
         throw failure(
             "The object %s doesn't list the uploads from offset %s to %s."
                 .formatted(pointer.manifest(), offset, pointer.endOffset()));

@@ -65,7 +65,7 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
 
   /**
    * The highest manifest whose objects all exist. Without such a one, it is the highest that can be
-   * read, from its last hole on.
+   * read, with its last pieces that exist without a hole between them.
    */
   public FoundPartition partition(String topicFolder, int index) {
     TreeMap<ObjectKey, Bucket.Entry> manifests = new TreeMap<>(HIGHEST_FIRST);
@@ -86,17 +86,16 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
       if (manifest == null) {
         continue;
       }
-      Optional<Piece> hole = lastHole(manifest);
-      if (hole.isEmpty() || found.topic().isEmpty()) {
-        long start = hole.map(Piece::endOffset).orElse(manifest.startOffset());
+      List<Piece> lost = lostPieces(manifest);
+      if (lost.isEmpty() || found.topic().isEmpty()) {
         long writtenMs = candidate.getValue().modifiedTimestampMs();
-        found = FoundPartition.of(index, candidate.getKey(), manifest, start, writtenMs);
+        found = lastRun(index, candidate.getKey(), manifest, lost, writtenMs);
       }
-      if (hole.isEmpty()) {
+      if (lost.isEmpty()) {
         break;
       }
-      problems.add(
-          "The object " + hole.get().key() + " or its meta is missing or has another size.");
+      ObjectKey last = lost.get(lost.size() - 1).key();
+      problems.add("The object " + last + " or its meta is missing or has another size.");
     }
     if (problems.isEmpty()
         && !lastPiece.isEmpty()
@@ -104,6 +103,20 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
       problems.add("No manifest lists the later upload " + lastPiece.firstKey().as(Kind.LOG) + ".");
     }
     return problems.isEmpty() ? found : found.with(problems.get(0));
+  }
+
+  /** If all pieces are lost, the partition is empty and keeps its end. */
+  private static FoundPartition lastRun(
+      int index, ObjectKey key, Manifest manifest, List<Piece> lost, long writtenMs) {
+    long end = manifest.endOffset();
+    int last = lost.size() - 1;
+    while (last >= 0 && lost.get(last).endOffset() == end) {
+      end = lost.get(last--).baseOffset();
+    }
+    long start = last < 0 ? manifest.startOffset() : lost.get(last).endOffset();
+    return start < end || lost.isEmpty()
+        ? FoundPartition.of(index, key, manifest.until(end), start, writtenMs)
+        : FoundPartition.of(index, key, manifest, manifest.endOffset(), writtenMs);
   }
 
   private Optional<Manifest> read(ObjectKey key, Bucket.Entry entry, List<String> problems) {
@@ -122,7 +135,7 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
   }
 
   /** Lists anew, since a listing that has seen the manifest may have passed its piece too early. */
-  private Optional<Piece> lastHole(Manifest manifest) {
+  private List<Piece> lostPieces(Manifest manifest) {
     List<Piece> pieces = manifest.from(manifest.startOffset());
     Map<ObjectKey, Long> missing = new HashMap<>();
     for (Piece piece : pieces) {
@@ -135,7 +148,7 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
         .forEach(folder -> objects(folder, (key, entry) -> missing.remove(key, entry.sizeBytes())));
     return pieces.stream()
         .filter(piece -> missing.containsKey(piece.key()) || missing.containsKey(piece.metaKey()))
-        .reduce((earlier, later) -> later);
+        .toList();
   }
 
   private void objects(String folder, BiConsumer<ObjectKey, Bucket.Entry> each) {

@@ -102,7 +102,7 @@ class RemoteReadsVerticleTest {
   void objectThatIsMissingOrDoesNotFitIsNamed() {
     TierPointer pointer = upload(2, new byte[] {1, 2, 3});
     assertRefusalNames(key(2, Kind.META), pointer);
-    assertRefusalNames(pointer.manifest(), new TierPointer(2, pointer.manifest(), 0, 1, 0));
+    assertRefusalNames(pointer.manifest(), new TierPointer(2, pointer.manifest(), 0, 3, 0));
     TierPointer uncached = upload(3, NO_PRODUCERS);
     bucket.delete(uncached.manifest());
     assertRefusalNames(uncached.manifest(), uncached);

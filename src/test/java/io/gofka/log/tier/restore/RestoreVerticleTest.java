@@ -244,6 +244,11 @@ class RestoreVerticleTest {
         plan("clicks"), "Partition 0 has only offsets 30 to 49. The object " + old(3, Kind.LOG));
 
     bucket.delete(old(5, Kind.META));
+    assertEquals(List.of("30-40"), ranges(plan("clicks")));
+    assertEquals(10, plan("clicks").described().sizeBytes());
+
+    bucket.delete(old(2, Kind.LOG));
+    bucket.delete(old(4, Kind.LOG));
     assertNotes(plan("clicks"), "Partition 0 is empty, and begins at offset 50.");
   }
 

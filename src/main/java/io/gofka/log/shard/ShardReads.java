@@ -416,15 +416,19 @@ public final class ShardReads {
 
   /**
    * Records that are only in the bucket must not be out of range, which would reset the consumer. A
-   * follower's pointer may be older than its local start, so it leaves the answer to the leader.
+   * follower's image may be older than its local start, and not even show that the topic is tiered,
+   * so it leaves the answer to the leader.
    */
-  private static boolean isOnlyInBucket(ShardPartition partition, long offset) {
+  private boolean isOnlyInBucket(ShardPartition partition, long offset) {
     PartitionLog log = partition.log();
-    if (log.tier().pointer().isEmpty()) {
-      return false;
-    }
-    if (offset < log.logStartOffset() && !partition.leads()) {
+    boolean isTiered = log.tier().pointer().isPresent();
+    if (offset < log.logStartOffset()
+        && !partition.leads()
+        && (isTiered || shard.uploads().isPresent())) {
       throw new ApiException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "only leaders read from the bucket");
+    }
+    if (!isTiered) {
+      return false;
     }
     if (offset < partition.visibleStartOffset()) {
       throw new ApiException(ErrorCode.OFFSET_OUT_OF_RANGE, offset + " is before the log's start");

@@ -16,7 +16,10 @@ import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.MoveMirroredStarts;
 import io.gofka.log.message.MoveMirroredStarts.Moved;
+import io.gofka.log.message.ReadRecords;
+import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
+import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.AbortedTransaction;
@@ -191,6 +194,34 @@ class UploadsTest {
         .queries()
         .deleteRecords(new DeleteRecordsBefore(List.of(deletion), 5_000), answer::addAll);
     return answer;
+  }
+
+  /** It follows its leader's local start, also before its image says that the topic is tiered. */
+  @Test
+  void followerOfATopicThatMayBeTieredLeavesEarlierOffsetsToTheLeader() {
+    TopicIdPartition other = cluster.lead("other", 1, 0, 1, 2);
+    cluster.connect(1, 2);
+    cluster.append(other, 1, "a");
+    cluster.append(other, 1, "b");
+    cluster.advance(2_000);
+    cluster.deleteBefore(other, 1);
+    cluster.advance(2_000);
+
+    var reads = List.of(new PartitionRead(other, 0, 100, -1, -1));
+    var request =
+        new ReadRecords(
+            1,
+            reads,
+            0,
+            100,
+            0,
+            IsolationLevel.READ_COMMITTED,
+            Form.BUFFER,
+            ReadRecords.Source.ANY_REPLICA);
+    List<ErrorCode> errors = new ArrayList<>();
+    shard(1).reads().read(request, all -> errors.add(all.get(0).error()));
+    shard(2).reads().read(request, all -> errors.add(all.get(0).error()));
+    assertEquals(List.of(ErrorCode.OFFSET_OUT_OF_RANGE, ErrorCode.NOT_LEADER_OR_FOLLOWER), errors);
   }
 
   @Test

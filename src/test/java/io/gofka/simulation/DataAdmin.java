@@ -126,8 +126,8 @@ final class DataAdmin {
     }
   }
 
-  private void deleteRecords(int index) {
-    long before = world.between(0, workload.committedEnd(index));
+  void deleteRecords(int index) {
+    long before = workload.chooseDeletion(index);
     SimulatedBroker leader =
         clients
             .ask(ReplicationWorkload.TOPIC, index)

@@ -126,14 +126,12 @@ record FaultMix(
    * ReplicationSimulation}.
    */
   static FaultMix ofReplication(SplittableRandom random) {
-    return ofReplication(random, 1);
+    return ofReplication(random, 1, 1);
   }
 
-  /**
-   * @param stretch of the timeouts and of the time with faults, so that minutes fit in a run
-   */
-  static FaultMix ofReplication(SplittableRandom random, int stretch) {
-    long timeoutMs = stretch * (random.nextBoolean() ? 500L : 1000L);
+  /** With timeouts and a time of faults that are so many times as long. */
+  static FaultMix ofReplication(SplittableRandom random, int timeouts, int faultPhase) {
+    long timeoutMs = timeouts * (random.nextBoolean() ? 500L : 1000L);
     int nodes = random.nextInt(3) == 0 ? 3 : 1;
     Set<Fault> faults = EnumSet.noneOf(Fault.class);
     for (Fault fault :
@@ -166,7 +164,7 @@ record FaultMix(
         faults,
         timeoutMs * World.MILLIS * (3 + random.nextInt(20)),
         // Most bugs show early; some need a long history.
-        (8 + random.nextInt(random.nextInt(4) == 0 ? 50 : 18)) * World.SECONDS * stretch,
+        (8 + random.nextInt(random.nextInt(4) == 0 ? 50 : 18)) * World.SECONDS * faultPhase,
         random.nextInt(3) / 2.0,
         World.SECONDS,
         0,

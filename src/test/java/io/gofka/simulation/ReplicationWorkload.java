@@ -107,9 +107,9 @@ class ReplicationWorkload extends MetadataWorkload {
     return records.get(topic).get(partition);
   }
 
-  /** Of a partition of {@link #TOPIC}. */
-  long committedEnd(int partition) {
-    return records(TOPIC, partition).end();
+  /** An offset for DeleteRecords in a partition of {@link #TOPIC}. */
+  long chooseDeletion(int partition) {
+    return world.between(0, records(TOPIC, partition).end());
   }
 
   /** Somebody wants the records of {@link #TOPIC} before this offset to be deleted. */
@@ -371,9 +371,13 @@ class ReplicationWorkload extends MetadataWorkload {
   @Override
   void crash(SimulatedBroker broker) {
     boolean anotherIsLossy = lossy.filter(each -> each != broker).isPresent();
-    if (!broker.isUp() || anotherIsLossy) {
-      return;
+    if (broker.isUp() && !anotherIsLossy) {
+      kill(broker);
     }
+  }
+
+  /** Whatever the others have lost. */
+  final void kill(SimulatedBroker broker) {
     die(broker);
     disks.get(broker).kill();
     super.crash(broker);

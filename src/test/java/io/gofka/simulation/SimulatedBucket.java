@@ -12,7 +12,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
@@ -29,6 +32,7 @@ final class SimulatedBucket implements Bucket {
   private final World world;
   private final MemoryBucket objects;
   private final MemoryBucket stale = new MemoryBucket();
+  private final Map<String, byte[]> everPut = new HashMap<>();
   private final Consumer<String> beforeDelete;
   private final long staleMicros;
   private final int pageSize;
@@ -141,6 +145,9 @@ final class SimulatedBucket implements Bucket {
       throws IOException {
     MemoryBucket body = new MemoryBucket();
     body.put(key, source, position, length, md5);
+    if (!Arrays.equals(md5, everPut.computeIfAbsent(key, any -> md5))) {
+      throw new Violation("an object never changes", key);
+    }
     change("put " + key, to -> to.put(key, body.bytes(key)), () -> {});
   }
 

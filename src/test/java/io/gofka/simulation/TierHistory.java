@@ -222,6 +222,9 @@ final class TierHistory {
         writtenBytes += batch.sizeInBytes();
         boolean follows = last != null && last.end() == batch.baseOffset();
         entries.put(place, new Entry(batch, follows ? last : null, writtenBytes));
+        if (workload.cluster().world().tracing()) {
+          workload.cluster().world().trace("partition " + index + " gets " + batch);
+        }
         boolean isRight =
             !batch.isControl()
                 || EndTxnMarker.in(batch).orElseThrow().type()

@@ -55,6 +55,11 @@ final class TierMutants {
             "a follower takes the bucket's offsets for out of range",
             "log/shard/ShardReads.java",
             "ErrorCode.NOT_LEADER_OR_FOLLOWER, \"only leaders read",
-            "ErrorCode.OFFSET_OUT_OF_RANGE, \"only leaders read"));
+            "ErrorCode.OFFSET_OUT_OF_RANGE, \"only leaders read"),
+        new Mutant(
+            "a damaged chunk is served",
+            "log/tier/read/Download.java",
+            "(int) crc.getValue() != chunk.crc()",
+            "false"));
   }
 }

@@ -12,6 +12,7 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.log.shard.SimulatedShard.Standing;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.simulation.TierHistory.Entry;
@@ -242,6 +243,12 @@ final class TierReader {
     long timestampMs =
         clients.machine().timestampMs() - world.between(0, world.nowMicros() / World.MILLIS);
     var query = new FindOffsets.Query(asked.partition(), asked.currentLeaderEpoch(), timestampMs);
+    long uploadedEnd =
+        workload
+            .replicas(broker)
+            .flatMap(it -> it.shard().pointer(asked.partition()))
+            .map(TierPointer::endOffset)
+            .orElse(0L);
     return broker
         .services()
         .bus()
@@ -249,24 +256,26 @@ final class TierReader {
         .map(
             answers -> {
               FindOffsets.Found found = answers.get(0);
-              if (found.error() != ErrorCode.NONE || found.offset() < 0) {
+              if (found.error() != ErrorCode.NONE) {
                 return () -> {};
               }
               workload.onTouched(broker);
+              // Without a result, only the bucket's records are sure to be visible.
+              long end = found.offset() >= 0 ? found.offset() : uploadedEnd;
               List<Entry> skipped =
                   history.last(broker).stream()
                       .flatMap(it -> it.backTo(history.start()))
-                      .filter(it -> it.end() <= found.offset() && !it.batch.isControl())
+                      .filter(it -> it.end() <= end && !it.batch.isControl())
                       .filter(it -> it.batch.maxTimestamp() >= timestampMs)
                       .toList();
               require(
-                  skipped.isEmpty() && found.timestamp() >= timestampMs,
+                  skipped.isEmpty() && (found.offset() < 0 || found.timestamp() >= timestampMs),
                   "a search by time finds the first record",
                   broker,
                   query,
                   found,
                   skipped);
-              return () -> seek(found.offset());
+              return () -> seek(end);
             });
   }
 }

@@ -28,9 +28,6 @@ import java.util.stream.IntStream;
  * is at rest, or as it was amid the faults.
  */
 public final class TierSimulation {
-  /** Timeouts are so much longer than in other simulations: the product waits for minutes. */
-  private static final int STRETCH = 8;
-
   /** For anything to happen in a healed cluster. */
   private static final long PATIENCE_MICROS = 600 * World.SECONDS;
 
@@ -58,7 +55,7 @@ public final class TierSimulation {
 
   static Result run(long seed, boolean tracing) {
     var random = new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 59);
-    FaultMix mix = FaultMix.ofReplication(random, STRETCH);
+    FaultMix mix = FaultMix.ofReplication(random, 5, 12); // Orphans are deleted after a minute.
     var first =
         new TierSimulation(
             new World(seed, tracing, 2_000_000), mix, new MemoryBucket(), Optional.empty());

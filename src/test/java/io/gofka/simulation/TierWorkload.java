@@ -66,6 +66,7 @@ final class TierWorkload extends ReplicationWorkload {
   private final DataAdmin admin;
   private final boolean isLossy;
   private final boolean switches;
+  private final boolean deletesOften;
   private final int pieceBytes;
   private final long retentionMs;
   private final long retentionBytes;
@@ -91,7 +92,8 @@ final class TierWorkload extends ReplicationWorkload {
     this.bucket = new SimulatedBucket(world, objects, this::beforeDelete);
     this.admin = new DataAdmin(dataClients(), Set.of(TOPIC));
     this.isLossy = lost.isEmpty() && world.chance(0.6);
-    this.switches = world.chance(0.25);
+    this.switches = world.chance(0.3);
+    this.deletesOften = world.chance(0.3);
     this.pieceBytes = (int) world.between(400, 1_500);
     this.retentionMs = lost.isEmpty() && world.chance(0.15) ? world.between(10_000, 200_000) : -1;
     this.retentionBytes = lost.isEmpty() && world.chance(0.15) ? world.between(2_000, 10_000) : -1;
@@ -129,7 +131,9 @@ final class TierWorkload extends ReplicationWorkload {
   }
 
   boolean isLeader(SimulatedBroker broker, int partition) {
-    return topic(TOPIC).orElseThrow().partitions().get(partition).leader() == idOf(broker);
+    return topic(TOPIC)
+        .flatMap(it -> broker(it.partitions().get(partition).leader()))
+        .equals(Optional.of(broker));
   }
 
   boolean isLossy() {
@@ -275,9 +279,10 @@ final class TierWorkload extends ReplicationWorkload {
   }
 
   @Override
-  long committedEnd(int partition) {
-    // Mostly a part, so that the bucket keeps something.
-    return history(partition).committedEnd() / (world.chance(0.3) ? 1 : 3);
+  long chooseDeletion(int partition) {
+    long end = history(partition).committedEnd();
+    // Near the end, where transactions are open; or so that the bucket keeps most records.
+    return deletesOften ? world.between(Math.max(0, end - 20), end) : world.between(0, end / 3);
   }
 
   @Override
@@ -288,39 +293,54 @@ final class TierWorkload extends ReplicationWorkload {
   // ---- what goes wrong
 
   @Override
+  long strikeGapMicros() {
+    return Math.min(super.strikeGapMicros(), 2 * sessionTimeoutMs() * World.MILLIS);
+  }
+
+  @Override
   void strike() {
     if (isHealed()) {
       return;
     }
-    super.strike();
+    if (world.chance(0.5)) {
+      super.strike();
+    } else {
+      strikeSoon();
+    }
     SimulatedBroker broker = brokers().get((int) world.between(0, brokers().size() - 1));
     long micros = world.between(1, 3 * sessionTimeoutMs() * World.MILLIS);
     switch ((int) world.between(0, 5)) {
       case 0 -> bucket.strike(micros);
       case 1 -> broker.stallMetadata(micros);
       case 2 -> strike(broker);
-      case 3, 4 -> {
-        if (isLossy) {
-          electUncleanly(broker, micros);
-        }
-      }
+      case 3, 4 -> fallBehind(broker, micros);
       default -> {}
     }
-    if (switches && world.chance(0.5)) {
+    if (deletesOften && world.chance(0.5)) {
+      admin.deleteRecords((int) world.between(0, PARTITIONS - 1));
+    }
+    if (switches && world.chance(0.4)) {
+      broker.stallMetadata(world.chance(0.5) ? 2 * micros : 0);
       switchTo(folder.isEmpty() ? Mode.TIERED : Mode.values()[(int) world.between(0, 2)]);
     }
   }
 
-  /** A broker falls behind, and is then the only one that the controllers hear. */
-  private void electUncleanly(SimulatedBroker away, long extraMicros) {
+  /**
+   * A broker reaches no other one for long; as a leader, it goes on alone. In lossy seeds, it is
+   * then the only one that the controllers hear.
+   */
+  private void fallBehind(SimulatedBroker away, long extraMicros) {
     long session = sessionTimeoutMs() * World.MILLIS;
     long behind = lagTimeMaxMs() * World.MILLIS + extraMicros;
-    brokers().forEach(other -> cut(away, other, behind + 2 * session, true));
+    brokers().forEach(other -> cut(away, other, behind + (isLossy ? 2 * session : 0), true));
+    if (isLeader(away, 0) || isLeader(away, 1)) {
+      cutOff(away, behind, false);
+    }
     world.after(
         behind,
         () ->
             brokers().stream()
-                .filter(other -> other != away && !isHealed())
+                .filter(other -> other != away && isLossy && !isHealed())
                 .forEach(other -> cutOff(other, 2 * session, false)));
   }
 
@@ -329,21 +349,21 @@ final class TierWorkload extends ReplicationWorkload {
     if (!broker.isUp()) {
       return;
     }
-    if (world.chance(0.7)) {
-      if (isLossy) {
-        crash(broker);
-      } else {
-        losePower(broker);
-      }
-      if (!broker.isUp() && world.chance(0.4)) {
-        broker.trace("loses its disk");
-        count(Situation.EMPTY_DISK);
-        disk(broker).restore(Map.of());
-      } else if (!broker.isUp()) {
-        disk(broker).losePower(new Random(world.random().nextLong()));
-      }
+    boolean losesData = !isHealed() && world.chance(0.7);
+    if (isLossy) {
+      kill(broker);
+    } else if (losesData) {
+      losePower(broker);
     }
-    crash(broker);
+    if (broker.isUp()) {
+      crash(broker);
+    } else if (losesData && world.chance(0.4)) {
+      broker.trace("loses its disk");
+      count(Situation.EMPTY_DISK);
+      disk(broker).restore(Map.of());
+    } else if (losesData) {
+      disk(broker).losePower(new Random(world.random().nextLong()));
+    }
   }
 
   /** After one of the broker's next steps, or between two changes of its disk. */
@@ -362,20 +382,11 @@ final class TierWorkload extends ReplicationWorkload {
   void onTouched(SimulatedBroker broker) {
     if (disk(broker).hasDied()) {
       count(Situation.CRASH_WITHIN_DISK_WORK);
-      broker.afterwards(0, () -> strikeDying(broker));
-      return;
+      broker.afterwards(0, () -> strike(broker));
     }
     super.onTouched(broker);
     if (stepsUntilFault.merge(broker, -1L, Long::sum) == 0 && !isHealed()) {
       broker.afterwards(0, () -> strike(broker));
-    }
-  }
-
-  private void strikeDying(SimulatedBroker broker) {
-    if (isHealed()) {
-      crash(broker);
-    } else {
-      strike(broker);
     }
   }
 

@@ -14,6 +14,7 @@ import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.protocol.record.EndTxnMarker;
+import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.gofka.simulation.TierHistory.Entry;
 import io.gofka.simulation.TierWorkload.Situation;
@@ -30,7 +31,7 @@ import java.util.Optional;
  * answer. They also stand in for their coordinator: an epoch's number decides its transactions.
  */
 final class TierWriter {
-  /** Of the producers; the rare ones have their last batch only in the bucket. */
+  /** Of the producers, whose ids end in these numbers. */
   private static final int[] TURNS = {0, 0, 0, 0, 0, 0, 1, 2, 2, 2, 2, 2, 3};
 
   private static final int PRODUCERS = 4;
@@ -56,6 +57,11 @@ final class TierWriter {
     return producerEpoch % 2 == 0 ? EndTxnMarker.Type.COMMIT : EndTxnMarker.Type.ABORT;
   }
 
+  /** Its transactions last long, and its last batch is often only in the bucket. */
+  private static boolean isRare(long producerId) {
+    return producerId % 2 == 1;
+  }
+
   /** Until the broker's process ends. */
   void start() {
     broker.afterwards(world.about(600 * World.MILLIS), this::start);
@@ -65,8 +71,9 @@ final class TierWriter {
       return;
     }
     List<Open> open = shard.openTransactions(id);
-    if (!open.isEmpty() && (!workload.isWriting() || world.chance(0.25))) {
-      Open one = open.get((int) world.between(0, open.size() - 1));
+    Open one = open.isEmpty() ? null : open.get((int) world.between(0, open.size() - 1));
+    if (one != null
+        && (!workload.isWriting() || world.chance(isRare(one.producerId()) ? 0.1 : 0.3))) {
       var marker =
           new PartitionMarker(
               id, one.producerId(), one.epoch(), MarkerEpoch.SAME, 0, outcome(one.epoch()));
@@ -96,7 +103,7 @@ final class TierWriter {
     long producerId = last.batch.producerId();
     boolean hasEnded =
         own.stream().anyMatch(it -> it.end() > last.end() && it.batch.producerId() == producerId);
-    if (!hasEnded && world.chance(producer % 2 == 1 ? 0.6 : 0.15)) {
+    if (!hasEnded && world.chance(isRare(producerId) ? 0.6 : 0.15)) {
       if (last.end() <= shard.standing(id).orElseThrow().logStartOffset()) {
         workload.count(Situation.REPEATED_FROM_THE_BUCKET);
       }
@@ -135,6 +142,7 @@ final class TierWriter {
         results -> {
           isWaiting = false;
           AppendResult result = results.get(0);
+          broker.trace("answers %s with %s", new RecordBatch(bytes, 0), result);
           boolean isRight =
               result.error() == ErrorCode.NONE
                   ? repeated.stream().allMatch(it -> it.batch.baseOffset() == result.baseOffset())

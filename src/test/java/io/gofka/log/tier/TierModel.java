@@ -30,7 +30,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -42,7 +41,7 @@ final class TierModel {
   static final int RECORD_BYTES = 10;
   static final long WALL_MS = 1_700_000_000_000L;
 
-  final Random random;
+  private final Random random = new Random(1);
   final TreeMap<String, byte[]> bucket = new TreeMap<>();
   final List<Long> timestamps = new ArrayList<>();
   String folder = "c/t-1/0";
@@ -56,10 +55,6 @@ final class TierModel {
 
   private final Map<String, byte[]> everPut = new HashMap<>();
   private final Map<Long, ObjectKey> pieceOfOffset = new HashMap<>();
-
-  TierModel(long seed) {
-    random = new Random(seed);
-  }
 
   void write(int records) {
     for (int i = 0; i < records; i++) {
@@ -142,7 +137,7 @@ final class TierModel {
     }
 
     /** The controller also says yes where it has changed nothing: only images may count. */
-    void answer(TierStep step, NavigableSet<String> listed) {
+    void answer(TierStep step) {
       if (step instanceof Load load) {
         if (bucket.containsKey(load.key().toString())) {
           core.onLoaded(manifest(load.key().toString()), nowMs);
@@ -151,7 +146,7 @@ final class TierModel {
         }
       } else if (step instanceof ListPage list) {
         List<Bucket.Entry> page =
-            listed.tailSet(list.token(), false).stream()
+            bucket.navigableKeySet().tailSet(list.token(), false).stream()
                 .filter(key -> key.startsWith(list.prefix()))
                 .limit(20)
                 .map(key -> new Bucket.Entry(key, 0, 0))
@@ -173,7 +168,7 @@ final class TierModel {
         steps.add(step.get());
         assertTrue(steps.size() < 5000, "the steps don't end");
         apply(step.get());
-        answer(step.get(), bucket.navigableKeySet());
+        answer(step.get());
         see();
       }
       return steps;

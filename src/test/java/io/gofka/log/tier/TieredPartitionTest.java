@@ -27,7 +27,7 @@ class TieredPartitionTest {
   private static final long HOUR_MS = 60 * MINUTE_MS;
   private static final String UPLOAD = "PutPiece PutMeta PutManifest Commit";
 
-  private final TierModel model = new TierModel(1);
+  private final TierModel model = new TierModel();
   private Leader leader = model.elect(10);
 
   @BeforeEach
@@ -59,7 +59,7 @@ class TieredPartitionTest {
 
   private void succeed(TierStep step) {
     leader.apply(step);
-    leader.answer(step, model.bucket.navigableKeySet());
+    leader.answer(step);
   }
 
   @Test

@@ -99,6 +99,7 @@ final class SimulatedBucket implements Bucket {
             process.trace("a worker fails: %s", failed.getMessage());
             result = Future.failedFuture(failed);
           } catch (Exception bug) {
+            Violation.rethrow();
             throw new Violation("workers don't throw", process.name() + ": " + bug, bug);
           }
           isOnWorker = false;

@@ -29,8 +29,8 @@ import java.util.function.Consumer;
  * {@link RemoteReads} with a small cache.
  */
 final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
-  /** Of the verticle's clock, so that a deleted folder is forgotten after a minute. */
-  private static final int CLOCK_SPEED = 60;
+  /** Of the verticle's clock, so that a deleted folder is forgotten after five minutes. */
+  private static final int CLOCK_SPEED = 12;
 
   private final TierWorkload workload;
   private final SimulatedBroker broker;

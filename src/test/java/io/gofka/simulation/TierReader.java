@@ -12,7 +12,6 @@ import io.gofka.log.message.ReadResult;
 import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.log.shard.SimulatedShard.Standing;
 import io.gofka.metadata.image.PartitionImage;
-import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.simulation.TierHistory.Entry;
@@ -243,11 +242,10 @@ final class TierReader {
     long timestampMs =
         clients.machine().timestampMs() - world.between(0, world.nowMicros() / World.MILLIS);
     var query = new FindOffsets.Query(asked.partition(), asked.currentLeaderEpoch(), timestampMs);
-    long uploadedEnd =
+    long stableEnd =
         workload
             .replicas(broker)
-            .flatMap(it -> it.shard().pointer(asked.partition()))
-            .map(TierPointer::endOffset)
+            .map(it -> it.shard().lastStableOffset(asked.partition()))
             .orElse(0L);
     return broker
         .services()
@@ -260,8 +258,7 @@ final class TierReader {
                 return () -> {};
               }
               workload.onTouched(broker);
-              // Without a result, only the bucket's records are sure to be visible.
-              long end = found.offset() >= 0 ? found.offset() : uploadedEnd;
+              long end = found.offset() >= 0 ? found.offset() : stableEnd;
               List<Entry> skipped =
                   history.last(broker).stream()
                       .flatMap(it -> it.backTo(history.start()))

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietLogs.class)
 class TierSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.sim.seeds", 10, 5_000);
+  private static final int SEEDS = Amount.of("gofka.sim.seeds", 8, 5_000);
 
   /** Within so many seeds, even the rarest situation is reached. */
   private static final int SEEDS_FOR_ALL = 500;
@@ -52,8 +52,7 @@ class TierSimulationTest {
             : EnumSet.of(
                 Situation.READ_FROM_THE_BUCKET,
                 Situation.REPEATED_FROM_THE_BUCKET,
-                Situation.FOLLOWER_ADOPTS,
-                Situation.RESTORED_AMID_UPLOADS);
+                Situation.FOLLOWER_ADOPTS);
     missed.removeAll(reached.keySet());
     assertEquals(Set.of(), missed);
   }

@@ -194,7 +194,7 @@ class TieredStorageIT {
         0,
         "tiered restore clicks",
         "Topic 'clicks' is restored with its settings: 2 partitions, 9 records, the latest from .*"
-            + "begin at offset 0: 1\\.");
+            + "Partition 1 has no upload: it is empty, and begins at offset 0\\.");
     assertPrints(node, 1, "tiered restore clicks", "exists. Choose another name with --as.");
     var topic = new TieredTopic("clicks", admin, bucket);
     writeTransactions(topic, "c", "xx", "d");

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Where a range lies in the partitions that can be read, and why the others can't.
@@ -60,6 +61,8 @@ record PartitionOffsets(
     private Uni<PartitionOffsets> ask(
         int leader, List<TopicPartition> partitions, Place from, Place to) {
       Cluster cluster = ClientParts.of(kafka).cluster();
+      boolean byTime =
+          Stream.of(from, to).anyMatch(it -> it instanceof Place.At || it instanceof Place.Ago);
       return cluster
           .loop()
           .uni(() -> ask(cluster, partitions, from, to))
@@ -75,7 +78,7 @@ record PartitionOffsets(
                   .uni(
                       () ->
                           Future.succeededFuture(
-                              without(List.of(problem(cluster, leader, partitions))))));
+                              without(List.of(problem(cluster, leader, partitions, byTime))))));
     }
 
     /** The end of all records is asked for first, so that a new record doesn't seem held back. */
@@ -100,7 +103,7 @@ record PartitionOffsets(
     }
 
     private static CommandError problem(
-        Cluster cluster, int leader, List<TopicPartition> partitions) {
+        Cluster cluster, int leader, List<TopicPartition> partitions, boolean byTime) {
       if (leader < 0) {
         return new CommandError(
             ErrorCode.LEADER_NOT_AVAILABLE.toString(),
@@ -108,11 +111,12 @@ record PartitionOffsets(
                 .formatted(names(partitions), partitions.get(0).topic()));
       }
       String address = cluster.knownAddress(leader).map(known -> " at " + known).orElse("");
+      String bucket = " A search by time in a tiered topic needs the bucket: see 'gofka tiered'.";
       return new CommandError(
           "TIMED_OUT",
           ("No answer in time from broker %s%s, so not read: %s. Check that it runs, and that its"
-                  + " advertised address can be reached from here.")
-              .formatted(leader, address, names(partitions)));
+                  + " advertised address can be reached from here.%s")
+              .formatted(leader, address, names(partitions), byTime ? bucket : ""));
     }
   }
 

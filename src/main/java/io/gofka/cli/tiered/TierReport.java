@@ -80,11 +80,10 @@ final class TierReport {
             : reach == problems.size() ? all : reach + " of " + problems.size() + " brokers";
     out.println(
         Printable.of(
-            "Bucket " + bucket + ": " + who + (reach <= 1 ? " reaches it." : " reach it.")));
+            latest.notShared().isEmpty()
+                ? "Bucket " + bucket + ": " + who + (reach <= 1 ? " reaches it." : " reach it.")
+                : "The brokers have no common bucket: " + latest.notShared() + "."));
     TieredTopic.brokerNotes(problems).forEach(note -> out.println(Printable.of(note)));
-    if (!latest.notShared().isEmpty()) {
-      out.println("The brokers have no common bucket: " + Printable.of(latest.notShared()) + ".");
-    }
     out.println();
     if (latest.topics().isEmpty()) {
       out.println("No topic has remote.storage.enable=true.");
@@ -94,9 +93,9 @@ final class TierReport {
       printPartitions(latest.topics().get(0), out);
     } else {
       TextTable table = new TextTable(row(FIGURES, "TOPIC")).numbers(FIGURES);
-      latest
-          .topics()
-          .forEach(it -> table.add((Object[]) row(figures(joined(it).sum()), it.name())));
+      for (DescribedTierTopic it : latest.topics()) {
+        table.add((Object[]) row(figures(joined(it).sum(), isSizeKnown(it)), it.name()));
+      }
       table.print(out);
     }
     var notes = TieredTopic.partitionNotes(latest.topics().stream().map(this::joined).toList());
@@ -112,9 +111,9 @@ final class TierReport {
         .forEach(
             (index, it) -> {
               String last = it.lastUploaded().map(String::valueOf).orElse("-");
+              String[] figures = figures(it, led(topic).get(index).manifestRead());
               table.add(
-                  (Object[])
-                      row(figures(it), index, it.startOffset(), it.localStartOffset(), last));
+                  (Object[]) row(figures, index, it.startOffset(), it.localStartOffset(), last));
             });
     table.print(out);
     out.println();
@@ -132,18 +131,22 @@ final class TierReport {
     return topic.restored() ? topic.partitionCount() - known : 0;
   }
 
+  /** The size in the bucket comes from the manifest, which a new leader has to read there. */
+  private boolean isSizeKnown(DescribedTierTopic topic) {
+    return led(topic).values().stream().allMatch(it -> it.manifestRead());
+  }
+
   private static String[] row(String[] figures, Object... first) {
     return Stream.concat(Stream.of(first), Stream.of(figures))
         .map(String::valueOf)
         .toArray(String[]::new);
   }
 
-  private static String[] figures(ReportedTier it) {
+  private static String[] figures(ReportedTier it, boolean isSizeKnown) {
+    String inBucket = isSizeKnown ? Bytes.text(it.bucketBytes()) : "?";
     String age =
         it.waitingBytes() == 0 ? "-" : Ages.text(Duration.ofSeconds(it.oldestWaitingMs() / 1_000));
-    return new String[] {
-      Bytes.text(it.bucketBytes()), Bytes.text(it.localBytes()), Bytes.text(it.waitingBytes()), age
-    };
+    return new String[] {inBucket, Bytes.text(it.localBytes()), Bytes.text(it.waitingBytes()), age};
   }
 
   private TieredTopic joined(DescribedTierTopic topic) {
@@ -188,6 +191,7 @@ final class TierReport {
           it == null
               ? json.put("problem", TieredTopic.NO_LEADER)
               : TieredTopic.withSizes(json.put("problem", orNull(it.problem())), reported(it))
+                  .put("bucketBytes", it.manifestRead() ? it.bucketBytes() : null)
                   .put(
                       "borrowedFolders",
                       topic.restored() && !it.manifestRead() ? null : it.borrowed())
@@ -197,6 +201,7 @@ final class TierReport {
     }
     var json = new JsonObject().put("name", topic.name()).put("folder", topic.folder());
     return TieredTopic.withSizes(json, joined(topic).sum())
+        .put("bucketBytes", isSizeKnown(topic) ? joined(topic).sum().bucketBytes() : null)
         .put("borrowedFolders", unknownFolders(topic) > 0 ? null : borrowed(topic))
         .put("partitions", all);
   }

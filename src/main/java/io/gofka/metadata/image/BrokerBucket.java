@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * Tells controllers, which need no settings for it, where each broker keeps tiered topics. Like
@@ -45,8 +46,12 @@ public final class BrokerBucket {
           "set remote.log.storage.system.enable=true and gofka.remote.bucket on these brokers: "
               + String.join(", ", nodes.getOrDefault("", Set.of("all"))));
     }
+    String each =
+        nodes.entrySet().stream()
+            .map(it -> it.getKey() + " (" + String.join(", ", it.getValue()) + ")")
+            .collect(Collectors.joining(" and "));
     return nodes.size() == 1
         ? Optional.empty()
-        : Optional.of("give all brokers the same endpoint, bucket and prefix, not " + nodes);
+        : Optional.of("give all brokers the same endpoint, bucket and prefix, not " + each);
   }
 }

@@ -1,6 +1,7 @@
 package io.gofka.cli.consume;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
@@ -14,6 +15,7 @@ import io.gofka.protocol.message.ListOffsetsResponse.ListOffsetsPartitionRespons
 import io.gofka.protocol.message.ListOffsetsResponse.ListOffsetsTopicResponse;
 import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -52,9 +54,11 @@ class MissingLeaderTest {
         .topics(List.of(new ListOffsetsTopicResponse().name("t").partitions(List.of(found))));
   }
 
-  private void assertFailsWith(String begin, String timeout) {
+  private void assertFailsWith(String begin, String... options) {
     String address = nodes.node(1).address().toString();
-    assertEquals(1, calls.run(List.of("consume", "t", "--bootstrap", address, timeout)));
+    List<String> line = new ArrayList<>(List.of("consume", "t", "--bootstrap", address));
+    line.addAll(List.of(options));
+    assertEquals(1, calls.run(line));
     assertTrue(calls.err.toString().startsWith(begin), calls.err.toString());
   }
 
@@ -71,6 +75,15 @@ class MissingLeaderTest {
     assertFailsWith(
         "No answer in time from broker 2 at " + nodes.node(2).address() + ", so not read: t-1. ",
         "--timeout=10");
+    assertFalse(calls.err.toString().contains("'gofka tiered'"), calls.err.toString());
+  }
+
+  @InLongRuns
+  @Test
+  void unansweredSearchByTimeMayWaitForTheBucket() {
+    nodes.silence(2);
+    assertFailsWith("No answer in time from broker 2 ", "--timeout=10", "--from=1h");
+    assertTrue(calls.err.toString().contains("'gofka tiered'"), calls.err.toString());
   }
 
   @InLongRuns
@@ -78,5 +91,6 @@ class MissingLeaderTest {
   void recordsThatDoNotComeEndTheCommandAfterTheTimeout() {
     endOffset = 5;
     assertFailsWith("No record within 10 s, and not read to the end: t-0, t-1. ", "--timeout=10");
+    assertTrue(calls.err.toString().contains("'gofka tiered'"), calls.err.toString());
   }
 }

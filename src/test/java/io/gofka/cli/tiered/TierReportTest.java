@@ -99,6 +99,22 @@ class TierReportTest {
     }
   }
 
+  @Test
+  void sizeInTheBucketIsUnknownUntilTheLeaderHasReadItsManifest() {
+    DescribeTiersResponse[] answers = {
+      answer("n1", partition(0, 300), partition(1, 400).bucketBytes(0).manifestRead(false))
+    };
+    assertTrue(text(false, answers).contains("clicks              ?  "), text(false, answers));
+    assertTrue(text(true, answers).contains("89          300 B  "), text(true, answers));
+    assertTrue(text(true, answers).contains("89              ?  "), text(true, answers));
+
+    var json = new JsonObject(new TierReport(List.of(answers)).json().encode());
+    var topic = json.getJsonArray("topics").getJsonObject(0);
+    assertNull(topic.getLong("bucketBytes"));
+    assertEquals(300, topic.getJsonArray("partitions").getJsonObject(0).getLong("bucketBytes"));
+    assertNull(topic.getJsonArray("partitions").getJsonObject(1).getLong("bucketBytes"));
+  }
+
   private static JsonArray borrowed(DescribeTiersResponse... answers) {
     var json = new JsonObject(new TierReport(List.of(answers)).json().encode());
     return json.getJsonArray("topics").getJsonObject(0).getJsonArray("borrowedFolders");
@@ -129,6 +145,13 @@ class TierReportTest {
     var partitions = json.getJsonArray("topics").getJsonObject(0).getJsonArray("partitions");
     assertEquals(70, partitions.getJsonObject(0).getLong("localStartOffset"));
     assertNull(partitions.getJsonObject(1).getLong("bucketBytes"));
+  }
+
+  @Test
+  void brokersWithDifferentBucketsAreNotSaidToReachOne() {
+    String text =
+        text(false, answer("n1"), answer("n2").bucket("other"), answer("n3").notShared("agree"));
+    assertTrue(text.startsWith("The brokers have no common bucket: agree.\n\n"), text);
   }
 
   @Test

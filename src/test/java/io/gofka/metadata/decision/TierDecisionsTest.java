@@ -144,7 +144,7 @@ class TierDecisionsTest {
     assertTrue(message.endsWith(": n2"), message);
     register(2, BrokerBucket.addedTo(Features.supported(), "other"));
     assertEquals(INVALID_CONFIG, set("local", ON));
-    assertTrue(message.endsWith("{archive=[n1], other=[n2]}"), message);
+    assertTrue(message.endsWith("not archive (n1) and other (n2)"), message);
     assertEquals(Map.of(), controller.image.featureLevels());
   }
 

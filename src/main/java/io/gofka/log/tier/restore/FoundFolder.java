@@ -73,7 +73,12 @@ public final class FoundFolder {
       String shown = String.join(", ", empty.subList(0, Math.min(empty.size(), MAX_NAMED)));
       String more = empty.size() > MAX_NAMED ? " and " + (empty.size() - MAX_NAMED) + " more" : "";
       notes.add(
-          "Partitions without an upload are empty, and begin at offset 0: " + shown + more + ".");
+          empty.size() == 1
+              ? "Partition " + shown + " has no upload: it is empty, and begins at offset 0."
+              : "Partitions "
+                  + shown
+                  + more
+                  + " have no upload: they are empty, and begin at offset 0.");
     }
     if (read.stream().map(it -> it.topic().orElseThrow().settings()).distinct().count() > 1) {
       notes.add("The manifests have different settings; those of the newest one are used.");

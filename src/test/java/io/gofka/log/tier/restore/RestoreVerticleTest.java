@@ -267,7 +267,7 @@ class RestoreVerticleTest {
         "Partition 0 has only offsets 0 to 9. No manifest lists the later upload "
             + old(2, Kind.LOG),
         "Partition 4 is empty, and begins at offset 0. No manifest lists",
-        "Partitions without an upload are empty, and begin at offset 0: 1, 2, 3.");
+        "Partitions 1, 2, 3 have no upload: they are empty, and begin at offset 0.");
   }
 
   @Test

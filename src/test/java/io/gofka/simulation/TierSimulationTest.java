@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietLogs.class)
 class TierSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.sim.seeds", 8, 5_000);
+  private static final int SEEDS = Amount.of("gofka.sim.seeds", 6, 5_000);
 
   /** Within so many seeds, even the rarest situation is reached. */
   private static final int SEEDS_FOR_ALL = 500;

@@ -2,6 +2,8 @@ package io.gofka.simulation;
 
 import io.gofka.common.ProducerIds;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.message.DeleteRecordsBefore;
+import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.metadata.command.Commands;
@@ -266,11 +268,28 @@ final class TierWorkload extends ReplicationWorkload {
         new IncrementalAlterConfigsRequest().resources(List.of(change)));
   }
 
-  /** Asks for uploads unless the topic has them. */
+  /**
+   * As an operator: switches uploads on, and deletes records where a leader's status asks for it.
+   * That follows when replicas had different starts as the topic became tiered.
+   */
   void enableUploads() {
     Map<String, String> configs = agreed().image().overrides(ConfigResource.topic(TOPIC));
     if (!configs.entrySet().containsAll(settings(Mode.TIERED).entrySet())) {
       switchTo(Mode.TIERED);
+    }
+    brokers().stream()
+        .filter(broker -> !broker.isPaused())
+        .flatMap(broker -> replicas(broker).stream())
+        .forEach(there -> deleteBeforeHoles(there.shard()));
+  }
+
+  private void deleteBeforeHoles(SimulatedShard leader) {
+    for (MeasureTiers.Partition it : leader.measureTiers()) {
+      if (it.problem().contains("neither in the bucket nor on the leader")) {
+        long start = leader.standing(it.id()).orElseThrow().logStartOffset();
+        var deletion = new DeleteRecordsBefore.Deletion(it.id(), start);
+        leader.deleteRecords(new DeleteRecordsBefore(List.of(deletion), 1_000), deleted -> {});
+      }
     }
   }
 

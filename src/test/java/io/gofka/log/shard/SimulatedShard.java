@@ -21,6 +21,7 @@ import io.gofka.log.message.FindRemote;
 import io.gofka.log.message.ListLeaderEpochs;
 import io.gofka.log.message.LogDirState;
 import io.gofka.log.message.LogShards;
+import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.MoveMirroredStarts;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.ReadRecords;
@@ -335,6 +336,11 @@ public final class SimulatedShard {
   /** As far as this replica knows it; empty if the topic is not tiered. */
   public Optional<TierPointer> pointer(TopicIdPartition partition) {
     return log(partition).flatMap(log -> log.tier().pointer());
+  }
+
+  /** Of the tiered partitions that it leads. */
+  public List<MeasureTiers.Partition> measureTiers() {
+    return shard.uploads().orElseThrow().measure();
   }
 
   public List<Open> openTransactions(TopicIdPartition partition) {

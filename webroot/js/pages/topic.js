@@ -72,7 +72,7 @@ export function open(main, place) {
   const remark = (level, text) => html`<p class="note ${level}"><span>${text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part))}</span></p>`;
 
   const tiers = one => html`<section class="panel tiers"><header><h2>Tiered storage</h2>${one.fails ? stateWord('warn', 'fails') : nothing}</header><dl class="figures">
-    ${[['In the bucket', known(one.bucketBytes, size)], ['On the leaders', known(one.localBytes, size)], ['To upload', known(one.waitingBytes, size)], ['Oldest waiting', one.waitingBytes ? ago(one.oldestWaitingMs / 1000) : '–']].map(([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`)}</dl>
+    ${[['In the bucket', one.localBytes !== undefined && one.bucketBytes === undefined ? '?' : known(one.bucketBytes, size)], ['On the leaders', known(one.localBytes, size)], ['To upload', known(one.waitingBytes, size)], ['Oldest waiting', one.waitingBytes ? ago(one.oldestWaitingMs / 1000) : '–']].map(([term, text]) => html`<div><dt>${term}</dt><dd>${text}</dd></div>`)}</dl>
     <div class="pad mirror">${(one.notes ?? (one.fails ? ['Users who may describe the cluster see the cause and what to do.'] : [])).map(text => remark(one.fails ? 'warn' : 'info', text))}</div></section>`;
 
   function partitions() {
@@ -94,7 +94,7 @@ export function open(main, place) {
     <td class="ax ${state.tiered ? 'wider widest' : 'wide'}">${one.rate === undefined ? '–' : html`<div class="load-bar ${state.rate ? '' : 'none'} ${state.partitions > 1 && mean >= 1 && one.rate > SKEWED * mean ? 'warn' : ''}" ${css({ '--x': (one.rate / top).toFixed(3), '--m': (mean / top).toFixed(3) })}><div><i></i></div><span class="num">${count(one.rate)}</span></div>`}</td></tr>`;
 
   const tieredCells = one => html`${[one.start, one.localStart, one.lastUploaded].map((offset, i) => html`<td class="num" data-term=${tieredColumns[3 + i][1]}>${known(offset, count)}</td>`)}
-    <td class="num t" data-term="Log end">${known(one.end, count)}</td><td class="num wider">${known(one.size, size)}</td><td class="num wider">${one.bucketBytes ? size(one.bucketBytes) : '–'}</td>`;
+    <td class="num t" data-term="Log end">${known(one.end, count)}</td><td class="num wider">${known(one.size, size)}</td><td class="num wider">${one.bucketBytes ? size(one.bucketBytes) : one.localStart !== undefined && one.bucketBytes === undefined ? '?' : '–'}</td>`;
 
   const known = (value, text) => (value === undefined ? '–' : text(value));
 

@@ -71,9 +71,12 @@ export function open(main, { query: asked }) {
 
   const row = topic => html`<tr data-t=${topic.name} class=${topic.internal ? 'inner' : ''}><td class="clip"><a href=${addressOf(topic.name)} title=${topic.name}>${topic.name}</a></td><td>${topic.tiered?.fails && topic.level !== 'bad' ? stateWord('warn', 'tiering fails') : topic.mirror ? mirrored(topic) : stateWord(topic.level, topic.words)}</td>
     <td class="num wide">${count(topic.partitions)}</td><td class="num wide">${topic.replicas}${topic.mostReplicas > topic.replicas ? ` to ${topic.mostReplicas}` : ''}</td>
-    <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes || topic.tiered?.bucketBytes ? size(bytes) : 'empty'))}${topic.tiered?.bucketBytes ? html`<div class="small quiet">bucket: ${size(topic.tiered.bucketBytes)}</div>` : nothing}</td>
+    <td class="num">${sum(topic, topic.records, count)}</td><td class="num wide">${sum(topic, topic.size, bytes => (bytes || inBucket(topic) ? size(bytes) : 'empty'))}${inBucket(topic) ? html`<div class="small quiet">bucket: ${inBucket(topic)}</div>` : nothing}</td>
     <td class="num t wide">${topic.rate === undefined ? '–' : count(topic.rate)}</td><td class="wider widest">${skyline(topic)}</td>
     <td class="wider">${kept(topic)}</td><td class="wider readby clip">${topic.internal ? html`<span class="quiet">the cluster</span>` : readers(topic.readers)}</td></tr>`;
+
+  /** Empty if the bucket is known to have nothing. */
+  const inBucket = ({ tiered }) => (!tiered || tiered.bucketBytes === 0 ? '' : tiered.bucketBytes ? size(tiered.bucketBytes) : '?');
 
   const mirrored = ({ level, words, mirror }) => html`<div class="mirrored">${level === 'bad' || level === 'warn' ? stateWord(level, words) : nothing}${stateWord(mirror.level, mirror.state === 'copying' ? 'mirrored' : `mirror ${mirror.state.split(':')[0]}`)}<span class="small quiet">${mirrorLag(mirror)}</span></div>`;
 

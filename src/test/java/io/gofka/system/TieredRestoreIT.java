@@ -257,7 +257,7 @@ class TieredRestoreIT {
   @Test
   void wrongEndpointBucketOrKeyIsToldWithItsRemedy() {
     assertPrints(1, "tiered clicks", "there is no tiered topic 'clicks'");
-    assertPrints(0, "tiered restore", "The bucket has no uploads");
+    assertPrints(0, "tiered restore", "The bucket has no uploads.*gofka.remote.prefix must be");
     Map.of(
             "gofka.remote.endpoint", "http://127.0.0.1:" + Ports.free(),
             "gofka.remote.bucket", "other",

@@ -12,6 +12,7 @@ import io.gofka.client.connection.Call;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.log.tier.restore.RestoreVerticle;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.RestoreTopicRequest;
 import io.gofka.protocol.message.RestoreTopicRequest.ReplacedConfig;
@@ -113,6 +114,7 @@ final class RestoreTopic implements Callable<Integer> {
   private static void printList(RestoreTopicResponse answer, PrintWriter out) {
     if (answer.folders().isEmpty()) {
       out.println("The bucket has no uploads that this cluster doesn't own.");
+      out.println(RestoreVerticle.SAME_BUCKET);
       return;
     }
     TextTable table =

@@ -94,7 +94,7 @@ final class TierReport {
     } else {
       TextTable table = new TextTable(row(FIGURES, "TOPIC")).numbers(FIGURES);
       for (DescribedTierTopic it : latest.topics()) {
-        table.add((Object[]) row(figures(joined(it).sum(), isSizeKnown(it)), it.name()));
+        table.add((Object[]) row(figures(joined(it).sum()), it.name()));
       }
       table.print(out);
     }
@@ -111,9 +111,9 @@ final class TierReport {
         .forEach(
             (index, it) -> {
               String last = it.lastUploaded().map(String::valueOf).orElse("-");
-              String[] figures = figures(it, led(topic).get(index).manifestRead());
               table.add(
-                  (Object[]) row(figures, index, it.startOffset(), it.localStartOffset(), last));
+                  (Object[])
+                      row(figures(it), index, it.startOffset(), it.localStartOffset(), last));
             });
     table.print(out);
     out.println();
@@ -131,19 +131,14 @@ final class TierReport {
     return topic.restored() ? topic.partitionCount() - known : 0;
   }
 
-  /** The size in the bucket comes from the manifest, which a new leader has to read there. */
-  private boolean isSizeKnown(DescribedTierTopic topic) {
-    return led(topic).values().stream().allMatch(it -> it.manifestRead());
-  }
-
   private static String[] row(String[] figures, Object... first) {
     return Stream.concat(Stream.of(first), Stream.of(figures))
         .map(String::valueOf)
         .toArray(String[]::new);
   }
 
-  private static String[] figures(ReportedTier it, boolean isSizeKnown) {
-    String inBucket = isSizeKnown ? Bytes.text(it.bucketBytes()) : "?";
+  private static String[] figures(ReportedTier it) {
+    String inBucket = it.knownBucketBytes().map(Bytes::text).orElse("?");
     String age =
         it.waitingBytes() == 0 ? "-" : Ages.text(Duration.ofSeconds(it.oldestWaitingMs() / 1_000));
     return new String[] {inBucket, Bytes.text(it.localBytes()), Bytes.text(it.waitingBytes()), age};
@@ -164,7 +159,8 @@ final class TierReport {
         it.localBytes(),
         it.waitingBytes(),
         it.oldestWaitingMs(),
-        it.problem());
+        it.problem(),
+        it.manifestRead());
   }
 
   private List<String> borrowed(DescribedTierTopic topic) {
@@ -201,7 +197,7 @@ final class TierReport {
     }
     var json = new JsonObject().put("name", topic.name()).put("folder", topic.folder());
     return TieredTopic.withSizes(json, joined(topic).sum())
-        .put("bucketBytes", isSizeKnown(topic) ? joined(topic).sum().bucketBytes() : null)
+        .put("bucketBytes", joined(topic).sum().knownBucketBytes().orElse(null))
         .put("borrowedFolders", unknownFolders(topic) > 0 ? null : borrowed(topic))
         .put("partitions", all);
   }

@@ -14,7 +14,13 @@ public record ReportedTier(
     long localBytes,
     long waitingBytes,
     long oldestWaitingMs,
-    String problem) {
+    String problem,
+    boolean isManifestRead) {
+
+  /** It comes from the manifest, which a new leader has to read in the bucket. */
+  public Optional<Long> knownBucketBytes() {
+    return isManifestRead ? Optional.of(bucketBytes) : Optional.empty();
+  }
 
   /** Empty while the bucket has none of its records. */
   public Optional<Long> lastUploaded() {

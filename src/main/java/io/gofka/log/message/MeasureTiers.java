@@ -31,7 +31,7 @@ public record MeasureTiers(long maxCheckAgeMs) {
    * @param waitingBytes of records that are not uploaded; 0 while uploads are disabled
    * @param oldestWaitingMs an age
    * @param overdueMs the part of that age in which an upload was due
-   * @param problem a sentence, or empty
+   * @param problem of uploads, or else of a recent read from the bucket; empty for none
    * @param isManifestRead until then, borrowed folders may be missing
    * @param borrowedFolders topic folders of other clusters that it still reads
    */

@@ -37,9 +37,17 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 
-/** Carries out the steps of one {@link TieredPartition}, for one leader's role and one folder. */
+/**
+ * Carries out the steps of one {@link TieredPartition}, for one leader's role and one folder, and
+ * has the partition's status.
+ */
 final class PartitionUploads {
   private static final Logger LOG = Loggers.of(PartitionUploads.class);
+
+  /** How long a failed read is shown unless another fails: its consumer may have given up. */
+  private static final long FAILED_READ_SHOWN_MS = 300_000;
+
+  private record FailedRead(long offset, String sentence, long atMs) {}
 
   private final LogShard shard;
   private final ShardHost host;
@@ -52,6 +60,7 @@ final class PartitionUploads {
   // Null for none.
   private PutPiece put;
   private PieceUpload upload;
+  private FailedRead failedRead;
 
   private TierPointer pointer = TierPointer.EMPTY;
   private long wantedStartOffset;
@@ -336,6 +345,27 @@ final class PartitionUploads {
     }
   }
 
+  // ---- status
+
+  void onReadFailed(long offset, String sentence) {
+    failedRead = new FailedRead(offset, sentence, host.nowMs());
+  }
+
+  void onRead(long offset) {
+    if (failedRead != null && failedRead.offset == offset) {
+      failedRead = null;
+    }
+  }
+
+  private String readProblem() {
+    return failedRead != null
+            && failedRead.offset >= partition.visibleStartOffset()
+            && host.nowMs() - failedRead.atMs < FAILED_READ_SHOWN_MS
+        ? "A recent read has failed. " + failedRead.sentence
+        : "";
+  }
+
+  /** Failed reads don't count: {@link ShardRemoteReads} logs them. */
   boolean hasProblem() {
     return isActive() && !rules.figures(host.nowMs()).problem().isEmpty();
   }
@@ -352,11 +382,12 @@ final class PartitionUploads {
         figures.waitingBytes(),
         figures.oldestWaitingMs(),
         rules.overdueMs(host.nowMs()),
-        figures.problem(),
+        figures.problem().isEmpty() ? readProblem() : figures.problem(),
         rules.manifest().isPresent(),
         rules.borrowedFolders());
   }
 
+  /** The committed one, if it has been read. */
   Optional<Manifest> manifest() {
     return isActive() ? rules.manifest() : Optional.empty();
   }

@@ -17,8 +17,9 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 
 /**
- * Asks the broker's reader of the bucket for a shard, and logs what fails. A failure doesn't count
- * if the pointer has changed meanwhile: retention or a newer manifest may have removed the object.
+ * Asks the broker's reader of the bucket for a shard, and reports what fails, in the log and in the
+ * partition's status, where a search is a read at its first offset. A failure doesn't count if the
+ * pointer has changed meanwhile: retention or a newer manifest may have removed the object.
  */
 final class ShardRemoteReads {
   private static final Logger LOG = Loggers.of(ShardRemoteReads.class);
@@ -47,7 +48,11 @@ final class ShardRemoteReads {
             Result result = results.get(i);
             boolean isOutdated =
                 result.failure().isPresent()
-                    && !report(part.partition(), part.pointer(), result.failure().get());
+                    && !report(
+                        part.partition(), part.pointer(), part.offset(), result.failure().get());
+            if (result.records().isReadable()) {
+              uploads(part.partition()).ifPresent(it -> it.onRead(part.offset()));
+            }
             read.onRemote(part, isOutdated ? Result.NOT_YET : result);
           }
           then.run();
@@ -67,17 +72,21 @@ final class ShardRemoteReads {
     }
     host.findRemote(
         asked,
-        found,
+        result -> {
+          uploads(asked.partition()).ifPresent(it -> it.onRead(asked.fromOffset()));
+          found.accept(result);
+        },
         failure ->
-            (report(asked.partition(), asked.pointer(), failure.getMessage()) ? failed : again)
+            (report(asked.partition(), asked.pointer(), asked.fromOffset(), failure.getMessage())
+                    ? failed
+                    : again)
                 .run());
   }
 
   /** The leader's own manifest lets searches for recent times go on without the bucket. */
   private boolean hasOnlyEarlierTimes(FindRemote asked) {
-    return shard
-        .partition(asked.partition())
-        .flatMap(partition -> shard.uploads().flatMap(uploads -> uploads.manifest(partition)))
+    return uploads(asked.partition())
+        .flatMap(PartitionUploads::manifest)
         .filter(manifest -> manifest.endOffset() >= asked.endOffset())
         .filter(
             manifest ->
@@ -87,13 +96,18 @@ final class ShardRemoteReads {
         .isPresent();
   }
 
+  private Optional<PartitionUploads> uploads(TopicIdPartition id) {
+    return shard.uploads().flatMap(all -> all.of(id));
+  }
+
   /** Whether the failure counts. */
-  private boolean report(TopicIdPartition id, TierPointer asked, String sentence) {
+  private boolean report(TopicIdPartition id, TierPointer asked, long offset, String sentence) {
     Optional<TierPointer> current =
         shard.partition(id).flatMap(ShardPartition::openLog).flatMap(log -> log.tier().pointer());
     if (!current.equals(Optional.of(asked))) {
       return false;
     }
+    uploads(id).ifPresent(it -> it.onReadFailed(offset, sentence));
     if (logged.isEmpty() || host.nowMs() - loggedSinceMs >= LOG_INTERVAL_MS) {
       logged.clear();
       loggedSinceMs = host.nowMs();

@@ -1,9 +1,9 @@
 package io.gofka.log.shard;
 
 import io.gofka.common.Loggers;
+import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.tier.UploadHost;
-import io.gofka.log.tier.format.Manifest;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -115,9 +115,9 @@ final class ShardUploads {
     }
   }
 
-  /** The committed one, if this broker leads the partition and has read it. */
-  Optional<Manifest> manifest(ShardPartition partition) {
-    return Optional.ofNullable(led.get(partition)).flatMap(PartitionUploads::manifest);
+  /** Empty unless this broker leads the partition. */
+  Optional<PartitionUploads> of(TopicIdPartition id) {
+    return shard.partition(id).map(led::get);
   }
 
   List<MeasureTiers.Partition> measure() {

@@ -313,12 +313,14 @@ public final class TopicConfigs {
     if (!paused && (total < 0 || (local >= 0 && local < total))) {
       return Optional.empty();
     }
-    String allowed =
-        paused ? "-2 while remote.log.copy.disable is true, or equal to " : "-2, or from 0 to ";
-    return Optional.of(
-        ConfigError.of(
-            localKey.name(),
-            Long.toString(local),
-            allowed + totalKey.name() + ", which is " + total));
+    String name = localKey.name();
+    String value = Long.toString(local);
+    String limit = totalKey.name() + ", which is " + total;
+    if (!paused) {
+      return Optional.of(ConfigError.of(name, value, "-2, or from 0 to " + limit));
+    }
+    String remedy = "while remote.log.copy.disable is true, unset it, or make it equal to " + limit;
+    String message = "Invalid value " + value + " for configuration " + name + ": " + remedy;
+    return Optional.of(new ConfigError(name, value, remedy, message));
   }
 }

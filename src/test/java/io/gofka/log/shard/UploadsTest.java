@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendMirrored;
 import io.gofka.log.message.DeleteRecordsBefore;
@@ -20,6 +21,7 @@ import io.gofka.log.message.ReadRecords;
 import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
+import io.gofka.log.message.ReadResult;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.AbortedTransaction;
@@ -242,6 +244,88 @@ class UploadsTest {
         status());
     assertEquals("604800000", manifest().topic().settings().get("retention.ms"));
     assertEquals(2, manifest().topic().replicationFactor());
+  }
+
+  /** Offsets 0 to 2 are in a piece each, and the first is only in the bucket. */
+  private String uploadThree() {
+    configure("internal.segment.bytes", "100", "local.retention.bytes", "0");
+    for (int i = 0; i < 3; i++) {
+      cluster.append(id, 1, "value");
+      runFor(2);
+    }
+    return manifest().pieces().get(0).key().toString();
+  }
+
+  private ErrorCode fetch(long offset) {
+    var reads = List.of(new PartitionRead(id, offset, 1, -1, -1));
+    List<ReadResult> results = new ArrayList<>();
+    var request = new ReadRecords(1, reads, 1, 1, 500, IsolationLevel.READ_UNCOMMITTED);
+    shard(1).reads().read(request, results::addAll);
+    cluster.advance(2_000);
+    results.get(0).records().release();
+    return results.get(0).error();
+  }
+
+  @Test
+  void missingObjectIsTheProblemUntilItIsReadButNoFailureOfUploads() {
+    String key = uploadThree();
+    byte[] bytes = bucket.bytes(key);
+    bucket.delete(key);
+    try (LogLines lines = new LogLines(ShardUploads.class)) {
+      assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fetch(0));
+      assertEquals(ErrorCode.NONE, fetch(1));
+      assertTrue(status().problem().contains(key), status().problem());
+      assertEquals(0, lines.count("fails"));
+    }
+    bucket.put(key, bytes);
+    assertEquals(ErrorCode.NONE, fetch(0));
+    assertEquals("", status().problem());
+  }
+
+  @Test
+  void failedReadComesBehindAFailedUploadAndEndsWhenTheStartPassesIt() {
+    String key = uploadThree();
+    bucket.delete(key);
+    isBucketDown = true;
+    cluster.append(id, 1, "value");
+    runFor(2);
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fetch(0));
+    assertEquals(DOWN, status().problem());
+    isBucketDown = false;
+    runFor(10);
+    assertTrue(status().problem().contains(key), status().problem());
+    deleteBefore(1);
+    runFor(2);
+    assertEquals("", status().problem());
+  }
+
+  @Test
+  void failedReadIsForgottenFiveMinutesAfterTheLastOne() {
+    String key = uploadThree();
+    bucket.delete(key);
+    for (int i = 0; i < 2; i++) {
+      assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fetch(0));
+      cluster.advance(290_000);
+      assertTrue(status().problem().contains(key), status().problem());
+    }
+    cluster.advance(10_000);
+    assertEquals("", status().problem());
+  }
+
+  @Test
+  void failedSearchIsTheProblemUntilOneSucceeds() {
+    String key = uploadThree();
+    byte[] bytes = bucket.bytes(key);
+    bucket.delete(key);
+    var queries = List.of(new FindOffsets.Query(id, -1, 0));
+    var search = new FindOffsets(queries, IsolationLevel.READ_UNCOMMITTED);
+    shard(1).queries().findOffsets(search, found -> {});
+    cluster.advance(2_000);
+    assertTrue(status().problem().contains(key), status().problem());
+    bucket.put(key, bytes);
+    shard(1).queries().findOffsets(search, found -> {});
+    cluster.advance(2_000);
+    assertEquals("", status().problem());
   }
 
   @Test

@@ -21,6 +21,21 @@ class TopicConfigTest {
   }
 
   @Test
+  void localRetentionWithoutUploadsIsRefusedWithItsRemedy() {
+    var settings =
+        Map.of(
+            "remote.storage.enable", "true",
+            "remote.log.copy.disable", "true",
+            "local.retention.ms", "5");
+    var broker = BrokerConfig.of(Map.of());
+    assertEquals(
+        List.of(
+            "Invalid value 5 for configuration local.retention.ms: while remote.log.copy.disable is"
+                + " true, unset it, or make it equal to retention.ms, which is 604800000"),
+        TopicConfigs.validate(settings, broker).stream().map(ConfigError::message).toList());
+  }
+
+  @Test
   void overridesGoBeforeTheBrokersSettings() {
     Map<String, String> overrides = new HashMap<>();
     overrides.put("segment.bytes", "2097152");

@@ -77,7 +77,7 @@ public record BucketWaits(DashboardContext context, Caller caller, String topic)
     return caller.mayOnCluster(Operation.DESCRIBE)
         ? tiered
             .bucketProblem()
-            .orElse("It is slow, or an object is missing or damaged: see the leader's log.")
+            .orElse("It is slow, or an object is missing or damaged: see the topic's page.")
         : "Users who may describe the cluster see the cause.";
   }
 

@@ -88,7 +88,8 @@ final class TierSources {
                   it.localBytes(),
                   it.waitingBytes(),
                   ageMs < MINUTE_MS ? ageMs : ageMs - ageMs % MINUTE_MS, // Only changes are sent.
-                  it.problem()));
+                  it.problem(),
+                  it.isManifestRead()));
     }
     return topics;
   }

@@ -62,7 +62,8 @@ public record TieredTopic(
         sum(ReportedTier::localBytes),
         sum(ReportedTier::waitingBytes),
         led.values().stream().mapToLong(ReportedTier::oldestWaitingMs).max().orElse(0),
-        "");
+        "",
+        led.values().stream().allMatch(ReportedTier::isManifestRead));
   }
 
   private long sum(ToLongFunction<ReportedTier> figure) {
@@ -125,8 +126,8 @@ public record TieredTopic(
   }
 
   public static JsonObject withSizes(JsonObject json, ReportedTier it) {
-    return json.put("bucketBytes", it.bucketBytes())
-        .put("localBytes", it.localBytes())
+    it.knownBucketBytes().ifPresent(bytes -> json.put("bucketBytes", bytes));
+    return json.put("localBytes", it.localBytes())
         .put("waitingBytes", it.waitingBytes())
         .put("oldestWaitingMs", it.oldestWaitingMs());
   }

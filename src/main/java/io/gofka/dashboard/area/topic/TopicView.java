@@ -147,7 +147,8 @@ final class TopicView implements View {
   }
 
   private static void addTier(ReportedTier tier, JsonObject row) {
-    row.put("localStart", tier.localStartOffset()).put("bucketBytes", tier.bucketBytes());
+    row.put("localStart", tier.localStartOffset());
+    tier.knownBucketBytes().ifPresent(bytes -> row.put("bucketBytes", bytes));
     tier.lastUploaded().ifPresent(offset -> row.put("lastUploaded", offset));
   }
 

@@ -26,6 +26,9 @@ public final class FoundFolder {
   private static final String EXPIRED =
       "Records that are older than retention.ms=%s expire immediately. They stay in the old folder:"
           + " to read them, delete the topic, and restore it with a longer --config retention.ms.";
+  private static final String TOO_LARGE =
+      "A partition's oldest records beyond retention.bytes=%s expire immediately. They stay in the old"
+          + " folder: to read them, delete the topic, and restore it with a larger --config retention.bytes.";
   private static final String FEWER_REPLICAS =
       "The replication factor is %s in place of %s, because this cluster has no more brokers.";
 
@@ -142,6 +145,10 @@ public final class FoundFolder {
       long retentionMs = config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1;
       if (retentionMs >= 0 && pieces.firstMs() < timestampMs - retentionMs) {
         described.notes().add(EXPIRED.formatted(retentionMs));
+      }
+      long retentionBytes = config.deletes() ? config.get(TopicConfigs.RETENTION_BYTES) : -1;
+      if (retentionBytes >= 0 && pieces.laterBytes() >= retentionBytes) {
+        described.notes().add(TOO_LARGE.formatted(retentionBytes));
       }
     }
     int replicas = query.replicationFactor();

@@ -24,15 +24,23 @@ public record FoundPartition(
     String problem) {
   /**
    * @param firstMs from which the retention of a first piece counts; the earliest of all partitions
+   * @param laterBytes after a first piece, which retention by size counts; the most of all
+   *     partitions
    * @param folders those of topics
    */
   record Pieces(
-      long sizeBytes, long firstMs, long latestMs, long uploadedMs, List<String> folders) {
-    static final Pieces NONE = new Pieces(0, Long.MAX_VALUE, -1, -1, List.of());
+      long sizeBytes,
+      long laterBytes,
+      long firstMs,
+      long latestMs,
+      long uploadedMs,
+      List<String> folders) {
+    static final Pieces NONE = new Pieces(0, -1, Long.MAX_VALUE, -1, -1, List.of());
 
     Pieces plus(Pieces other) {
       return new Pieces(
           sizeBytes + other.sizeBytes,
+          Math.max(laterBytes, other.laterBytes),
           Math.min(firstMs, other.firstMs),
           Math.max(latestMs, other.latestMs),
           Math.max(uploadedMs, other.uploadedMs),
@@ -54,6 +62,7 @@ public record FoundPartition(
             .endOffset(it.endOffset())
             .lastEpoch(it.lastEpoch());
     List<Piece> kept = it.from(start);
+    long laterBytes = kept.stream().skip(1).mapToLong(Piece::sizeBytes).sum();
     Pieces sum = Pieces.NONE;
     for (Piece piece : kept) {
       String folder = piece.key().folder();
@@ -62,7 +71,12 @@ public record FoundPartition(
       sum =
           sum.plus(
               new Pieces(
-                  piece.sizeBytes(), firstMs, piece.maxTimestampMs(), piece.uploadedMs(), topic));
+                  piece.sizeBytes(),
+                  laterBytes,
+                  firstMs,
+                  piece.maxTimestampMs(),
+                  piece.uploadedMs(),
+                  topic));
     }
     return new FoundPartition(index, Optional.of(it.topic()), writtenMs, pointer, sum, "");
   }

@@ -27,6 +27,10 @@ import java.util.function.Function;
 
 /** Searches the bucket on workers of its own, several folders and partitions at a time. */
 public final class RestoreVerticle extends VerticleBase {
+  /** The remedy when nothing is found. */
+  public static final String SAME_BUCKET =
+      "The brokers' gofka.remote.bucket and gofka.remote.prefix must be the old cluster's.";
+
   /** With the number of folders that the time didn't suffice for. */
   public record Listed(List<RestorableFolder> folders, int unexamined) {}
 
@@ -147,7 +151,11 @@ public final class RestoreVerticle extends VerticleBase {
       if (found.isEmpty()) {
         throw new ApiException(
             ErrorCode.RESOURCE_NOT_FOUND,
-            "The bucket has no uploads of " + source + " that this cluster doesn't own." + list);
+            "The bucket has no uploads of "
+                + source
+                + " that this cluster doesn't own. "
+                + SAME_BUCKET
+                + list);
       }
       if (found.size() > 1) {
         throw new ApiException(

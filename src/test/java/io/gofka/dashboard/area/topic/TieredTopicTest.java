@@ -56,8 +56,8 @@ class TieredTopicTest {
             Images.with(cluster.image, clicks),
             clicks.partition(0),
             Optional.of(TierPointer.EMPTY));
-    report(1, "", Map.of(0, new ReportedTier(5, 80, 100, 1_000, 300, 30, 9_000, "")));
-    report(2, "", Map.of(1, new ReportedTier(7, 7, 7, 0, 50, 50, 4_000, "")));
+    report(1, "", Map.of(0, new ReportedTier(5, 80, 100, 1_000, 300, 30, 9_000, "", true)));
+    report(2, "", Map.of(1, new ReportedTier(7, 7, 7, 0, 50, 50, 4_000, "", true)));
   }
 
   private void report(int broker, String problem, Map<Integer, ReportedTier> led) {
@@ -100,8 +100,18 @@ class TieredTopicTest {
   }
 
   @Test
+  void sizeInTheBucketIsLeftOutUntilTheLeaderHasReadItsManifest() {
+    report(2, DOWN, Map.of(1, new ReportedTier(0, 7, 7, 0, 50, 50, 4_000, DOWN, false)));
+    assertFalse(tiered().containsKey("bucketBytes"));
+    assertEquals(350, tiered().getLong("localBytes"));
+    JsonObject rows = page("clicks", Caller.ANYBODY).getJsonObject("rows");
+    assertEquals(1_000, rows.getJsonObject("0").getLong("bucketBytes"));
+    assertFalse(rows.getJsonObject("1").containsKey("bucketBytes"));
+  }
+
+  @Test
   void reportOfAFormerLeaderDoesNotCount() {
-    report(2, "", Map.of(0, new ReportedTier(0, 0, 1, 1, 1, 1, 1, DOWN)));
+    report(2, "", Map.of(0, new ReportedTier(0, 0, 1, 1, 1, 1, 1, DOWN, true)));
     assertEquals(1_000, tiered().getLong("bucketBytes"));
     assertFalse(tiered().getBoolean("fails"));
     assertEquals(
@@ -111,7 +121,7 @@ class TieredTopicTest {
   @Test
   void failingUploadIsInTheHeadline() {
     assertTrue(headline().startsWith("All 4 partitions are healthy."), headline());
-    report(2, "", Map.of(1, new ReportedTier(7, 7, 7, 0, 50, 50, 4_000, DOWN)));
+    report(2, "", Map.of(1, new ReportedTier(7, 7, 7, 0, 50, 50, 4_000, DOWN, true)));
     assertEquals(
         "Tiered storage fails for clicks. Its page says why. All 4 partitions are healthy.",
         headline());
@@ -119,7 +129,7 @@ class TieredTopicTest {
 
   @Test
   void causeIsOnlyForThoseWhoMayDescribeTheCluster() {
-    report(2, DOWN, Map.of(1, new ReportedTier(7, 7, 7, 0, 50, 50, 4_000, DOWN)));
+    report(2, DOWN, Map.of(1, new ReportedTier(7, 7, 7, 0, 50, 50, 4_000, DOWN, true)));
     assertEquals(List.of("Broker gofka-2: " + DOWN), tiered().getJsonArray("notes").getList());
 
     var rules = new Permissions(new MirroredTopicTest.OnlyTopics(), Map::of, Set.of());

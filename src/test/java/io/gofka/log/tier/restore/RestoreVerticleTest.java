@@ -369,6 +369,24 @@ class RestoreVerticleTest {
   }
 
   @Test
+  void recordsBeyondThePartitionsRetentionBytesAreNamed() {
+    Topic topic = new Topic("clicks", 2, 3, Map.of("retention.bytes", "20"));
+    upload(OLD, 0, topic, 2);
+    upload(OLD, 1, topic, 3);
+
+    assertNotes(plan("clicks"), "A partition's oldest records beyond retention.bytes=20 expire");
+    for (String enough : List.of("21", "-1")) {
+      given = Map.of("retention.bytes", enough);
+      assertNotes(plan("clicks"));
+    }
+  }
+
+  @Test
+  void unknownNameMayBeInAnotherBucketOrPrefix() {
+    assertRefused(ErrorCode.RESOURCE_NOT_FOUND, "gofka.remote.prefix", () -> plan("clicks"));
+  }
+
+  @Test
   void impossiblePartitionCountTakesLittleMemory() {
     upload(OLD, 0, new Topic("clicks", Integer.MAX_VALUE, 3, Map.of()), 1);
 

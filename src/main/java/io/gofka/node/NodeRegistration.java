@@ -14,6 +14,7 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
@@ -53,6 +54,7 @@ final class NodeRegistration {
   private final NodeConfig config;
   private final UUID incarnationId;
   private boolean registering;
+  private ClusterImage image = ClusterImage.EMPTY;
   private volatile OptionalLong onlyBrokerEpoch = OptionalLong.empty();
 
   NodeRegistration(Bus bus, NodeConfig config, UUID incarnationId) {
@@ -97,16 +99,25 @@ final class NodeRegistration {
     return bus.listen(
         ImageAddresses.METADATA_CHANGED,
         change -> {
-          if (!registering && !change.image().brokers().containsKey(brokerId)) {
-            registering = true;
-            LOG.warn(
-                "Broker {} was unregistered; it registers again, because it is the only broker",
-                brokerId);
-            registerOnlyBroker(listeners.get())
-                .onFailure(cause -> LOG.error("Broker {} can't register again", brokerId, cause))
-                .onComplete(registered -> registering = false);
-          }
+          image = change.image();
+          maybeRegisterAgain(brokerId, listeners);
         });
+  }
+
+  private void maybeRegisterAgain(int brokerId, Supplier<List<Listener>> listeners) {
+    // The epoch is the offset of the registration; an image before it says nothing about it.
+    if (registering
+        || image.brokers().containsKey(brokerId)
+        || image.metadataOffset() < onlyBrokerEpoch.orElse(Long.MIN_VALUE)) {
+      return;
+    }
+    registering = true;
+    LOG.warn(
+        "Broker {} was unregistered; it registers again, because it is the only broker", brokerId);
+    registerOnlyBroker(listeners.get())
+        .onComplete(registered -> registering = false)
+        .onFailure(cause -> LOG.error("Broker {} can't register again", brokerId, cause))
+        .onSuccess(registered -> maybeRegisterAgain(brokerId, listeners));
   }
 
   /**

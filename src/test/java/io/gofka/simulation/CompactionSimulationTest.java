@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietLogs.class)
 class CompactionSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.sim.seeds", 30, 3_000);
+  private static final int SEEDS = Amount.of("gofka.sim.seeds", 16, 3_000);
 
   @Test
   void replicasInSyncGiveTheSameValueForEachKey() {

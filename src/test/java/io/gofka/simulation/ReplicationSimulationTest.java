@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(QuietLogs.class)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class ReplicationSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.sim.seeds", 40, 5_000);
+  private static final int SEEDS = Amount.of("gofka.sim.seeds", 24, 5_000);
   private static final int SEEDS_RUN_TWICE = Amount.of(4, 40);
 
   @Test

@@ -248,6 +248,7 @@ class CompactionIT {
   }
 
   @Test
+  @InLongRuns
   void brokerThatNeverHadACompactedTopicComesInSync() throws Exception {
     BrokerSettings settings =
         BrokerSettings.ofCluster("compacted-replica", "384m")

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Demo;
 import io.gofka.system.process.TestFolders;
@@ -76,6 +77,7 @@ class DemoIT {
   }
 
   @Test
+  @InLongRuns
   void nodesOfADemoThatKeepsItsDataStopCleanly() throws Exception {
     Path temporary = TestFolders.create("demo-kept");
     Path data = temporary.resolve("data");
@@ -90,6 +92,7 @@ class DemoIT {
   }
 
   @Test
+  @InLongRuns
   void nodesEndWithAKilledDemoAndTheNextOneDeletesItsFolder() throws Exception {
     Path temporary = TestFolders.create("demo-killed");
     try (Demo demo = Demo.start(temporary, "--controllers", "1", "--brokers", "1", "--empty")) {

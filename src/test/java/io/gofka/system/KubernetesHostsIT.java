@@ -39,7 +39,6 @@ import org.junit.jupiter.api.condition.EnabledIf;
  * The pods of {@code k8s/}, each on a host of its own, with the names, ports and environment of its
  * manifest, as an ordinary user whose root file system is read-only.
  */
-@InLongRuns
 @EnabledIf("io.gofka.system.kubernetes.Manifests#canBeRendered")
 class KubernetesHostsIT {
   private static final String ZONE = Pod.NAMESPACE + ".svc.cluster.local";
@@ -179,11 +178,13 @@ class KubernetesHostsIT {
   }
 
   @Test
+  @InLongRuns
   void podsFindEachOtherWithoutAListOfControllers() throws Exception {
     findEachOther(Manifests.with("discovery").pods());
   }
 
   @Test
+  @InLongRuns
   void controllersAndBrokersInPodsOfTheirOwnFindEachOther() throws Exception {
     findEachOther(Manifests.of(Manifests.FOLDER.resolve("separate-roles")).pods());
   }

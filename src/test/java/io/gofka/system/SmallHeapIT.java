@@ -103,6 +103,7 @@ class SmallHeapIT {
   }
 
   @Test
+  @InLongRuns
   void nodeServesThemAlsoAfterACrashAndAStop() throws Exception {
     writeAndRestart("64m", 2_500);
   }

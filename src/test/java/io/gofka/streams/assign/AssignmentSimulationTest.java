@@ -10,6 +10,7 @@ import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Subtopology;
 import io.gofka.streams.topology.TaskId;
 import io.gofka.support.Amount;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.HashMap;
 import java.util.List;
@@ -109,6 +110,7 @@ class AssignmentSimulationTest {
   }
 
   @Test
+  @InLongRuns
   void thousandTasksOnFiftyInstances() {
     Map<String, Integer> partitions = new HashMap<>();
     IntStream.range(0, 8).forEach(i -> partitions.put("input" + i, 125));

@@ -45,6 +45,7 @@ class FrameworkExamplesIT {
   }
 
   @Test
+  @InLongRuns
   void shopRunsInSpringBoot4() throws IOException {
     runInSpring(new ExampleProject("spring-boot", folder));
   }

@@ -1,17 +1,32 @@
 #!/usr/bin/env bash
-# Measures Gofka against Apache Kafka (from its Maven jars), alternating in one run, both with -Xmx1g,
-# and prints a table of medians. Usage: bench/compare.sh BENCHMARK [rounds]; a round takes up to ten
-# minutes. Without arguments it names the benchmarks there are.
+# Measures Gofka against Apache Kafka (from its Maven jars), alternating in one run, and prints a table of medians.
+# Both have the same JDK, -Xms1g -Xmx1g and G1. Without arguments it names the benchmarks there are.
+#
+#   bench/compare.sh table                each short benchmark once, in one table; about a quarter of an hour
+#   bench/compare.sh BENCHMARK [rounds]   a round of a short one takes a minute or two, of others up to ten
+#
+#   JAVA_HOME               the JDK of brokers and clients; default: the one on the PATH
+#   GOFKA_BENCH_JAR         another build in Apache Kafka's place; its script is bin/gofka beside it, or else ./gofka
+#   GOFKA_BENCH_ALONE       if set, only this build is measured
+#   GOFKA_BENCH_OPTS        further options for the JVMs of this build's nodes, such as a profiler's -agentpath
+#   GOFKA_BENCH_SCRIPT      if set, the script 'gofka' starts the nodes, not 'java -jar'
+#   GOFKA_BENCH_GB          what fresh, requests-*, mirror and tiered write, in place of their defaults
+#   GOFKA_BENCH_KEEP_CACHE  if set, the machine's page cache is not dropped between passes; for shared machines
+#
+# library, streams and tiered compare other things, and follow neither GOFKA_BENCH_ALONE nor GOFKA_BENCH_SCRIPT.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 
 if [ ! -f target/gofka.jar ] || [ ! -d target/test-classes ]; then
   ./mvnw -q -B -DskipTests package
 fi
-./mvnw -q -B dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/test-class-path.txt
+if [ ! target/test-class-path.txt -nt pom.xml ]; then
+  ./mvnw -q -B dependency:build-classpath -Dmdep.includeScope=test -Dmdep.outputFile=target/test-class-path.txt
+  touch target/test-class-path.txt
+fi
 
-exec java -Xmx1g -XX:+UseParallelGC \
+exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseParallelGC \
   -Dgofka.jar=target/gofka.jar -Dgofka.it=target/bench \
-  -Dlogback.configurationFile=src/test/resources/logback-test.xml \
+  -Dlogback.configurationFile="$PWD/src/test/resources/logback-test.xml" \
   -cp "target/test-classes:$(cat target/test-class-path.txt)" \
   io.gofka.bench.Benchmark "$@"

@@ -1,5 +1,6 @@
 package io.gofka.bench;
 
+import io.gofka.system.process.GofkaProcess;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -9,12 +10,41 @@ public final class Benchmark {
 
   private Benchmark() {}
 
-  /** Measures so many rounds of both brokers, and prints. */
+  /** Measures and prints. */
   private interface Program {
-    void run(int rounds) throws Exception;
+    void run(int number) throws Exception;
   }
 
-  private static Map<String, Program> all() {
+  /** A program, what its number counts, and the default of that. */
+  private record Entry(Program program, String counted, int number) {}
+
+  private record Row(Launch launch, Round round) implements Program {
+    Row(Round round) {
+      this(Launch.CHOSEN, round);
+    }
+
+    @Override
+    public void run(int rounds) throws Exception {
+      Comparison.asChosen().run(rounds, launch, round).print();
+    }
+  }
+
+  /** What takes a minute or two, in the order of the table. */
+  private static Map<String, Row> rows() {
+    var rows = new LinkedHashMap<String, Row>();
+    rows.put("start", new Row(Launch.JAR, new StartRound(Launch.JAR)));
+    rows.put("start-script", new Row(Launch.SCRIPT, new StartRound(Launch.SCRIPT)));
+    rows.put("fresh", new Row(FreshClusterRound::run));
+    rows.put("requests-1mb", new Row(Round.of(new RequestsRound("1 MB", 1_000, 0.5))));
+    rows.put("requests-16kb", new Row(Round.of(new RequestsRound("16 KB", 16, 0.3))));
+    rows.put("first-records", new Row(Round.of(ScaleRound::runWithoutRestarts)));
+    rows.put("latency", new Row(Round.of(ClientsRound::runLatency)));
+    rows.put("tls-short", new Row(TlsRound::runShort));
+    rows.put("killed-leader", new Row(FailoverRound::runShort));
+    return rows;
+  }
+
+  private static Map<String, Program> longOnes() {
     var all = new LinkedHashMap<String, Program>();
     all.put("clients", ClientsRound::runAll);
     all.put("scale", inTurn(Round.of(ScaleRound::run)));
@@ -39,16 +69,40 @@ public final class Benchmark {
   }
 
   private static Program inTurn(Round round) {
-    return rounds -> Comparison.run(rounds, round);
+    return new Row(round);
   }
 
-  /** {@code NAME [number of rounds]}. */
+  /** A row that fails costs the others nothing: its failure is thrown after the table. */
+  private static void table(int rounds) {
+    var comparison = Comparison.asChosen();
+    var failed = new IllegalStateException("the table is incomplete");
+    for (Row row : rows().values()) {
+      try {
+        comparison.run(rounds, row.launch(), row.round());
+      } catch (Exception | AssertionError failure) {
+        failed.addSuppressed(failure);
+      }
+    }
+    comparison.printWithoutGoals();
+    if (failed.getSuppressed().length > 0) {
+      throw failed;
+    }
+  }
+
+  /** {@code NAME [number]}. */
   public static void main(String[] args) throws Exception {
-    Program program = args.length > 0 ? all().get(args[0]) : null;
-    if (program == null) {
-      System.err.println("Usage: bench/compare.sh " + all().keySet() + " [rounds]");
+    System.setProperty(GofkaProcess.NO_TEST_ARCHIVE, "true"); // Users don't have it.
+    var all = new LinkedHashMap<String, Entry>();
+    all.put("table", new Entry(Benchmark::table, "rounds", 1));
+    rows().forEach((name, row) -> all.put(name, new Entry(row, "rounds", 1)));
+    longOnes().forEach((name, program) -> all.put(name, new Entry(program, "rounds", ROUNDS)));
+    Entry entry = args.length == 1 || args.length == 2 ? all.get(args[0]) : null;
+    if (entry == null || (args.length == 2 && !args[1].matches("[1-9]\\d{0,8}"))) {
+      System.err.println("Usage: bench/compare.sh BENCHMARK [number]; these, with their defaults:");
+      all.forEach(
+          (name, it) -> System.err.printf("  %-18s%s: %d%n", name, it.counted(), it.number()));
       System.exit(2);
     }
-    program.run(args.length > 1 ? Integer.parseInt(args[1]) : ROUNDS);
+    entry.program().run(args.length == 2 ? Integer.parseInt(args[1]) : entry.number());
   }
 }

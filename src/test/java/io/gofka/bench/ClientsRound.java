@@ -1,12 +1,10 @@
 package io.gofka.bench;
 
-import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
-import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.ProcessStats;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.function.Consumer;
 
 /**
@@ -25,11 +23,10 @@ final class ClientsRound {
   private static final Measure LATENCY_ACKS_1 =
       Measure.atMost("End-to-end p99 at 1,000 records/s, acks=1", "ms", 0.8);
   private static final Measure LATENCY_ACKS_ALL =
-      Measure.atMost("End-to-end p99 at 1,000 records/s, acks=all", "ms", 0.8);
+      Measure.atMost("End-to-end p99 at 1,000 records/s, acks=all", "ms", 0.4);
 
   private static final long MIB = 1024 * 1024;
   private static final double GB = 1e9;
-  private static final int IDLE_SECONDS = 6;
   private static final int SMALL_BATCH = 16_384;
   private static final int LARGE_BATCH = 262_144;
   private static final long PASS_BYTES = 400 * MIB;
@@ -53,32 +50,41 @@ final class ClientsRound {
   }
 
   static void runAll(int rounds) throws Exception {
-    var ours = new Contender();
-    var kafkas = new Contender();
-    for (int i = 1; i <= rounds; i++) {
-      try (var gofka = new Side("Gofka", new GofkaProcess(Comparison.GOFKA), ours);
-          var kafka = new Side("Kafka", new ApacheKafkaProcess(Comparison.KAFKA), kafkas)) {
-        new ClientsRound(List.of(gofka, kafka)).run();
-      }
-    }
-    Comparison.print(ours, kafkas);
+    compare(rounds, ClientsRound::run);
   }
 
   /** The produce path of this build against that of the jar in {@code GOFKA_BENCH_JAR}. */
   static void runTwoJars(int rounds) throws Exception {
-    String jar = Objects.requireNonNull(System.getenv("GOFKA_BENCH_JAR"), "set GOFKA_BENCH_JAR");
-    var ours = new Contender();
-    var others = new Contender();
+    if (Comparison.OTHER_JAR.isEmpty()) {
+      throw new IllegalArgumentException("set GOFKA_BENCH_JAR");
+    }
+    compare(rounds, ClientsRound::produceOnly);
+  }
+
+  private interface Steps {
+    void run(ClientsRound round) throws Exception;
+  }
+
+  private static void compare(int rounds, Steps steps) throws Exception {
+    var comparison = Comparison.asChosen();
+    List<Comparison.Side> kinds = comparison.sides(Launch.CHOSEN);
     for (int i = 1; i <= rounds; i++) {
-      var node = new GofkaProcess(Comparison.GOFKA);
-      node.replaceJar(Path.of(jar).toAbsolutePath());
-      try (var gofka = new Side("Gofka", new GofkaProcess(Comparison.GOFKA), ours);
-          var other = new Side("Other", node, others)) {
-        new ClientsRound(List.of(gofka, other)).produceOnly();
+      try (var ours = new Side(kinds.get(0));
+          var other = kinds.size() > 1 ? new Side(kinds.get(1)) : null) {
+        steps.run(new ClientsRound(other == null ? List.of(ours) : List.of(ours, other)));
       }
     }
-    Comparison.print(ours, others, jar);
-    System.out.println("\nThe goals are those against Apache Kafka.");
+    comparison.print();
+  }
+
+  /** Only the latency with {@code acks=all}, of a broker that has done nothing else. */
+  static Map<Measure, Double> runLatency(Broker fresh) throws Exception {
+    try (Broker broker = fresh) {
+      StartRound.launchMs(List.of(broker));
+      var load = new Load(broker.bootstrap());
+      load.createTopic("latency");
+      return Map.of(LATENCY_ACKS_ALL, p99(load, "all"));
+    }
   }
 
   /** Start and idle memory of this build and of another jar, for tiered storage's goal. */
@@ -87,12 +93,12 @@ final class ClientsRound {
     var memory =
         Measure.atMost(
             "Idle memory without a bucket, beside another jar", IDLE_MEMORY.unit(), 1.02);
-    // By another path, this build starts without the tests' archive of classes, like the other jar.
-    Path own = GofkaProcess.jar().resolveSibling(".").resolve(GofkaProcess.jar().getFileName());
     for (int pass = 0; pass < 2 * PASSES; pass++) {
-      var node = new GofkaProcess(Comparison.GOFKA);
       boolean isOurs = pass % 2 == 0;
-      node.replaceJar(isOurs ? own : Path.of(jar).toAbsolutePath());
+      Broker node =
+          isOurs
+              ? Launch.JAR.ofThisBuild().apply(Comparison.GOFKA)
+              : Launch.JAR.of(Path.of(jar).toAbsolutePath()).apply(Comparison.OTHER);
       try (var side = new Side(isOurs ? "Gofka" : "Other", node, isOurs ? ours : others)) {
         side.start(start, memory);
       }
@@ -204,6 +210,10 @@ final class ClientsRound {
     private Load load;
     private SmallRequests requests;
 
+    Side(Comparison.Side kind) {
+      this(kind.name(), kind.process().apply(kind.settings()), kind.values());
+    }
+
     Side(String name, Broker broker, Contender contender) {
       this.name = name;
       this.broker = broker;
@@ -215,13 +225,8 @@ final class ClientsRound {
     }
 
     void start(Measure time, Measure memory) throws InterruptedException {
-      broker.prepare();
-      long begin = System.nanoTime();
-      broker.launch();
-      FirstAnswer.await(broker.port());
-      add(time, (System.nanoTime() - begin) / 1e6);
-      Thread.sleep(IDLE_SECONDS * 1_000L); // Idling is what is measured.
-      add(memory, (double) ProcessStats.residentBytes(broker.pid()) / MIB);
+      add(time, StartRound.launchMs(List.of(broker)));
+      add(memory, StartRound.idleMb(broker));
       load = new Load(broker.bootstrap());
     }
 

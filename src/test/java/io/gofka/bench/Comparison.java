@@ -1,70 +1,147 @@
 package io.gofka.bench;
 
 import io.gofka.system.process.ApacheKafkaProcess;
+import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
-import io.gofka.system.process.GofkaProcess;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** Rounds of Gofka and Apache Kafka in turn, and a table of their medians in Markdown. */
+/**
+ * Rounds of this build and of another broker in turn, and a table of their medians in Markdown. The
+ * other one is Apache Kafka, unless the variables of {@code bench/compare.sh} say otherwise.
+ */
 final class Comparison {
-  static final BrokerSettings GOFKA = BrokerSettings.plain("bench-gofka", "1g");
-  static final BrokerSettings KAFKA = BrokerSettings.plain("bench-kafka", "1g");
+  private static final List<String> OPTIONS =
+      variable("GOFKA_BENCH_OPTS").stream().flatMap(all -> Stream.of(all.split("\\s+"))).toList();
+  private static final String APACHE_KAFKA = "Apache Kafka 4.3.1";
 
-  private Comparison() {}
+  static final Optional<Path> OTHER_JAR =
+      variable("GOFKA_BENCH_JAR").map(jar -> Path.of(jar).toAbsolutePath());
+  static final BrokerSettings GOFKA = settings("bench-gofka", OPTIONS);
+  static final BrokerSettings OTHER = settings("bench-other", List.of());
 
-  /** Runs the rounds with brokers as their users run them, and prints. */
-  static void run(int rounds, Round round) throws Exception {
-    run(rounds, round, GOFKA, KAFKA);
+  /** One kind of broker, and where its values go. */
+  record Side(
+      String name,
+      BrokerSettings settings,
+      Function<BrokerSettings, Broker> process,
+      Contender values) {}
+
+  private final Contender ours = new Contender();
+  private final Contender others = new Contender();
+  private final Optional<String> other;
+
+  private Comparison(Optional<String> other) {
+    this.other = other;
   }
 
-  /** The same with settings. */
-  static void run(int rounds, Round round, BrokerSettings gofka, BrokerSettings kafka)
-      throws Exception {
-    var ours = new Contender();
-    var kafkas = new Contender();
-    for (int i = 1; i <= rounds; i++) {
-      add(ours, "round " + i + " Gofka  ", round.run(gofka, GofkaProcess::new));
-      add(kafkas, "round " + i + " Kafka  ", round.run(kafka, ApacheKafkaProcess::new));
+  static Comparison asChosen() {
+    return variable("GOFKA_BENCH_ALONE").isPresent()
+        ? alone()
+        : new Comparison(Optional.of(OTHER_JAR.map(Path::toString).orElse(APACHE_KAFKA)));
+  }
+
+  static Comparison alone() {
+    return new Comparison(Optional.empty());
+  }
+
+  static Optional<String> variable(String name) {
+    return Optional.ofNullable(System.getenv(name)).map(String::strip).filter(it -> !it.isEmpty());
+  }
+
+  /** What a benchmark writes: {@code GOFKA_BENCH_GB}, or its own default. */
+  static double gigabytes(double byDefault) {
+    return variable("GOFKA_BENCH_GB").map(Double::valueOf).orElse(byDefault);
+  }
+
+  private static BrokerSettings settings(String name, List<String> options) {
+    var settings =
+        BrokerSettings.plain(name, "1g").withJvmOption("-Xms1g").withJvmOption("-XX:+UseG1GC");
+    for (String option : options) {
+      settings = settings.withJvmOption(option);
     }
-    print(ours, kafkas);
+    return settings;
   }
 
-  private static void add(Contender contender, String name, Map<Measure, Double> results) {
-    var text = new LinkedHashMap<String, String>();
-    results.forEach(
-        (measure, value) -> {
-          contender.add(measure, value);
-          text.put(measure.title(), value(measure, value));
-        });
-    System.err.println(name + text);
+  /** This build comes first. */
+  List<Side> sides(Launch launch) throws Exception {
+    var sides = new ArrayList<Side>();
+    sides.add(new Side("Gofka", GOFKA, launch.ofThisBuild(), ours));
+    if (other.isPresent()) {
+      Function<BrokerSettings, Broker> process =
+          OTHER_JAR.isPresent() ? launch.of(OTHER_JAR.get()) : ApacheKafkaProcess::new;
+      sides.add(new Side(other.get(), OTHER, process, others));
+    }
+    return sides;
+  }
+
+  Comparison run(int rounds, Launch launch, Round round) throws Exception {
+    List<Side> sides = sides(launch);
+    for (int i = 1; i <= rounds; i++) {
+      for (Side side : sides) {
+        Map<Measure, Double> results = round.run(side.settings(), side.process());
+        var text = new LinkedHashMap<String, String>();
+        results.forEach(side.values()::add);
+        results.forEach((measure, value) -> text.put(measure.title(), value(measure, value)));
+        System.err.println("round " + i + " " + side.name() + "  " + text);
+      }
+    }
+    return this;
+  }
+
+  void print() {
+    print(ours, others, other, true);
+  }
+
+  /** As {@code docs/performance.md} has its tables. */
+  void printWithoutGoals() {
+    print(ours, others, other, false);
   }
 
   static void print(Contender ours, Contender kafkas) {
-    print(ours, kafkas, "Apache Kafka 4.3.1");
+    print(ours, kafkas, APACHE_KAFKA);
   }
 
-  static void print(Contender ours, Contender kafkas, String other) {
-    System.out.println(Machine.describe() + "\n");
-    System.out.println("| | Gofka | " + other + " | ratio | goal |");
-    System.out.println("|---|---|---|---|---|");
+  static void print(Contender ours, Contender others, String other) {
+    print(ours, others, Optional.of(other), true);
+  }
+
+  private static void print(
+      Contender ours, Contender others, Optional<String> other, boolean withGoals) {
+    System.out.println(Machine.describe());
+    System.out.printf(
+        "Gofka with -Xmx%s %s, by `%s` unless a row says otherwise%n%n",
+        GOFKA.heap(), String.join(" ", GOFKA.jvmOptions()), Launch.CHOSEN.command());
+    int columns = other.isEmpty() ? 2 : withGoals ? 5 : 4;
+    printRow(columns, "", "Gofka", other.orElse(""), "Ratio", "Goal against Kafka");
+    System.out.println("| --- ".repeat(columns) + "|");
     for (Measure measure : ours.measures()) {
       double our = ours.median(measure);
-      double kafka = kafkas.median(measure);
-      System.out.printf(
-          Locale.ROOT,
-          "| %s | %s | %s | %.2f | %s |%n",
+      double their = others.measures().contains(measure) ? others.median(measure) : Double.NaN;
+      String ratio = String.format(Locale.ROOT, "%.2f", our / their);
+      printRow(
+          columns,
           measure.title(),
           value(measure, our),
-          value(measure, kafka),
-          our / kafka,
+          value(measure, their),
+          ratio,
           measure.goal());
     }
   }
 
+  private static void printRow(int columns, String... cells) {
+    System.out.println("| " + String.join(" | ", List.of(cells).subList(0, columns)) + " |");
+  }
+
   static String value(Measure measure, double value) {
-    String number = String.format(Locale.ROOT, value < 20 ? "%.2f" : "%.0f", value);
+    String number = String.format(Locale.ROOT, value < 20 ? "%.2f" : "%,.0f", value);
     return number + " " + measure.unit();
   }
 }

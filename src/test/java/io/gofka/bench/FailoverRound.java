@@ -6,6 +6,7 @@ import io.gofka.system.process.Cluster;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
  */
 final class FailoverRound {
   private static final int TIMES = 10;
+  private static final int FEW_TIMES = 3;
   private static final int WARM_UP_RECORDS = 50;
 
   /**
@@ -31,7 +33,7 @@ final class FailoverRound {
 
   @SuppressWarnings("ImmutableEnumChecker") // Made once, and never changed.
   private enum Fault {
-    KILL_LEADER("kill -9 of a partition's leader", "under 1 s", 0.2, Map.of()),
+    KILL_LEADER("kill -9 of a partition's leader", "", 0.03, Map.of()),
     KILL_LEADER_AND_CONTROLLER(
         "kill -9 of a partition's leader that is the controller, too", "under 2 s", 0.2, Map.of()),
     STOP_LEADER("kill -STOP of a partition's leader, request.timeout.ms=500", "", 0.5, IMPATIENT);
@@ -41,7 +43,7 @@ final class FailoverRound {
     private final Map<String, Object> client;
 
     Fault(String what, String limit, double goal, Map<String, Object> client) {
-      String title = what + " to the next record acknowledged with acks=all, median of " + TIMES;
+      String title = what + " to the next record acknowledged with acks=all, median";
       this.median = Measure.atMost(limit.isEmpty() ? title : title + ", " + limit, "ms", goal);
       this.longest = Measure.forInformation("The longest of these: " + what, "ms");
       this.client = client;
@@ -58,6 +60,21 @@ final class FailoverRound {
 
   static Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
+    return run(settings, process, List.of(Fault.values()), TIMES);
+  }
+
+  /** Only a few kills of a leader that is not the controller. */
+  static Map<Measure, Double> runShort(
+      BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
+    return run(settings, process, List.of(Fault.KILL_LEADER), FEW_TIMES);
+  }
+
+  private static Map<Measure, Double> run(
+      BrokerSettings settings,
+      Function<BrokerSettings, Broker> process,
+      List<Fault> faults,
+      int times)
+      throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
     BrokerSettings paused = // Whose loops stand still as long as it does.
         settings
@@ -66,9 +83,9 @@ final class FailoverRound {
     try (var cluster = Cluster.combined(ReplicatedTopic.NODES, paused, process)) {
       cluster.start();
       var round = new FailoverRound(cluster, ReplicatedTopic.create(cluster, "failover"));
-      for (Fault fault : Fault.values()) {
-        double[] took = new double[TIMES];
-        for (int i = 0; i < TIMES; i++) {
+      for (Fault fault : faults) {
+        double[] took = new double[times];
+        for (int i = 0; i < times; i++) {
           took[i] = round.strike(fault);
         }
         System.err.println(fault + " " + Arrays.toString(took));

@@ -1,5 +1,6 @@
 package io.gofka.bench;
 
+import io.gofka.system.process.Patience;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -7,11 +8,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /** Asks a starting broker for Metadata until it answers; a client of the least weight. */
 final class FirstAnswer {
   private static final long RETRY_NANOS = 1_000_000;
+  private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final int CORRELATION_ID = 7;
 
   private FirstAnswer() {}
@@ -19,17 +22,22 @@ final class FirstAnswer {
   /**
    * Waits until the broker at this port answers with itself as a broker of the cluster.
    *
-   * @throws IllegalStateException when it does not within a minute
+   * @throws IllegalStateException when it does not within a minute, or later on a busy machine
    */
   static void await(int port) {
-    long deadline = System.nanoTime() + 60_000_000_000L;
-    while (System.nanoTime() < deadline) {
+    await(port, 1);
+  }
+
+  /** The same until it names so many brokers. */
+  static void await(int port, int brokers) {
+    long start = System.nanoTime();
+    while (!Patience.isOver(start, LIMIT)) {
       try (var socket = new Socket()) {
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(10_000);
         socket.getOutputStream().write(metadataRequest());
-        if (brokersInAnswer(new DataInputStream(socket.getInputStream())) > 0) {
+        if (brokersInAnswer(new DataInputStream(socket.getInputStream())) >= brokers) {
           return;
         }
       } catch (IOException notYet) {

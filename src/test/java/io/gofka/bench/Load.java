@@ -44,7 +44,7 @@ final class Load {
           "north ",
           "south ",
           "article ");
-  private static final int PARTITIONS = 4;
+  static final int PARTITIONS = 4;
   private static final int RATE_PER_SECOND = 1_000;
   private static final long LIMIT_NANOS = Duration.ofMinutes(2).toNanos();
 

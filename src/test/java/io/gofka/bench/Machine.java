@@ -3,6 +3,8 @@ package io.gofka.bench;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 
 /** What the figures depend on, apart from the brokers. */
 final class Machine {
@@ -12,7 +14,9 @@ final class Machine {
   private Machine() {}
 
   static String describe() {
-    return System.getProperty("os.name")
+    return LocalDate.now(ZoneOffset.UTC)
+        + ", "
+        + System.getProperty("os.name")
         + " "
         + System.getProperty("os.version")
         + ", "

@@ -5,14 +5,12 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
@@ -26,9 +24,8 @@ final class ManyLeadersRound {
   private static final Measure RETURN =
       Measure.forInformation("Its start to all replicas in sync again", "ms");
 
-  private static final int TOPICS = 50;
+  private static final ManyTopics TOPICS = new ManyTopics(5_000);
   private static final int TOPICS_PER_REQUEST = 10;
-  private static final int PARTITIONS = 100;
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
   private ManyLeadersRound() {}
@@ -43,7 +40,7 @@ final class ManyLeadersRound {
       try (Admin admin =
           Admin.create(Map.of("bootstrap.servers", cluster.node(witness).bootstrap()))) {
         long begin = System.nanoTime();
-        create(admin);
+        TOPICS.create(admin, ReplicatedTopic.NODES, TOPICS_PER_REQUEST);
         awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
         results.put(CREATE, ReplicatedTopic.sinceMs(begin));
 
@@ -65,21 +62,8 @@ final class ManyLeadersRound {
     return leader != null && !leader.isEmpty() && leader.id() != victim;
   }
 
-  private static void create(Admin admin) throws Exception {
-    for (int first = 0; first < TOPICS; first += TOPICS_PER_REQUEST) {
-      List<NewTopic> topics = new ArrayList<>();
-      for (int topic = first; topic < first + TOPICS_PER_REQUEST; topic++) {
-        topics.add(new NewTopic(name(topic), PARTITIONS, (short) ReplicatedTopic.NODES));
-      }
-      admin.createTopics(topics).all().get();
-    }
-  }
-
   private static void awaitAll(Admin admin, Predicate<TopicPartitionInfo> condition) {
-    List<String> names = new ArrayList<>();
-    for (int topic = 0; topic < TOPICS; topic++) {
-      names.add(name(topic));
-    }
+    List<String> names = TOPICS.names();
     Await.until(
         "all partitions are as they should be",
         LIMIT,
@@ -87,9 +71,5 @@ final class ManyLeadersRound {
             admin.describeTopics(names).allTopicNames().get().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
                 .allMatch(condition));
-  }
-
-  private static String name(int topic) {
-    return "many-" + topic;
   }
 }

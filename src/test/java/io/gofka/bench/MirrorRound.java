@@ -27,8 +27,7 @@ final class MirrorRound {
   private static final Measure DELAY =
       Measure.atMost("From the source's producer to a consumer, p99 at 1,000 records/s", "ms", 0.5);
 
-  private static final double GB =
-      Double.parseDouble(System.getenv().getOrDefault("GOFKA_BENCH_GB", "5"));
+  private static final double GB = Comparison.gigabytes(5);
   private static final String TOPIC = "records";
   private static final int BATCH_BYTES = 262_144;
   private static final int DELAY_SECONDS = 30;

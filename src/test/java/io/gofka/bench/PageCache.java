@@ -21,25 +21,27 @@ final class PageCache {
 
   private PageCache() {}
 
-  /**
-   * Writes out and forgets what is cached; does nothing where only root may. Then as much memory as
-   * a pass needs is taken and given back, so that it is there when the pass comes.
-   */
+  /** Writes out and forgets what is cached, then {@link #touch}; nothing where only root may. */
   static void empty() {
-    if (!Files.isWritable(DROP)) {
+    if (!Files.isWritable(DROP) || Comparison.variable("GOFKA_BENCH_KEEP_CACHE").isPresent()) {
       return;
     }
     try {
       new ProcessBuilder("sync").inheritIO().start().waitFor();
       Files.writeString(DROP, "3");
-      ByteBuf touched = UnpooledByteBufAllocator.DEFAULT.directBuffer(TOUCHED_BYTES);
-      touched.setZero(0, TOUCHED_BYTES);
-      touched.release();
+      touch();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while the machine wrote out its files", e);
     }
+  }
+
+  /** Takes as much memory as a pass needs and gives it back, so that it is there for the pass. */
+  static void touch() {
+    ByteBuf touched = UnpooledByteBufAllocator.DEFAULT.directBuffer(TOUCHED_BYTES);
+    touched.setZero(0, TOUCHED_BYTES);
+    touched.release();
   }
 }

@@ -87,11 +87,11 @@ final class ReplicationRound {
     double cpuSeconds = 0;
     for (int pass = 0; pass < PASSES; pass++) {
       PageCache.empty();
-      double before = cpuSeconds();
+      double before = cpuSeconds(cluster);
       long begin = System.nanoTime();
       load.produce(topic, PASS_BYTES, batchBytes, "none");
       seconds += ReplicatedTopic.sinceMs(begin) / 1e3;
-      cpuSeconds += cpuSeconds() - before;
+      cpuSeconds += cpuSeconds(cluster) - before;
     }
     long bytes = PASSES * PASS_BYTES;
     results.put(
@@ -110,7 +110,7 @@ final class ReplicationRound {
     load.deleteTopic(topic);
   }
 
-  private double cpuSeconds() {
+  static double cpuSeconds(Cluster cluster) {
     return cluster.nodes().stream().mapToDouble(node -> ProcessStats.cpuSeconds(node.pid())).sum();
   }
 

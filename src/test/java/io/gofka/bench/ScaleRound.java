@@ -2,18 +2,9 @@ package io.gofka.bench;
 
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.ProcessStats;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.clients.producer.KafkaProducer;
-import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * What many partitions cost: 5,000, made at once, with one record each.
@@ -23,16 +14,19 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 final class ScaleRound {
   private static final Measure CREATE =
       Measure.atMost("Creating 5,000 partitions in one burst", "ms", 0.2);
+  private static final Measure FIRST_RATE =
+      Measure.atLeast("First records to each of 5,000 partitions: rate", "records/s", 2);
+  private static final Measure FIRST_CPU =
+      Measure.forInformation("First records to each of 5,000 partitions: processor time", "s");
   private static final Measure MEMORY =
       Measure.atMost("Resident memory, 5,000 idle partitions with one record each", "MB", 0.4);
-  private static final Measure STOP = Measure.forInformation("Clean stop with them", "ms");
+  private static final Measure STOP = Measure.atMost("Clean stop with them", "ms", 0.2);
   private static final Measure RESTART_CLEAN =
       Measure.atMost("Restart with them after a clean stop", "ms", 0.2);
   private static final Measure RESTART_KILLED =
       Measure.atMost("Restart with them after kill -9", "ms", 0.2);
 
-  private static final int TOPICS = 50;
-  private static final int PARTITIONS = 100;
+  private static final ManyTopics TOPICS = new ManyTopics(5_000);
   private static final int IDLE_SECONDS = 10;
   private static final double MIB = 1024 * 1024;
 
@@ -48,7 +42,18 @@ final class ScaleRound {
       var round = new ScaleRound(broker);
       round.create();
       round.idle();
+      round.stop();
       round.restart();
+      return round.results;
+    }
+  }
+
+  static Map<Measure, Double> runWithoutRestarts(Broker fresh) throws Exception {
+    try (Broker broker = fresh) {
+      var round = new ScaleRound(broker);
+      round.create();
+      round.idle();
+      round.stop();
       return round.results;
     }
   }
@@ -59,34 +64,15 @@ final class ScaleRound {
     FirstAnswer.await(broker.port());
     try (Admin admin = admin()) {
       admin.describeCluster().nodes().get(); // The client's own start is no part of it.
-      List<NewTopic> topics = new ArrayList<>();
-      for (int topic = 0; topic < TOPICS; topic++) {
-        topics.add(new NewTopic(name(topic), PARTITIONS, (short) 1));
-      }
       long begin = System.nanoTime();
-      admin.createTopics(topics).all().get();
-      awaitAll(admin, 0);
+      TOPICS.create(admin, 1, TOPICS.names().size());
+      TOPICS.awaitEnds(admin, 0);
       results.put(CREATE, sinceMs(begin));
+      double before = ProcessStats.cpuSeconds(broker.pid());
+      results.put(FIRST_RATE, TOPICS.fill(broker.bootstrap()));
+      results.put(FIRST_CPU, ProcessStats.cpuSeconds(broker.pid()) - before);
+      TOPICS.awaitEnds(admin, 1);
     }
-    fill();
-  }
-
-  private void fill() {
-    Map<String, Object> settings = Map.of("bootstrap.servers", broker.bootstrap());
-    try (var producer =
-        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-      for (int topic = 0; topic < TOPICS; topic++) {
-        for (int partition = 0; partition < PARTITIONS; partition++) {
-          send(producer, new ProducerRecord<>(name(topic), partition, null, new byte[100]));
-        }
-      }
-    }
-  }
-
-  @SuppressWarnings("FutureReturnValueIgnored") // What is missing shows when offsets are asked for.
-  private static void send(
-      KafkaProducer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
-    producer.send(record);
   }
 
   private void idle() throws Exception {
@@ -94,10 +80,13 @@ final class ScaleRound {
     results.put(MEMORY, ProcessStats.residentBytes(broker.pid()) / MIB);
   }
 
-  private void restart() throws Exception {
+  private void stop() {
     long begin = System.nanoTime();
     broker.stop();
     results.put(STOP, sinceMs(begin));
+  }
+
+  private void restart() throws Exception {
     results.put(RESTART_CLEAN, launchMs());
     broker.kill();
     results.put(RESTART_KILLED, launchMs());
@@ -108,29 +97,9 @@ final class ScaleRound {
     broker.launch();
     FirstAnswer.await(broker.port());
     try (Admin admin = admin()) {
-      awaitAll(admin, 1);
+      TOPICS.awaitEnds(admin, 1);
     }
     return sinceMs(begin);
-  }
-
-  private static void awaitAll(Admin admin, long endOffset) throws Exception {
-    Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
-    for (int topic = 0; topic < TOPICS; topic++) {
-      for (int partition = 0; partition < PARTITIONS; partition++) {
-        asked.put(new TopicPartition(name(topic), partition), OffsetSpec.latest());
-      }
-    }
-    admin
-        .listOffsets(asked)
-        .all()
-        .get()
-        .forEach(
-            (partition, found) -> {
-              if (found.offset() != endOffset) {
-                throw new IllegalStateException(
-                    partition + " ends at " + found.offset() + ", not at " + endOffset);
-              }
-            });
   }
 
   private Admin admin() {
@@ -146,10 +115,6 @@ final class ScaleRound {
             10,
             "retry.backoff.max.ms",
             50));
-  }
-
-  private static String name(int topic) {
-    return "scale-" + topic;
   }
 
   private static double sinceMs(long begin) {

@@ -31,8 +31,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * GOFKA_BENCH_GB} gives the size of the new replica; the other sizes and durations follow it.
  */
 final class TieredRound {
-  private static final double GB =
-      Double.parseDouble(System.getenv().getOrDefault("GOFKA_BENCH_GB", "10"));
+  private static final double GB = Comparison.gigabytes(10);
 
   private static final Measure LATENCY =
       Measure.atMost(

@@ -22,8 +22,10 @@ import java.util.function.Function;
  * a group member. Both brokers have the same certificate and their own default cipher suites.
  */
 final class TlsRound {
-  private static final Measure PRODUCE = Measure.atMost("Broker CPU per GB produced", "s", 0.7);
-  private static final Measure CONSUME = Measure.atMost("Broker CPU per GB consumed", "s", 0.7);
+  private static final Measure PRODUCE =
+      Measure.atMost("TLS: processor time per GB produced", "s", 0.5);
+  private static final Measure CONSUME =
+      Measure.atMost("TLS: processor time per GB consumed", "s", 0.7);
 
   /** Of each phase; producing, which begins with a cold JVM, gets twice as long. */
   private static final Duration PHASE = Duration.ofSeconds(Long.getLong("gofka.bench.seconds", 11));
@@ -32,6 +34,11 @@ final class TlsRound {
   private static final int MAX_PASSES = 30;
   private static final int BATCH_BYTES = 262_144;
   private static final double GB = 1e9;
+
+  private enum Extent {
+    ALL,
+    PRODUCE_AND_FULL_HANDSHAKES
+  }
 
   private final Broker broker;
   private final Map<String, Object> client;
@@ -43,6 +50,17 @@ final class TlsRound {
   }
 
   static Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+      throws Exception {
+    return run(settings, process, Extent.ALL);
+  }
+
+  static Map<Measure, Double> runShort(
+      BrokerSettings settings, Function<BrokerSettings, Broker> process) throws Exception {
+    return run(settings, process, Extent.PRODUCE_AND_FULL_HANDSHAKES);
+  }
+
+  private static Map<Measure, Double> run(
+      BrokerSettings settings, Function<BrokerSettings, Broker> process, Extent extent)
       throws Exception {
     Path certs = makeCertificates();
     var trust = Map.of("ssl.truststore.type", "PEM", "ssl.truststore.location", certs + "/ca.pem");
@@ -64,7 +82,7 @@ final class TlsRound {
       var client = new HashMap<String, Object>(trust);
       client.put("security.protocol", "SSL");
       client.put("bootstrap.servers", broker.bootstrap());
-      return new TlsRound(broker, client).measure();
+      return new TlsRound(broker, client).measure(extent);
     } finally {
       TestFolders.delete(certs);
     }
@@ -81,7 +99,7 @@ final class TlsRound {
     return folder;
   }
 
-  private Map<Measure, Double> measure() throws Exception {
+  private Map<Measure, Double> measure(Extent extent) throws Exception {
     var load = new Load(broker.bootstrap(), client);
     load.createTopic("tls");
     int produced =
@@ -90,13 +108,17 @@ final class TlsRound {
             PHASE.multipliedBy(2),
             1,
             () -> load.produce("tls", PASS_BYTES, BATCH_BYTES, "none"));
-    int read = Math.min(produced, 4);
-    passes(CONSUME, PHASE, read, () -> load.consume("tls", read * PASS_BYTES));
+    if (extent == Extent.ALL) {
+      int read = Math.min(produced, 4);
+      passes(CONSUME, PHASE, read, () -> load.consume("tls", read * PASS_BYTES));
+    }
     load.createTopic("idle");
     var connections = new NewConnections(client, broker.port(), "idle");
     connections.run(PHASE, false); // For the compilers.
     connect(connections, "full handshakes", false);
-    connect(connections, "resumed sessions", true);
+    if (extent == Extent.ALL) {
+      connect(connections, "resumed sessions", true);
+    }
     return results;
   }
 
@@ -120,13 +142,13 @@ final class TlsRound {
     NewConnections.Result result = connections.run(PHASE, resume);
     double cpuMs = (ProcessStats.cpuSeconds(broker.pid()) - before) * 1_000;
     results.put(
-        Measure.forInformation("New connections of 1,000 offered, " + kind, "per s"),
+        Measure.forInformation("TLS: new connections of 1,000 offered, " + kind, "per s"),
         result.connections() / (double) PHASE.toSeconds());
     results.put(
-        Measure.forInformation("Broker CPU per connection, " + kind, "ms"),
+        Measure.forInformation("TLS: processor time per connection, " + kind, "ms"),
         cpuMs / result.connections());
     results.put(
-        Measure.forInformation("Slowest heartbeat meanwhile, " + kind, "ms"),
+        Measure.forInformation("TLS: slowest heartbeat meanwhile, " + kind, "ms"),
         result.slowestHeartbeatMs());
   }
 }

@@ -1,5 +1,9 @@
 /**
  * Measures Gofka against Apache Kafka on one machine, alternating in one run; {@code
  * bench/compare.sh} starts it.
+ *
+ * <p>{@code Benchmark} has the names. A {@code Round} measures one kind of broker, {@code
+ * Comparison} runs it for each kind and prints the table, and {@code Launch} starts Gofka's nodes
+ * as users do, never with the tests' archive of classes.
  */
 package io.gofka.bench;

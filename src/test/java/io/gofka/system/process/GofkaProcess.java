@@ -4,12 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** The node under test: {@code java -jar target/gofka.jar server --config FILE}. */
 public final class GofkaProcess extends BrokerProcess {
+  /** System property: when true, nodes start without the tests' {@link ClassArchive}. */
+  public static final String NO_TEST_ARCHIVE = "gofka.no.test.archive";
+
   private final Map<String, String> environment;
+  private Optional<Path> script = Optional.empty();
   private Path jar = jar();
 
   public GofkaProcess(BrokerSettings settings) {
@@ -19,6 +25,16 @@ public final class GofkaProcess extends BrokerProcess {
   GofkaProcess(BrokerSettings settings, Map<String, String> environment) {
     super(settings);
     this.environment = environment;
+  }
+
+  /** A node that the script {@code gofka} starts, with the jar that the script finds. */
+  public static Broker byScript(
+      BrokerSettings settings, Path script, Map<String, String> variables) {
+    var all = new HashMap<>(variables);
+    all.put("GOFKA_OPTS", "-Xmx" + settings.heap() + " " + String.join(" ", settings.jvmOptions()));
+    var node = new GofkaProcess(settings, all);
+    node.script = Optional.of(script);
+    return node;
   }
 
   @Override
@@ -51,8 +67,11 @@ public final class GofkaProcess extends BrokerProcess {
   List<String> command() throws IOException {
     Path config = folder.resolve("node.yaml");
     Files.writeString(config, yaml());
+    if (script.isPresent()) {
+      return List.of(script.get().toString(), "server", "--config", config.toString());
+    }
     var options = new ArrayList<>(settings.jvmOptions());
-    if (jar.equals(jar())) {
+    if (jar.equals(jar()) && !Boolean.getBoolean(NO_TEST_ARCHIVE)) {
       options.addAll(ClassArchive.options());
     }
     options.addAll(List.of("-jar", jar.toString(), "server", "--config", config.toString()));

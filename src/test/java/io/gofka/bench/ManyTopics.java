@@ -1,0 +1,76 @@
+package io.gofka.bench;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** So many partitions, in topics of 100. */
+record ManyTopics(int partitions) {
+  private static final int PER_TOPIC = 100;
+
+  ManyTopics {
+    if (partitions % PER_TOPIC != 0) {
+      throw new IllegalArgumentException(
+          partitions + " partitions are no multiple of " + PER_TOPIC);
+    }
+  }
+
+  List<String> names() {
+    return IntStream.range(0, partitions / PER_TOPIC).mapToObj(topic -> "many-" + topic).toList();
+  }
+
+  private List<TopicPartition> all() {
+    return names().stream()
+        .flatMap(name -> IntStream.range(0, PER_TOPIC).mapToObj(p -> new TopicPartition(name, p)))
+        .toList();
+  }
+
+  void create(Admin admin, int replicas, int topicsPerRequest) throws Exception {
+    var topics = names().stream().map(it -> new NewTopic(it, PER_TOPIC, (short) replicas)).toList();
+    for (int first = 0; first < topics.size(); first += topicsPerRequest) {
+      int end = Math.min(first + topicsPerRequest, topics.size());
+      admin.createTopics(topics.subList(first, end)).all().get();
+    }
+  }
+
+  /** Writes one record to each partition, and returns the records per second. */
+  double fill(String bootstrap) throws Exception {
+    Map<String, Object> settings = Map.of("bootstrap.servers", bootstrap);
+    try (var producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      names().forEach(producer::partitionsFor); // The client's own start is no part of it.
+      List<Future<?>> sent = new ArrayList<>();
+      long begin = System.nanoTime();
+      for (TopicPartition to : all()) {
+        sent.add(
+            producer.send(new ProducerRecord<>(to.topic(), to.partition(), null, new byte[100])));
+      }
+      for (Future<?> each : sent) {
+        each.get();
+      }
+      return partitions * 1e3 / ReplicatedTopic.sinceMs(begin);
+    }
+  }
+
+  /** Waits for the end offset of each partition, and fails if it is another one. */
+  void awaitEnds(Admin admin, long endOffset) throws Exception {
+    Map<TopicPartition, OffsetSpec> asked = new HashMap<>();
+    all().forEach(partition -> asked.put(partition, OffsetSpec.latest()));
+    for (var end : admin.listOffsets(asked).all().get().entrySet()) {
+      if (end.getValue().offset() != endOffset) {
+        throw new IllegalStateException(
+            end.getKey() + " ends at " + end.getValue().offset() + ", not at " + endOffset);
+      }
+    }
+  }
+}

@@ -4,6 +4,7 @@
 #
 #   bench/compare.sh table                each short benchmark once, in one table; about a quarter of an hour
 #   bench/compare.sh BENCHMARK [rounds]   a round of a short one takes a minute or two, of others up to ten
+#   bench/compare.sh tenfold-* [size]     this build alone, at ten times the usual size; fails if a check does
 #
 #   JAVA_HOME               the JDK of brokers and clients; default: the one on the PATH
 #   GOFKA_BENCH_JAR         another build in Apache Kafka's place; its script is bin/gofka beside it, or else ./gofka
@@ -25,7 +26,14 @@ if [ ! target/test-class-path.txt -nt pom.xml ]; then
   touch target/test-class-path.txt
 fi
 
-exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx1g -XX:+UseParallelGC \
+# Nodes would inherit these variables and take them for settings.
+options=(-Xmx1g -XX:+UseParallelGC)
+for name in "${!GOFKA_BENCH_@}"; do
+  options+=("-D$name=${!name}")
+  unset "$name"
+done
+
+exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" "${options[@]}" \
   -Dgofka.jar=target/gofka.jar -Dgofka.it=target/bench \
   -Dlogback.configurationFile="$PWD/src/test/resources/logback-test.xml" \
   -cp "target/test-classes:$(cat target/test-class-path.txt)" \

@@ -1,8 +1,10 @@
 package io.gofka.bench;
 
 import io.gofka.system.process.GofkaProcess;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.IntFunction;
 
 /** The benchmarks by name. */
 public final class Benchmark {
@@ -55,7 +57,7 @@ public final class Benchmark {
     all.put("failover", inTurn(FailoverRound::run));
     all.put("replication", inTurn(ReplicationRound::run));
     all.put("rolling", inTurn(ReplicationRound::runRolling));
-    all.put("leaders", inTurn(ManyLeadersRound::run));
+    all.put("leaders", inTurn(new ManyLeadersRound(new ManyTopics(5_000))));
     all.put("transactions", inTurn(TransactionsRound::run));
     all.put("groups", inTurn(GroupsRound::run));
     all.put("queue", inTurn(QueueRound::run));
@@ -66,6 +68,26 @@ public final class Benchmark {
     all.put("library", LibraryRound::runAll);
     all.put("streams", StreamsRound::runAll);
     return all;
+  }
+
+  /** Ten times the usual, for this build alone. */
+  private static Map<String, Entry> tenfold() {
+    var all = new LinkedHashMap<String, Entry>();
+    all.put(
+        "tenfold-partitions",
+        once("partitions", 50_000, n -> new ManyLeadersRound(new ManyTopics(n))));
+    all.put(
+        "tenfold-connections",
+        once("connections", 10_000, n -> Round.of(new ManyConnectionsRound(n))));
+    all.put("tenfold-shards", once("processors", 8, MixedLoadRound::withProcessors));
+    all.put(
+        "tenfold-time", once("minutes", 30, n -> MixedLoadRound.lasting(Duration.ofMinutes(n))));
+    return all;
+  }
+
+  private static Entry once(String counted, int byDefault, IntFunction<Round> round) {
+    Program program = size -> Comparison.alone().run(1, Launch.CHOSEN, round.apply(size)).print();
+    return new Entry(program, counted, byDefault);
   }
 
   private static Program inTurn(Round round) {
@@ -96,11 +118,12 @@ public final class Benchmark {
     all.put("table", new Entry(Benchmark::table, "rounds", 1));
     rows().forEach((name, row) -> all.put(name, new Entry(row, "rounds", 1)));
     longOnes().forEach((name, program) -> all.put(name, new Entry(program, "rounds", ROUNDS)));
+    all.putAll(tenfold());
     Entry entry = args.length == 1 || args.length == 2 ? all.get(args[0]) : null;
     if (entry == null || (args.length == 2 && !args[1].matches("[1-9]\\d{0,8}"))) {
       System.err.println("Usage: bench/compare.sh BENCHMARK [number]; these, with their defaults:");
       all.forEach(
-          (name, it) -> System.err.printf("  %-18s%s: %d%n", name, it.counted(), it.number()));
+          (name, it) -> System.err.printf("  %-22s%s: %d%n", name, it.counted(), it.number()));
       System.exit(2);
     }
     entry.program().run(args.length == 2 ? Integer.parseInt(args[1]) : entry.number());

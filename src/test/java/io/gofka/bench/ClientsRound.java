@@ -88,7 +88,7 @@ final class ClientsRound {
   }
 
   /** Start and idle memory of this build and of another jar, for tiered storage's goal. */
-  static void startTwoJars(String jar, Contender ours, Contender others) throws Exception {
+  static void startTwoJars(Path jar, Contender ours, Contender others) throws Exception {
     var start = Measure.atMost("Start without a bucket, beside another jar", START.unit(), 1.02);
     var memory =
         Measure.atMost(
@@ -98,7 +98,7 @@ final class ClientsRound {
       Broker node =
           isOurs
               ? Launch.JAR.ofThisBuild().apply(Comparison.GOFKA)
-              : Launch.JAR.of(Path.of(jar).toAbsolutePath()).apply(Comparison.OTHER);
+              : Launch.JAR.of(jar).apply(Comparison.OTHER);
       try (var side = new Side(isOurs ? "Gofka" : "Other", node, isOurs ? ours : others)) {
         side.start(start, memory);
       }

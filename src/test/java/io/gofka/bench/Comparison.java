@@ -52,8 +52,11 @@ final class Comparison {
     return new Comparison(Optional.empty());
   }
 
+  /** {@code bench/compare.sh} passes its variables as system properties. */
   static Optional<String> variable(String name) {
-    return Optional.ofNullable(System.getenv(name)).map(String::strip).filter(it -> !it.isEmpty());
+    return Optional.ofNullable(System.getProperty(name))
+        .map(String::strip)
+        .filter(it -> !it.isEmpty());
   }
 
   /** What a benchmark writes: {@code GOFKA_BENCH_GB}, or its own default. */

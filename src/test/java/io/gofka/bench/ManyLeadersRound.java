@@ -14,46 +14,54 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartitionInfo;
 
-/** 5,000 partitions with three replicas each, and what becomes of them when one broker dies. */
-final class ManyLeadersRound {
-  private static final Measure CREATE =
-      Measure.forInformation("Creating 5,000 partitions with three replicas, all in sync", "ms");
+/**
+ * Many partitions with three replicas each, and what becomes of them when one broker dies. Fails
+ * unless each has the record from before that and the one from the time without the broker.
+ */
+record ManyLeadersRound(ManyTopics topics) implements Round {
+  private static final Measure FIRST = Measure.forInformation("First records to each", "records/s");
   private static final Measure MOVE =
       Measure.forInformation(
-          "kill -9 of a broker to the last of its partitions led by another, under 3,000 ms", "ms");
+          "kill -9 of a broker to the last of its partitions led by another", "ms");
   private static final Measure RETURN =
       Measure.forInformation("Its start to all replicas in sync again", "ms");
+  private static final Measure STOP = Measure.forInformation("Clean stop of all nodes", "ms");
 
-  private static final ManyTopics TOPICS = new ManyTopics(5_000);
   private static final int TOPICS_PER_REQUEST = 10;
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
-  private ManyLeadersRound() {}
-
-  static Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
+  @Override
+  public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
     try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
       cluster.start();
       int victim = cluster.activeController() % ReplicatedTopic.NODES + 1;
-      int witness = victim % ReplicatedTopic.NODES + 1;
-      try (Admin admin =
-          Admin.create(Map.of("bootstrap.servers", cluster.node(witness).bootstrap()))) {
+      String witness = cluster.node(victim % ReplicatedTopic.NODES + 1).bootstrap();
+      try (Admin admin = Admin.create(Map.of("bootstrap.servers", witness))) {
         long begin = System.nanoTime();
-        TOPICS.create(admin, ReplicatedTopic.NODES, TOPICS_PER_REQUEST);
+        topics.create(admin, ReplicatedTopic.NODES, TOPICS_PER_REQUEST);
         awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
-        results.put(CREATE, ReplicatedTopic.sinceMs(begin));
+        String title = "Creating " + topics.partitions() + " partitions, three replicas in sync";
+        results.put(Measure.forInformation(title, "ms"), ReplicatedTopic.sinceMs(begin));
+        results.put(FIRST, topics.fill(witness));
 
         begin = System.nanoTime();
         cluster.node(victim).kill();
         awaitAll(admin, partition -> isLedByOther(partition.leader(), victim));
         results.put(MOVE, ReplicatedTopic.sinceMs(begin));
+        topics.fill(witness);
 
         begin = System.nanoTime();
         cluster.start();
         awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
         results.put(RETURN, ReplicatedTopic.sinceMs(begin));
+        topics.awaitEnds(admin, 2);
       }
+      results.putAll(Footprint.largest(cluster.nodes()).measures("of a node with them"));
+      long begin = System.nanoTime();
+      cluster.stop();
+      results.put(STOP, ReplicatedTopic.sinceMs(begin));
     }
     return results;
   }
@@ -62,8 +70,8 @@ final class ManyLeadersRound {
     return leader != null && !leader.isEmpty() && leader.id() != victim;
   }
 
-  private static void awaitAll(Admin admin, Predicate<TopicPartitionInfo> condition) {
-    List<String> names = TOPICS.names();
+  private void awaitAll(Admin admin, Predicate<TopicPartitionInfo> condition) {
+    List<String> names = topics.names();
     Await.until(
         "all partitions are as they should be",
         LIMIT,

@@ -88,9 +88,8 @@ final class TieredRound {
           new TieredRound(ours, others, rclone(server, proxy), cluster.bootstrap(), admin).run();
         }
       }
-      String jar = System.getenv("GOFKA_BENCH_JAR");
-      if (jar != null) {
-        ClientsRound.startTwoJars(jar, ours, others);
+      if (Comparison.OTHER_JAR.isPresent()) {
+        ClientsRound.startTwoJars(Comparison.OTHER_JAR.get(), ours, others);
       }
     }
     Comparison.print(ours, others, "the other");

@@ -56,6 +56,7 @@
     <rocksdb.version>10.1.3</rocksdb.version>
     <micrometer.version>1.16.0</micrometer.version>
     <opentelemetry.version>1.55.0</opentelemetry.version>
+    <asm.version>9.9.1</asm.version>
     <errorprone.version>2.42.0</errorprone.version>
 
     <!-- the Kafka whose wire schemas are generated from, and whose clients and tools test us -->
@@ -372,6 +373,13 @@
       <groupId>io.opentelemetry</groupId>
       <artifactId>opentelemetry-api</artifactId>
       <version>${opentelemetry.version}</version>
+      <scope>provided</scope>
+    </dependency>
+    <!-- For io.gofka.node.packaging, a step of this build; it is in none of our jars. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-commons</artifactId>
+      <version>${asm.version}</version>
       <scope>provided</scope>
     </dependency>
     <!-- For the extension in io.gofka.testing: a test that uses it has JUnit. -->
@@ -800,6 +808,29 @@
               </arguments>
             </configuration>
           </execution>
+          <!-- 6. Give the lambdas of a node class files, with which it starts faster. -->
+          <execution>
+            <id>jar-classes</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>io.gofka.node.packaging.JarClasses</mainClass>
+              <classpathScope>compile</classpathScope>
+              <arguments>
+                <argument>${project.build.outputDirectory}</argument>
+                <argument>${project.build.directory}/jar-classes</argument>
+                <argument>io/gofka/platform</argument>
+                <argument>io/gofka/metadata</argument>
+                <argument>io/gofka/log</argument>
+                <argument>io/gofka/coordinator</argument>
+                <argument>io/gofka/broker</argument>
+                <argument>io/gofka/cluster</argument>
+                <argument>io/gofka/node</argument>
+              </arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -827,7 +858,9 @@
         <artifactId>maven-jar-plugin</artifactId>
         <version>${jar.plugin.version}</version>
         <configuration>
+          <classesDirectory>${project.build.directory}/jar-classes</classesDirectory>
           <excludes>
+            <exclude>io/gofka/node/packaging/**</exclude>
             <exclude>io/gofka/protocol/codegen/**</exclude>
           </excludes>
           <!-- The last step below takes classes out of this jar, which the steps before it need again. -->

@@ -15,6 +15,7 @@
  *   <li>{@code listener}: opens and alters Kafka listeners.
  *   <li>{@code login}: checks logins and creates the first users.
  *   <li>{@code metrics}: {@code /metrics} and {@code /health}.
+ *   <li>{@code packaging}: a step of the build that makes the start faster.
  * </ul>
  */
 package io.gofka.node;

@@ -78,7 +78,7 @@ set _log=-XX:+DisplayVMOutputToStderr -Xlog:all=off "-Xlog:all=warning,%_quiet%:
 if not "%_chosen:-Xlog=%"=="%_chosen%" set _log="-Xlog:%_quiet%"
 if %_major% GEQ 24 set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
 
-rem After a command, Gofka makes this archive in the background if it is missing or out of date.
+rem After a command or a start, Gofka makes this archive in the background if it is missing or out of date.
 set "_classes="
 if not defined LOCALAPPDATA goto run
 if not "%_chosen:-Xshare=%"=="%_chosen%" goto run

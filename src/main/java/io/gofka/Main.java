@@ -37,8 +37,8 @@ public final class Main {
       bug.printStackTrace();
       exitCode = ServerRunner.FAILURE; // Threads that were started would keep the process alive.
     }
-    if (exitCode == 0) {
-      ClassDataArchive.maybeMake(); // After the command, which would have to share the processor.
+    if (exitCode == 0 || exitCode == GofkaCommand.RUNNING) {
+      ClassDataArchive.maybeMake(); // After the start, which would have to share the processor.
     }
     if (exitCode != GofkaCommand.RUNNING) {
       System.exit(exitCode);

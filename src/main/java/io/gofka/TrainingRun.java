@@ -1,22 +1,39 @@
 package io.gofka;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.gofka.cli.GofkaCommand;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Loads the classes that belong into a class-data archive: starts a node in the current folder, on
- * free ports of 127.0.0.1, and runs the usual commands against it.
+ * Runs the code that belongs into a class-data archive: starts a cluster of two nodes in the
+ * current folder, on free ports of 127.0.0.1, and runs the usual commands against it.
  */
 final class TrainingRun {
+  private static final String NODE =
+      """
+      server:
+        id: %1$s
+        address: 127.0.0.1
+        port: %2$s
+        data_dir: data-%1$s
+        cluster.peers: {gofka-1: "127.0.0.1:%3$s", gofka-2: "127.0.0.1:%4$s"}
+      kafka.listeners: PLAINTEXT://127.0.0.1:%5$s
+      kafka.default.replication.factor: 2
+      http.port: %6$s
+      """;
+
   private static final List<String> COMMANDS =
       List.of(
-          "topics create training",
-          "produce training node.yaml",
+          "topics create training --partitions 4",
+          "produce training 1.yaml",
           "topics",
           "topics --json",
           "topics training",
@@ -28,31 +45,56 @@ final class TrainingRun {
           "cluster",
           "brokers");
 
+  private record Ports(int node, int kafka, int http) {}
+
   private TrainingRun() {}
 
-  public static void main(String[] args) throws IOException {
-    String bootstrap = "127.0.0.1:" + freePort();
-    Files.writeString(
-        Path.of("node.yaml"),
-        "kafka.listeners: PLAINTEXT://%s\nhttp.port: %s\n".formatted(bootstrap, freePort()));
-    // If another program has taken the port, no command may reach it.
-    run("server --config node.yaml", GofkaCommand.RUNNING);
+  public static void main(String[] args) throws IOException, InterruptedException {
+    List<Ports> ports = freePorts();
+    for (int id = 1; id <= ports.size(); id++) {
+      Ports own = ports.get(id - 1);
+      Files.writeString(
+          Path.of(id + ".yaml"),
+          NODE.formatted(id, own.node, ports.get(0).node, ports.get(1).node, own.kafka, own.http));
+    }
+    // If another program has taken a port, no command may reach it.
+    Thread second = new Thread(() -> run("server --config 2.yaml", GofkaCommand.RUNNING));
+    second.start();
+    run("server --config 1.yaml", GofkaCommand.RUNNING);
+    second.join();
     for (String command : COMMANDS) {
-      run(command + " --bootstrap " + bootstrap, 0);
+      run(command + " --bootstrap 127.0.0.1:" + ports.get(0).kafka, 0);
     }
     run("completion bash", 0);
-    System.exit(0);
+    try (Socket http = new Socket(InetAddress.getLoopbackAddress(), ports.get(0).http)) {
+      http.getOutputStream().write("GET /health/ready HTTP/1.0\r\n\r\n".getBytes(US_ASCII));
+      http.getInputStream().readAllBytes();
+    }
+    Runtime.getRuntime().halt(0); // In a clean stop, each node would wait for the other.
   }
 
   private static void run(String command, int expectedCode) {
     if (Main.run(command.split(" ")) != expectedCode) {
-      System.exit(1);
+      Runtime.getRuntime().halt(1);
     }
   }
 
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
+  /** The sockets are open at the same time, so that their ports differ. */
+  private static List<Ports> freePorts() throws IOException {
+    List<ServerSocket> open = new ArrayList<>();
+    List<Ports> ports =
+        List.of(
+            new Ports(take(open), take(open), take(open)),
+            new Ports(take(open), take(open), take(open)));
+    for (ServerSocket socket : open) {
+      socket.close();
     }
+    return ports;
+  }
+
+  private static int take(List<ServerSocket> open) throws IOException {
+    ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    open.add(socket);
+    return socket.getLocalPort();
   }
 }

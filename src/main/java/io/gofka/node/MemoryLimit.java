@@ -91,6 +91,11 @@ public record MemoryLimit(long bytes) {
     return Math.min(heapBytes, Math.max(least, left));
   }
 
+  /** What is left for other processes when this one uses all that it may. */
+  public long spareBytes(long heapBytes) {
+    return bytes - JVM_BYTES - heapBytes - heapBytes / COLLECTOR_PART - directBytes(heapBytes);
+  }
+
   /** What the user should know of a heap that doesn't fit. */
   public Optional<String> warning(long heapBytes) {
     return heapBytes <= bytes - JVM_BYTES - LEAST_DIRECT_BYTES

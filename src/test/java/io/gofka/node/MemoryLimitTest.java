@@ -60,6 +60,12 @@ class MemoryLimitTest {
     assertEquals(Optional.empty(), limit.warning(heapMb * MB));
   }
 
+  @ParameterizedTest
+  @CsvSource({"1536, 1024, 0", "2048, 512, 896"})
+  void otherProcessesGetWhatHeapAndBuffersLeave(long limitMb, long heapMb, long spareMb) {
+    assertEquals(spareMb * MB, new MemoryLimit(limitMb * MB).spareBytes(heapMb * MB));
+  }
+
   @Test
   void aHeapThatDoesNotFitIsNamedAndLeavesBuffersToWorkWith() {
     MemoryLimit limit = new MemoryLimit(1024 * MB);

@@ -1,6 +1,7 @@
 package io.gofka.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.jar.JarFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,13 @@ class ArchiveIT {
     out("test -f conf/node1.yaml -a -f LICENSE; grep -q '\r$' bin/gofka.cmd");
   }
 
+  @Test
+  void lambdasOfANodeHaveClassFiles() throws IOException {
+    try (JarFile jar = new JarFile(FOLDER.resolve("gofka.jar").toFile())) {
+      assertNotNull(jar.getEntry("io/gofka/node/GofkaNode$$0.class"));
+    }
+  }
+
   @InLongRuns
   @Test
   void zshCompletesCommandsAndNames() throws IOException {
@@ -102,16 +111,18 @@ class ArchiveIT {
 
   @InLongRuns
   @Test
-  void commandsTakeTheirClassesFromAnArchiveThatIsMadeInTheBackground() {
+  void commandsTakeTheirClassesFromAnArchiveThatANodeMakesInTheBackground() {
     // With a space in the path of a jar, Java 17 doesn't archive its classes.
     Path plain = TestFolders.create("archive");
     out("cp -R bin gofka.jar " + plain);
     String gofka = " " + plain + "/bin/gofka ";
-    out("GOFKA_OPTS=-Xmx200m" + gofka + "version");
-    Await.until(
-        "there is an archive, and nothing else of its making",
-        BACKGROUND_LIMIT,
-        () -> out("ls cache/gofka").matches("\\d+\\.jsa\n\\d+\\.jsa\\.txt\n"));
+    String own = "SERVER_DATA_DIR=other HTTP_PORT=-1 KAFKA_LISTENERS=PLAINTEXT://127.0.0.1:0";
+    try (ForkedProcess other = start("GOFKA_OPTS=-Xmx200m " + own + " exec" + gofka)) {
+      Await.until(
+          () -> "there is an archive, and nothing else of its making: " + other.err(),
+          BACKGROUND_LIMIT,
+          () -> out("ls cache/gofka || true").matches("\\d+\\.jsa\n\\d+\\.jsa\\.txt\n"));
+    }
     String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load'" + gofka + "topics");
     assertTrue(loaded.contains("TopicsCommand source: shared objects file"));
 

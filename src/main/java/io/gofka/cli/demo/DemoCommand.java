@@ -4,6 +4,7 @@ import io.gofka.chaos.demo.DemoPlan;
 import io.gofka.cli.CtrlC;
 import io.gofka.cli.HelpOption;
 import io.gofka.cli.ServerRunner;
+import io.gofka.cli.launch.ClassDataArchive;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.listener.BindFailure;
 import java.io.IOException;
@@ -139,6 +140,7 @@ public final class DemoCommand implements Callable<Integer> {
       demo.startShop(plan);
     }
     out.println(DemoText.started(plan, data, !empty));
+    ClassDataArchive.maybeMake();
     new CountDownLatch(1).await();
   }
 

@@ -25,11 +25,15 @@ public final class ArchiveMaker {
   private static final String TRAINING_RUN = "io.gofka.TrainingRun";
   private static final String WORK_SUFFIX = ".work";
 
-  /** Each Java and each installation has its own, of some 60 MB. */
+  /** Each Java and each installation has its own, of some 75 MB. */
   private static final int MAX_ARCHIVES = 4;
 
   private static final long STEP_LIMIT_MINUTES = 10;
   private static final Path NICE = Path.of("/usr/bin/nice");
+
+  /** With the lowest priority; Ctrl-C for a node doesn't end it. */
+  private static final List<String> IN_BACKGROUND =
+      List.of("/bin/sh", "-c", "trap '' INT HUP; exec " + NICE + " -n 19 \"$@\"", "sh");
 
   private ArchiveMaker() {}
 
@@ -38,7 +42,7 @@ public final class ArchiveMaker {
     ProcessBuilder maker =
         java(archive.getParent(), ArchiveMaker.class.getName(), archive.toString());
     if (NICE.isAbsolute() && Files.isExecutable(NICE)) { // On Windows, that path has no drive.
-      maker.command().add(0, NICE.toString());
+      maker.command().addAll(0, IN_BACKGROUND);
     }
     // The user's settings, logins and agents have no place in the training run.
     maker.environment().keySet().removeIf(name -> !name.matches("(?i)LANG|LC_.*|SystemRoot|TE?MP"));

@@ -7,6 +7,8 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.gofka.cli.ProgramFile;
 import io.gofka.common.Clock;
+import io.gofka.common.HeapShare;
+import io.gofka.node.MemoryLimit;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
@@ -30,6 +32,9 @@ public final class ClassDataArchive {
   /** An attempt without a result, so far or for ever, is repeated after this time. */
   private static final long RETRY_MS = 3_600_000;
 
+  /** For the processes that make the archive. */
+  private static final long MAKER_BYTES = 640L << 20;
+
   private ClassDataArchive() {}
 
   /** The file, which may be missing or out of date. */
@@ -38,16 +43,21 @@ public final class ClassDataArchive {
     return name == null ? Optional.empty() : Optional.of(Path.of(name));
   }
 
-  /** Starts the process that makes the archive, if that is due. Neither waits nor fails. */
+  /**
+   * Starts the process that makes the archive, if that is due. Neither waits nor fails. In a
+   * container with too little memory for both, the system might kill a node instead of the maker.
+   */
   public static void maybeMake() {
     try {
       Optional<Path> archive = path();
       if (archive.isPresent()
-          && claim(archive.get(), versions(ProgramFile.path()), Clock.SYSTEM.timestampMs())) {
+          && ProgramFile.script().isPresent()
+          && claim(archive.get(), versions(ProgramFile.path()), Clock.SYSTEM.timestampMs())
+          && MemoryLimit.OF_PROCESS.spareBytes(HeapShare.HEAP_BYTES) >= MAKER_BYTES) {
         ArchiveMaker.start(archive.get());
       }
     } catch (IOException | InvalidPathException unwritable) {
-      // Commands work without the archive.
+      // Nodes and commands work without the archive.
     }
   }
 

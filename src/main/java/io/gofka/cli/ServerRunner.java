@@ -121,7 +121,9 @@ public final class ServerRunner {
               .toCompletionStage()
               .toCompletableFuture()
               .get(START_TIMEOUT_MINUTES, TimeUnit.MINUTES);
-      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, log), "stop"));
+      if (!stopAtExit(node, log)) {
+        return OptionalInt.of(FAILURE);
+      }
       node.broken().onSuccess(why -> stopFailedNode(why, log));
       log.info(
           "Gofka {}" + READY + "{}{}",
@@ -137,6 +139,16 @@ public final class ServerRunner {
       errors.println("The start was interrupted.");
     }
     return OptionalInt.of(FAILURE);
+  }
+
+  /** Returns false when a signal has begun to end the process during the start. */
+  private static boolean stopAtExit(RunningNode node, Logger log) {
+    try {
+      Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node, log), "stop"));
+      return true;
+    } catch (IllegalStateException ending) {
+      return false;
+    }
   }
 
   private static String clients(RunningNode node) {

@@ -49,8 +49,8 @@ import java.util.function.Supplier;
  *   <li>coordinators,
  *   <li>the Kafka listeners ({@link NodeClients}); no client can connect to a broker that isn't
  *       ready,
- *   <li>dashboard and metrics ({@link NodeHttp}). Their HTTP server opens before all others, since
- *       it also answers health checks.
+ *   <li>dashboard and metrics ({@link NodeHttp}). Their HTTP server opens beside the first steps,
+ *       and before all other ports, since it also answers health checks.
  * </ol>
  */
 public final class GofkaNode implements RunningNode {
@@ -195,15 +195,14 @@ public final class GofkaNode implements RunningNode {
   }
 
   private Future<Void> startAll() {
-    Future<?> protocol = others.load();
-    return http.open()
-        .compose(next -> startParts(protocol))
+    return startParts(others.load(), http.open())
         .compose(next -> http.serve(broker.initialSync(), broker.registry()))
         .onSuccess(opened -> page = opened)
         .mapEmpty();
   }
 
-  private Future<Void> startParts(Future<?> protocol) {
+  /** Neither other nodes nor clients hear of a node whose HTTP port can't be opened. */
+  private Future<Void> startParts(Future<?> protocol, Future<Void> httpOpen) {
     Bus bus = context.bus();
     ServerSettings server = config.server();
     return stages
@@ -213,6 +212,7 @@ public final class GofkaNode implements RunningNode {
         .compose(
             next -> stages.control(new BeforeStopVerticle(bus, server.nodeId(), context.clock())))
         .compose(next -> controller.identify())
+        .compose(next -> config.opensNodePort() ? httpOpen : Future.succeededFuture())
         .compose(next -> protocol)
         .compose(loaded -> others.connect())
         .compose(
@@ -223,6 +223,7 @@ public final class GofkaNode implements RunningNode {
         .compose(next -> context.permissions().load())
         .compose(
             next -> stages.data(1, only -> new LoginVerticle(bus, config.kafka(), context.clock())))
+        .compose(next -> httpOpen)
         .compose(next -> startRole())
         .compose(next -> traffic.serve(server.isBroker() ? context.shards().count() : 0))
         .compose(next -> allowFaults());

@@ -4,6 +4,7 @@ import io.gofka.common.Loggers;
 import io.gofka.platform.disk.FileReserve;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,9 @@ final class ReserveVerticle extends VerticleBase {
   private final long intervalMs;
   private final List<Upkeep> upkeeps = new ArrayList<>();
 
+  /** The common pool would start one more thread at each interval, until it has all of them. */
+  private WorkerExecutor workers;
+
   ReserveVerticle(Set<FileReserve> reserves, long intervalMs) {
     this.reserves = reserves;
     this.intervalMs = intervalMs;
@@ -28,6 +32,7 @@ final class ReserveVerticle extends VerticleBase {
 
   @Override
   public Future<?> start() {
+    workers = vertx.createSharedWorkerExecutor("disk-reserve", Math.max(1, reserves.size()));
     reserves.forEach(
         reserve -> {
           if (reserve.isUsed()) {
@@ -40,10 +45,10 @@ final class ReserveVerticle extends VerticleBase {
     return Future.succeededFuture();
   }
 
-  /** Waits for attempts under way: their threads end after this verticle. */
+  /** Waits for attempts under way, before their threads end. */
   @Override
   public Future<?> stop() {
-    return Future.join(upkeeps.stream().map(Upkeep::stop).toList());
+    return Future.join(upkeeps.stream().map(Upkeep::stop).toList()).eventually(workers::close);
   }
 
   /** One attempt at a time: a disk that doesn't answer blocks one thread, not all. */
@@ -68,7 +73,7 @@ final class ReserveVerticle extends VerticleBase {
 
     private void maybeRestore() {
       if (attempt.isComplete()) {
-        attempt = vertx.executeBlocking(this::restore, false);
+        attempt = workers.executeBlocking(this::restore, false);
       }
     }
 

@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
  */
 public final class FileReserve {
   private static final int MIB = 1 << 20;
+  private static final int SECTOR_BYTES = 4096;
 
   /** File name of the reserve in its directory. */
   public static final String NAME = ".reserve";
@@ -216,10 +217,14 @@ public final class FileReserve {
     }
   }
 
-  /** Random bytes, because some file systems compress data and would allocate fewer blocks. */
+  /**
+   * Random bytes, because some file systems compress data, or store equal blocks once. A new number
+   * in each sector makes blocks differ, for a small part of the work of new bytes.
+   */
   private static void make(Path path) throws IOException {
     byte[] bytes = new byte[MIB];
     SplittableRandom random = new SplittableRandom();
+    random.nextBytes(bytes);
     try (FileChannel channel =
         FileChannel.open(
             path,
@@ -228,8 +233,11 @@ public final class FileReserve {
             StandardOpenOption.WRITE)) {
       long left = sizeBytes(path);
       while (left > 0) {
-        random.nextBytes(bytes);
-        ByteBuffer part = ByteBuffer.wrap(bytes, 0, (int) Math.min(left, bytes.length));
+        ByteBuffer part = ByteBuffer.wrap(bytes);
+        for (int sector = 0; sector < bytes.length; sector += SECTOR_BYTES) {
+          part.putLong(sector, random.nextLong());
+        }
+        part.limit((int) Math.min(left, bytes.length));
         left -= part.remaining();
         while (part.hasRemaining()) {
           channel.write(part);

@@ -27,6 +27,7 @@ final class TrainingRun {
         cluster.peers: {gofka-1: "127.0.0.1:%3$s", gofka-2: "127.0.0.1:%4$s"}
       kafka.listeners: PLAINTEXT://127.0.0.1:%5$s
       kafka.default.replication.factor: 2
+      kafka.offsets.topic.num.partitions: 2
       http.port: %6$s
       """;
 

@@ -31,9 +31,9 @@ public final class ArchiveMaker {
   private static final long STEP_LIMIT_MINUTES = 10;
   private static final Path NICE = Path.of("/usr/bin/nice");
 
-  /** With the lowest priority; Ctrl-C for a node doesn't end it. */
+  /** With a low priority; Ctrl-C for a node doesn't end it. */
   private static final List<String> IN_BACKGROUND =
-      List.of("/bin/sh", "-c", "trap '' INT HUP; exec " + NICE + " -n 19 \"$@\"", "sh");
+      List.of("/bin/sh", "-c", "trap '' INT HUP; exec " + NICE + " \"$@\"", "sh");
 
   private ArchiveMaker() {}
 

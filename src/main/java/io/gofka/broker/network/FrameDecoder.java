@@ -1,5 +1,6 @@
 package io.gofka.broker.network;
 
+import io.gofka.common.LargeBuffers;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.PooledByteBufAllocator;
@@ -62,8 +63,8 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
   private static final int MAX_EXPECTED_BYTES = 1 << 20;
 
   /**
-   * Keeps the memory of large buffers. The adaptive allocator, Netty's default, asks the system for
-   * most of them, which hands out zeroed pages.
+   * For buffers that may grow or stay for long. The adaptive allocator, Netty's default, asks the
+   * system for most large buffers, which hands out zeroed pages.
    */
   private static final ByteBufAllocator FRAMES = PooledByteBufAllocator.DEFAULT;
 
@@ -138,7 +139,7 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
     }
     int usualBytes = expectedBytes() + SIZE_BYTES;
     boolean large = usualBytes > guessBytes && usualBytes <= owner.roomBytes();
-    fresh = large ? FRAMES.directBuffer(usualBytes) : allocator.ioBuffer(guessBytes);
+    fresh = large ? LargeBuffers.direct(usualBytes) : allocator.ioBuffer(guessBytes);
     return fresh;
   }
 
@@ -300,7 +301,10 @@ final class FrameDecoder extends ChannelInboundHandlerAdapter {
     }
     if (partial == null) {
       int capacity = Math.min(frameBytes, allowedBytes(in.readableBytes(), 0));
-      partial = FRAMES.directBuffer(capacity, frameBytes);
+      partial =
+          capacity == frameBytes
+              ? LargeBuffers.direct(capacity)
+              : FRAMES.directBuffer(capacity, frameBytes);
       owner.onBuffered(capacity);
     }
     int bytes = Math.min(in.readableBytes(), frameBytes - partial.readableBytes());

@@ -76,7 +76,7 @@ final class LinkFaults {
     broken.remove(channel);
   }
 
-  private static Channel channel(HttpConnection connection) {
+  static Channel channel(HttpConnection connection) {
     if (connection instanceof UnpooledHttpClientConnection client) {
       HttpClientConnection actual = client.unwrap();
       return actual.channelHandlerContext().channel();

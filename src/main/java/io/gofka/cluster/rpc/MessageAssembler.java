@@ -1,9 +1,9 @@
 package io.gofka.cluster.rpc;
 
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.ByteBufAllocator;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
 /**
  * Assembles the messages of a gRPC stream from the chunks that arrive. Each message gets its own
@@ -19,21 +19,26 @@ public final class MessageAssembler {
    */
   private static final int FIRST_BYTES = 512 * 1024;
 
-  private final ByteBufAllocator allocator;
+  /** The same once the stream has brought a message above {@link #FIRST_BYTES}. */
+  private static final int LATER_BYTES = 2 << 20;
+
+  private final IntFunction<ByteBuf> buffers;
   private final int maxMessageBytes;
   private final Consumer<ByteBuf> messages;
   private final byte[] prefix = new byte[PREFIX_BYTES];
+  private int atOnceBytes = FIRST_BYTES;
   private int prefixBytes;
   private int missingBytes;
   private ByteBuf message;
   private boolean closed;
 
   /**
+   * @param buffers gives an empty buffer of a capacity
    * @param messages gets each complete message and must release it
    */
   public MessageAssembler(
-      ByteBufAllocator allocator, int maxMessageBytes, Consumer<ByteBuf> messages) {
-    this.allocator = allocator;
+      IntFunction<ByteBuf> buffers, int maxMessageBytes, Consumer<ByteBuf> messages) {
+    this.buffers = buffers;
     this.maxMessageBytes = maxMessageBytes;
     this.messages = messages;
   }
@@ -53,6 +58,9 @@ public final class MessageAssembler {
       if (message != null && missingBytes == 0) {
         ByteBuf whole = message;
         message = null;
+        if (whole.readableBytes() > FIRST_BYTES) {
+          atOnceBytes = LATER_BYTES;
+        }
         messages.accept(whole);
       }
     }
@@ -82,7 +90,7 @@ public final class MessageAssembler {
               maxMessageBytes));
     }
     missingBytes = length;
-    message = allocator.directBuffer(Math.min(length, FIRST_BYTES), Math.max(1, length));
+    message = buffers.apply(Math.min(length, atOnceBytes));
   }
 
   private void readMessage(ByteBuf piece) {
@@ -90,7 +98,10 @@ public final class MessageAssembler {
     int wanted = message.writerIndex() + size;
     if (wanted > message.capacity()) {
       long doubled = Math.max(wanted, 2L * message.capacity());
-      message.capacity((int) Math.min(doubled, message.maxCapacity()));
+      ByteBuf smaller = message;
+      int capacity = (int) Math.min(doubled, smaller.writerIndex() + missingBytes);
+      message = buffers.apply(capacity).writeBytes(smaller);
+      smaller.release();
     }
     message.writeBytes(piece, size);
     missingBytes -= size;

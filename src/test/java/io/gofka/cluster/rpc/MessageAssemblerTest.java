@@ -18,7 +18,8 @@ class MessageAssemblerTest {
 
   private final UnpooledByteBufAllocator allocator = new UnpooledByteBufAllocator(true);
   private final List<ByteBuf> whole = new ArrayList<>();
-  private final MessageAssembler assembler = new MessageAssembler(allocator, MAX_BYTES, whole::add);
+  private final MessageAssembler assembler =
+      new MessageAssembler(allocator::directBuffer, MAX_BYTES, whole::add);
 
   private static ByteBuf prefix(int length) {
     return Unpooled.buffer().writeByte(0).writeInt(length);
@@ -73,7 +74,7 @@ class MessageAssemblerTest {
     MessageAssembler[] closing = new MessageAssembler[1];
     closing[0] =
         new MessageAssembler(
-            allocator,
+            allocator::directBuffer,
             MAX_BYTES,
             message -> {
               whole.add(message);

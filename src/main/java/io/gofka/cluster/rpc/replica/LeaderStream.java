@@ -5,11 +5,13 @@ import io.gofka.cluster.rpc.MessageAssembler;
 import io.gofka.cluster.rpc.NodeConnection;
 import io.gofka.cluster.rpc.NodeDialer;
 import io.gofka.cluster.rpc.NodeMethods;
+import io.gofka.cluster.rpc.ResponseBytes;
 import io.gofka.cluster.rpc.proto.ReplicaHello;
 import io.gofka.common.ApiException;
 import io.gofka.common.Backoff;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.LargeBuffers;
 import io.gofka.common.Loggers;
 import io.gofka.log.replica.FollowerMessage;
 import io.gofka.log.replica.FromLeader;
@@ -22,7 +24,6 @@ import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.bus.Bus;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.buffer.PooledByteBufAllocator;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -43,9 +44,6 @@ import org.slf4j.Logger;
  */
 final class LeaderStream {
   private static final Logger LOG = Loggers.of(LeaderStream.class);
-
-  /** Direct buffers, since received records are written to files. */
-  private static final ByteBufAllocator INCOMING = PooledByteBufAllocator.DEFAULT;
 
   /** Small unpooled heap buffers, which need no release after sending. */
   private static final ByteBufAllocator OUTGOING = new UnpooledByteBufAllocator(false, true);
@@ -200,11 +198,11 @@ final class LeaderStream {
     private final BrokerImage leader;
     private final FollowerQueue queue = new FollowerQueue();
     private final MessageAssembler assembler =
-        new MessageAssembler(INCOMING, Limits.MAX_REPLICA_FRAME_BYTES, this::onFrame);
+        new MessageAssembler(LargeBuffers::direct, Limits.MAX_REPLICA_FRAME_BYTES, this::onFrame);
     private State state = State.DIALLING;
     private Optional<NodeConnection> connection = Optional.empty();
     private HttpClientRequest request;
-    private HttpClientResponse response;
+    private ResponseBytes body;
     private long greetingTimer = -1;
     private boolean flushing;
     private boolean paused;
@@ -261,6 +259,7 @@ final class LeaderStream {
       }
       state = State.GREETING;
       request = opened;
+      body = new ResponseBytes(request, this::onBytes);
       greetingTimer =
           vertx.setTimer(Limits.GREETING_TIMEOUT_MS, late -> end("it did not answer the greeting"));
       request.drainHandler(drained -> flush());
@@ -274,21 +273,21 @@ final class LeaderStream {
       return request.response().onSuccess(this::listen);
     }
 
-    private void listen(HttpClientResponse answered) {
-      response = answered;
+    private void listen(HttpClientResponse response) {
       response.exceptionHandler(broken -> end(String.valueOf(broken.getMessage())));
       response.endHandler(over -> end("it ended the stream"));
-      response.handler(
-          bytes -> {
-            try {
-              assembler.onBytes(((BufferInternal) bytes).getByteBuf());
-            } catch (IllegalArgumentException unreadable) {
-              LOG.warn("Broker {} sent an invalid message as leader", leaderId, unreadable);
-              end("it sent an invalid message");
-            }
-          });
+      body.begin(response);
       if (response.statusCode() != 200) {
         end("it answers with status " + response.statusCode());
+      }
+    }
+
+    private void onBytes(ByteBuf bytes) {
+      try {
+        assembler.onBytes(bytes);
+      } catch (IllegalArgumentException unreadable) {
+        LOG.warn("Broker {} sent an invalid message as leader", leaderId, unreadable);
+        end("it sent an invalid message");
       }
     }
 
@@ -319,7 +318,7 @@ final class LeaderStream {
         return;
       }
       state = State.ANNOUNCING;
-      response.pause();
+      body.pause();
       announce(true)
           .onComplete(
               told -> onAnnounced(),
@@ -345,7 +344,7 @@ final class LeaderStream {
             leaderId,
             leader.nodeId(),
             leader.address().orElseThrow());
-        response.resume();
+        body.resume();
         flush();
       }
     }
@@ -381,7 +380,7 @@ final class LeaderStream {
           untakenBytes > Limits.MAX_UNTAKEN_BYTES || untakenFrames > Limits.MAX_UNTAKEN_FRAMES;
       if (enough && !paused) {
         paused = true;
-        response.pause();
+        body.pause();
       }
       return true;
     }
@@ -401,7 +400,7 @@ final class LeaderStream {
               && untakenFrames <= Limits.MAX_UNTAKEN_FRAMES / 2;
       if (paused && little && state == State.OPEN) {
         paused = false;
-        response.resume();
+        body.resume();
       }
     }
 

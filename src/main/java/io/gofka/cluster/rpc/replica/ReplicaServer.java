@@ -128,7 +128,8 @@ public final class ReplicaServer {
     private final NodeStatus node;
     private final ReplicaOutput output;
     private final MessageAssembler assembler =
-        new MessageAssembler(ALLOCATOR, Limits.MAX_REPLICA_FRAME_BYTES, this::onFrame);
+        new MessageAssembler(
+            ALLOCATOR::directBuffer, Limits.MAX_REPLICA_FRAME_BYTES, this::onFrame);
     private final long greetingTimer;
     private State state = State.GREETING;
     private int followerId = -1;

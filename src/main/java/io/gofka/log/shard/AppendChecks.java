@@ -27,8 +27,9 @@ import org.slf4j.Logger;
  * their topic.
  *
  * <p>Checking the records of a usual batch costs less than handing it to a worker thread. Workers
- * check large batches, those that have to be recompressed, and all further ones once the current
- * turn of the event loop has taken long: no client can block the event loop by what it sends.
+ * check large batches, those that have to be recompressed, and all but the smallest once the
+ * current turn of the event loop has taken long: no client can block the event loop by what it
+ * sends.
  */
 public final class AppendChecks {
   private static final Logger LOG = Loggers.of(AppendChecks.class);
@@ -46,6 +47,12 @@ public final class AppendChecks {
 
   /** Once a turn of the event loop has taken this long, workers check the remaining records. */
   private static final long MAX_TURN_MS = 2;
+
+  /**
+   * Uncompressed records up to this size are checked on the event loop even then: handing them to a
+   * worker would take it longer.
+   */
+  static final int SMALL_BYTES = 4 * 1024;
 
   private final LogShard shard;
   private final ShardHost host;
@@ -247,9 +254,10 @@ public final class AppendChecks {
   private Optional<CheckedRecords> checkAtOnce(RecordBatch batch, RecordRules rules)
       throws RecordsRefusedException {
     int maxBytes = batch.isCompressed() ? MAX_COMPRESSED_BYTES : MAX_PLAIN_BYTES;
+    boolean small = !batch.isCompressed() && batch.sizeInBytes() <= SMALL_BYTES;
     if (BatchValidator.needsRecompression(batch, rules)
         || batch.sizeInBytes() > maxBytes
-        || host.nowMs() - turnBeganMs > MAX_TURN_MS) {
+        || (!small && host.nowMs() - turnBeganMs > MAX_TURN_MS)) {
       return Optional.empty();
     }
     return BatchValidator.checkRecords(batch, rules, host.timestampMs(), MAX_INFLATED_BYTES)

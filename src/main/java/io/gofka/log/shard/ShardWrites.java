@@ -95,12 +95,12 @@ public final class ShardWrites {
       return;
     }
     lookLater();
-    if (write.mustSync() || pace.avoidsLoop(host.nowMs()) || write.log().isDiskSyncing()) {
-      writeOnWorker(partition, write);
+    if (!write.mustSync() && hasOpenedEnough(write)) {
+      openLater(partition, write);
       return;
     }
-    if (hasOpenedEnough(write)) {
-      openLater(partition, write);
+    if (write.mustSync() || pace.avoidsLoop(host.nowMs()) || write.log().isDiskSyncing()) {
+      writeOnWorker(partition, write);
       return;
     }
     LogAppend append = write.append().orElseThrow();

@@ -91,6 +91,38 @@ class AppendTurnsTest {
   }
 
   @Test
+  void firstRecordsShareAWorkerAlsoWhileTheDiskSyncs() {
+    int count = ShardWrites.MAX_OPENED_ON_LOOP + 10;
+    TopicImage topic = ShardFixture.topic("topic", count);
+    fixture.change(topic, Map.of());
+    disk.syncing(true);
+    List<Inbox<AppendResult>> answers = new ArrayList<>();
+    for (int i = 0; i < count; i++) {
+      answers.add(arrive(topic.partition(i), "a"));
+    }
+    host.endTurn();
+    assertTrue(answers.stream().allMatch(Inbox::isEmpty), "the loop writes nothing");
+    assertEquals(ShardWrites.MAX_OPENED_ON_LOOP + 1, host.writes());
+    host.runAll();
+    answers.forEach(inbox -> assertEquals(0, inbox.only().baseOffset()));
+  }
+
+  @Test
+  void onlySmallBatchesAreCheckedOnTheLoopOnceItsTurnHasTakenLong() {
+    TopicIdPartition topic = create(Map.of());
+    TopicIdPartition other = fixture.create("other", Map.of());
+    arrive(topic, "a");
+    host.elapse(10);
+    Inbox<AppendResult> small = arrive(topic, "b");
+    Inbox<AppendResult> larger = arrive(other, "c".repeat(AppendChecks.SMALL_BYTES));
+    host.endTurn();
+    assertEquals(1, small.only().baseOffset());
+    assertTrue(larger.isEmpty());
+    host.runAll();
+    assertEquals(0, larger.only().baseOffset());
+  }
+
+  @Test
   void bugInOnePartitionIsNoMatterOfOthersThatTheSameWorkerHasWritten() throws IOException {
     int first = ShardWrites.MAX_OPENED_ON_LOOP;
     Disk faulty =

@@ -155,11 +155,12 @@ class ProducedRecordsTest {
     fixture.append(partition, "a");
     assertFalse(host.hasWorkBeside());
     host.pauseBeforeEachLook(3);
-    fixture.append(partition, "b");
+    String notSmall = "b".repeat(AppendChecks.SMALL_BYTES);
+    fixture.append(partition, notSmall);
     assertTrue(host.hasWorkBeside());
     host.pauseBeforeEachLook(0);
     host.runAll();
-    assertEquals(List.of("0=a", "1=b"), fixture.records(partition));
+    assertEquals(List.of("0=a", "1=" + notSmall), fixture.records(partition));
   }
 
   @Test

@@ -280,6 +280,31 @@
       <classifier>linux-aarch_64</classifier>
       <optional>true</optional>
     </dependency>
+    <!-- For Kafka listeners with TLS. Each would bring the libraries for all other systems. -->
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-x86_64</classifier>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
+      <artifactId>netty-tcnative-boringssl-static</artifactId>
+      <classifier>linux-aarch_64</classifier>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>io.netty</groupId>
+          <artifactId>netty-tcnative-boringssl-static</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
@@ -1090,6 +1115,7 @@
                   <exclude>io.netty:netty-transport-native-epoll</exclude>
                   <!-- With these classes, Vert.x tries to load native code, and JDK 24 and later print a warning. -->
                   <exclude>io.netty:netty-transport-classes-epoll</exclude>
+                  <exclude>io.netty:netty-tcnative-*</exclude>
                   <!-- For gRPC in JSON, which no node speaks. -->
                   <exclude>com.google.code.findbugs:jsr305</exclude>
                   <exclude>com.google.code.gson:gson</exclude>
@@ -1297,7 +1323,7 @@
                   <exclude>io.netty:netty-codec-compression</exclude>
                   <exclude>io.netty:netty-codec-http3</exclude>
                   <exclude>io.netty:netty-codec-socks</exclude>
-                  <exclude>io.netty:netty-tcnative-classes</exclude>
+                  <exclude>io.netty:netty-tcnative-*</exclude>
                 </excludes>
               </artifactSet>
               <filters>

@@ -20,6 +20,7 @@ import io.gofka.node.config.NodeConfigReader;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
+import io.netty.handler.ssl.OpenSsl;
 import io.vertx.core.Future;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -51,15 +52,20 @@ import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kafka's clients at the TLS listeners of one node. */
+/** Kafka's clients at the TLS listeners of one node, with each implementation of TLS. */
 @Timeout(240)
+@ParameterizedClass
+@ValueSource(strings = {"BoringSSL", "SunJSSE"})
 class TlsListenerTest {
   private static final TestCertificates CA = new TestCertificates("CA");
   private static final Map<String, String> ALICE = CA.trusting(CA.client("CN=alice,O=Shop"));
@@ -80,8 +86,10 @@ class TlsListenerTest {
 
   private final LogLines log = new LogLines(KafkaServerVerticle.class);
 
-  @BeforeAll
-  static void start() throws Exception {
+  @Parameter String provider;
+
+  @BeforeParameterizedClassInvocation
+  static void start(String provider) throws Exception {
     Path file =
         write(
             folder.resolve("node.yaml"),
@@ -95,6 +103,7 @@ class TlsListenerTest {
               ssl.keystore.location: %s
               ssl.truststore.location: %s
               ssl.client.auth: required
+              ssl.provider: %s
               authorizer.class.name: StandardAuthorizer
               super.users: User:alice
               listener.name.tools.ssl.client.auth: requested
@@ -102,13 +111,14 @@ class TlsListenerTest {
               listener.name.old_one.ssl.enabled.protocols: TLSv1.2
             """
                 .formatted(
-                    folder.resolve("data"),
+                    folder.resolve(provider),
                     STRICT,
                     OLD,
                     PLAIN,
                     CONTROLLER,
                     write(folder.resolve("node.pem"), pem(CA.node("first"))),
-                    write(folder.resolve("ca.pem"), CA.ca().chainPem())));
+                    write(folder.resolve("ca.pem"), CA.ca().chainPem()),
+                    provider));
     node = start(file, Map.of("KAFKA_LISTENER_NAME_OLD__ONE_SSL_CLIENT_AUTH", "none"));
   }
 
@@ -116,7 +126,7 @@ class TlsListenerTest {
     return await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), environment)));
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void stop() throws Exception {
     await(node.stop());
   }
@@ -248,7 +258,12 @@ class TlsListenerTest {
       }
       try (SSLSocket socket = connect(STRICT, ALICE)) {
         ask(socket);
-        assertEquals("TLS_AES_128_GCM_SHA256", socket.getSession().getCipherSuite());
+        // BoringSSL takes the client's first choice.
+        assertEquals(
+            provider.equals("BoringSSL") && OpenSsl.isAvailable()
+                ? "TLS_AES_256_GCM_SHA384"
+                : "TLS_AES_128_GCM_SHA256",
+            socket.getSession().getCipherSuite());
         socket.startHandshake(); // In TLS 1.3 an update of the keys.
         ask(socket);
       }

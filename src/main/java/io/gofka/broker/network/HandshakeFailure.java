@@ -53,21 +53,23 @@ final class HandshakeFailure {
     return Optional.of(ofProtocol(detail));
   }
 
-  /** The JDK tells these apart only by their messages. */
+  /** The JDK and BoringSSL tell these apart only by their messages. */
   private static String ofProtocol(String detail) {
-    if (detail.contains("Empty") && detail.contains("certificate chain")) {
+    if (detail.matches(".*(Empty.*certificate chain|PEER_DID_NOT_RETURN_A_CERTIFICATE).*")) {
       return "it has shown no certificate of a CA in the trust store, and ssl.client.auth is"
           + " required";
     }
-    // OpenSSL sends its alert without encryption, which the JDK can't read at this point.
-    if (detail.contains(ALERT) || detail.contains("Insufficient buffer remaining for AEAD")) {
-      String alert = detail.contains(ALERT) ? " (" + detail + ")" : "";
+    boolean isAlert = detail.contains(ALERT) || detail.contains("_ALERT_");
+    // OpenSSL sends its alert without encryption, which can't be read at this point.
+    if (isAlert
+        || detail.matches(".*(Insufficient buffer remaining for AEAD|BAD_PACKET_LENGTH).*")) {
+      String alert = isAlert ? " (" + detail + ")" : "";
       return BROKEN_OFF + alert + "; " + CHECK_TRUST;
     }
-    if (detail.contains("no cipher suites in common")) {
+    if (detail.matches(".*(no cipher suites in common|NO_SHARED_CIPHER).*")) {
       return "it offers none of the cipher suites in ssl.cipher.suites";
     }
-    if (detail.contains("protocol")) {
+    if (detail.matches(".*(protocol|UNSUPPORTED_PROTOCOL).*")) {
       return "it offers none of the versions in ssl.enabled.protocols (" + detail + ")";
     }
     return "its TLS handshake has failed (" + detail + ")";

@@ -6,7 +6,6 @@ import io.gofka.broker.api.RequestContext.Connection;
 import io.gofka.common.Clock;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
-import io.gofka.common.tls.ServerTls;
 import io.gofka.platform.quota.RequestQuota;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -134,7 +133,7 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
    *
    * @param loops number of data loops that the listener runs on
    */
-  public void requireTls(ServerTls tls, int loops) {
+  public void requireTls(TlsEngines tls, int loops) {
     int places = Math.max(1, TlsHandshakes.PLACES / loops);
     handshakes = Optional.of(new TlsHandshakes(tls, places, refusals, Clock.SYSTEM::nowMs));
   }
@@ -323,6 +322,7 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     stopping = true;
     gate.close(this);
     List.copyOf(arrivals).forEach(NetSocket::close);
+    handshakes.ifPresent(TlsHandshakes::close);
     // Calls each connection's shutdown handler, and closes those that are left after the time.
     return server
         .shutdown(DRAIN_TIMEOUT_MS, TimeUnit.MILLISECONDS)

@@ -1,7 +1,6 @@
 package io.gofka.broker.network;
 
 import io.gofka.common.Principal;
-import io.gofka.common.tls.ServerTls;
 import io.gofka.common.tls.TlsException;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -49,7 +48,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
   }
 
   private final TlsHandshakes owner;
-  private final ServerTls tls;
+  private final TlsEngines engines;
   private final Channel channel;
   private final long admittedMs;
   private final Consumer<Optional<Principal>> secured;
@@ -70,12 +69,12 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
 
   TlsHandshake(
       TlsHandshakes owner,
-      ServerTls tls,
+      TlsEngines engines,
       Channel channel,
       long admittedMs,
       Consumer<Optional<Principal>> secured) {
     this.owner = owner;
-    this.tls = tls;
+    this.engines = engines;
     this.channel = channel;
     this.admittedMs = admittedMs;
     this.secured = secured;
@@ -126,7 +125,7 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
       refuse(
           "it speaks plaintext, but this listener expects TLS; set the client's security.protocol"
               + " to "
-              + (tls.rules().isPresent() ? "SSL" : "SASL_SSL"));
+              + (engines.tls().rules().isPresent() ? "SSL" : "SASL_SSL"));
     }
     if (state == State.CLOSED || !bytes.isReadable()) {
       bytes.release();
@@ -163,10 +162,8 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     if (state != State.RUNNING) {
       return;
     }
-    handler = new SslHandler(tls.newEngine(), this::compute);
+    handler = engines.newHandler(context.alloc(), early, this::compute);
     handler.setHandshakeTimeoutMillis(0); // TlsHandshakes watches the time.
-    handler.setWrapDataSize(RECORD_BYTES);
-    handler.setCumulator(HeapCumulator.INSTANCE);
     channel.pipeline().addAfter(context.name(), "tls", handler);
     channel.pipeline().addAfter("tls", "tls-outcome", new Outcome());
     ByteBuf first = early;
@@ -193,16 +190,20 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     } else if (handler.engine().getSession().getProtocol().equals("TLSv1.3")) {
       task.run(); // An update of the keys, which costs little.
     } else {
-      owner.logRefusal(channel, "it wants a second TLS handshake, which isn't supported");
-      channel.eventLoop().execute(context::close);
-      channel.config().setAutoRead(false);
+      refuseSecondHandshake();
     }
+  }
+
+  private void refuseSecondHandshake() {
+    owner.logRefusal(channel, "it wants a second TLS handshake, which isn't supported");
+    channel.eventLoop().execute(context::close);
+    channel.config().setAutoRead(false);
   }
 
   private void onSuccess() {
     Optional<Principal> principal;
     try {
-      principal = tls.principalOf(handler.engine().getSession());
+      principal = engines.tls().principalOf(handler.engine().getSession());
     } catch (TlsException unnamed) {
       refuse(unnamed.getMessage());
       return;
@@ -210,7 +211,6 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     state = State.SECURED;
     owner.onEnded(this);
     channel.pipeline().remove(this);
-    channel.pipeline().remove("tls-outcome");
     secured.accept(principal);
   }
 
@@ -254,8 +254,11 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
   /** Behind the {@link SslHandler}: nothing passes until the client is accepted. */
   private final class Outcome extends ChannelInboundHandlerAdapter {
     @Override
-    public void userEventTriggered(ChannelHandlerContext ignored, Object event) {
-      if (event instanceof SslHandshakeCompletionEvent completion && state == State.RUNNING) {
+    public void userEventTriggered(ChannelHandlerContext next, Object event) {
+      if (state == State.SECURED) {
+        next.fireUserEventTriggered(event);
+      } else if (event instanceof SslHandshakeCompletionEvent completion
+          && state == State.RUNNING) {
         if (completion.isSuccess()) {
           onSuccess();
         } else {
@@ -265,14 +268,24 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
     }
 
     @Override
-    public void channelRead(ChannelHandlerContext ignored, Object message) {
-      ReferenceCountUtil.release(message);
+    public void channelRead(ChannelHandlerContext next, Object message) {
+      if (state == State.SECURED) {
+        next.fireChannelRead(message);
+      } else {
+        ReferenceCountUtil.release(message);
+      }
     }
 
     @Override
-    public void exceptionCaught(ChannelHandlerContext ignored, Throwable cause) {
-      onFailure(cause);
-      channel.close();
+    public void exceptionCaught(ChannelHandlerContext next, Throwable cause) {
+      if (state != State.SECURED) {
+        onFailure(cause);
+        channel.close();
+      } else if (String.valueOf(cause.getMessage()).contains("NO_RENEGOTIATION")) {
+        refuseSecondHandshake(); // BoringSSL has refused it by itself.
+      } else {
+        next.fireExceptionCaught(cause);
+      }
     }
   }
 }

@@ -2,7 +2,6 @@ package io.gofka.broker.network;
 
 import io.gofka.broker.api.LogLimiter;
 import io.gofka.common.Principal;
-import io.gofka.common.tls.ServerTls;
 import io.netty.channel.Channel;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,7 +28,7 @@ final class TlsHandshakes {
   /** Of one listener on all loops. */
   static final int PLACES = 512;
 
-  private final ServerTls tls;
+  private final TlsEngines tls;
   private final int places;
   private final LogLimiter log;
   private final LongSupplier clockMs;
@@ -39,7 +38,7 @@ final class TlsHandshakes {
   private final Set<TlsHandshake> waiting = new LinkedHashSet<>();
   private final Set<TlsHandshake> running = new LinkedHashSet<>();
 
-  TlsHandshakes(ServerTls tls, int places, LogLimiter log, LongSupplier clockMs) {
+  TlsHandshakes(TlsEngines tls, int places, LogLimiter log, LongSupplier clockMs) {
     this.tls = tls;
     this.places = places;
     this.log = log;
@@ -106,6 +105,11 @@ final class TlsHandshakes {
     overdue.forEach(
         handshake -> handshake.refuse("no TLS handshake within " + TIMEOUT_MS / 1_000 + " s"));
     makeRoom();
+  }
+
+  /** The listener ends. */
+  void close() {
+    tls.close();
   }
 
   /** For any thread. */

@@ -41,6 +41,7 @@ public final class FileTls implements AutoCloseable {
   private final CurrentKeys keys;
   private volatile TlsMaterial current;
   private volatile Runnable stopWatching = () -> {};
+  private volatile Runnable changed = () -> {};
 
   // Only for look, which never runs twice at once.
   private FileStores used;
@@ -125,6 +126,12 @@ public final class FileTls implements AutoCloseable {
     lastProblem = "";
     nextExpiryWarning = Instant.MIN;
     LOG.info("{} has read its changed TLS files, and now has {}.", owner, next);
+    changed.run();
+  }
+
+  /** Runs the action after each replacement of the material, on a thread that may block. */
+  public void onChange(Runnable action) {
+    changed = action;
   }
 
   /** Once a day, and at the moment of the expiry. */

@@ -7,7 +7,7 @@ package io.gofka.common.tls;
 public final class TlsException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  TlsException(String message) {
+  public TlsException(String message) {
     super(message, null, false, false);
   }
 }

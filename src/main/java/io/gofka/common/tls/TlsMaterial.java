@@ -29,6 +29,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 public final class TlsMaterial {
   private static final String TLS_13 = "TLSv1.3";
   private static final List<String> PROTOCOLS = List.of("TLSv1.2", TLS_13);
+  private static final int TLS_13_SUITES = 3;
 
   /** The JVM refuses them in a handshake, so they mean nothing in a list. */
   private static final String OLD_PROTOCOLS = "SSLv(2Hello|3)|TLSv1(\\.1)?";
@@ -46,6 +47,7 @@ public final class TlsMaterial {
   private final SSLContext context;
   private final List<String> protocols;
   private final List<String> cipherSuites;
+  private final boolean suitesAreSet;
 
   /**
    * @param keys empty for a client without a certificate
@@ -72,6 +74,7 @@ public final class TlsMaterial {
     context.getServerSessionContext().setSessionCacheSize(MAX_SESSIONS);
     protocols = protocols(settings);
     cipherSuites = cipherSuites(settings, context, protocols);
+    suitesAreSet = !settings.list(TlsSettings.CIPHER_SUITES).isEmpty();
   }
 
   /** A store may have old keys beside the current one. */
@@ -231,6 +234,19 @@ public final class TlsMaterial {
     return cipherSuites;
   }
 
+  /** Whether neither {@code ssl.cipher.suites} nor the JVM's own settings take anything away. */
+  public boolean hasDefaultAlgorithms() {
+    return !suitesAreSet
+        && context.getProvider().getName().equals("SunJSSE")
+        && cipherSuites.stream().filter(TlsMaterial::isOfTls13).count() == TLS_13_SUITES
+        && List.of(context.createSSLEngine().getEnabledProtocols()).containsAll(protocols);
+  }
+
+  /** This side's keys; usually one. */
+  public List<Identity> identities() {
+    return identities;
+  }
+
   /** The certificates of this side's keys; usually one. */
   public List<X509Certificate> certificates() {
     return identities.stream().map(Identity::certificate).toList();
@@ -247,7 +263,7 @@ public final class TlsMaterial {
     return keyManager;
   }
 
-  X509ExtendedTrustManager trustManager() {
+  public X509ExtendedTrustManager trustManager() {
     return trustManager;
   }
 

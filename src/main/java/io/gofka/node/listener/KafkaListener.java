@@ -13,7 +13,7 @@ import io.gofka.broker.network.KafkaServerVerticle;
 import io.gofka.broker.network.ListenerSettings;
 import io.gofka.broker.network.LoopTraffic;
 import io.gofka.broker.network.RecordTransfer;
-import io.gofka.common.tls.ServerTls;
+import io.gofka.broker.network.TlsEngines;
 import io.gofka.node.StartException;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -43,7 +43,7 @@ final class KafkaListener {
   private final Listener listener;
   private final int portToBind;
   private int actualPort;
-  private Optional<ServerTls> tls = Optional.empty();
+  private Optional<TlsEngines> tls = Optional.empty();
 
   KafkaListener(BrokerConfig config, Listener listener) {
     this.config = config;
@@ -76,20 +76,20 @@ final class KafkaListener {
         .executeBlocking(() -> ListenerTls.open(config.listener(listener.name())), false)
         .map(
             loaded -> {
-              loaded.files().watch(vertx);
+              loaded.tls().files().watch(vertx);
               tls = Optional.of(loaded);
               return null;
             });
   }
 
   /** Empty for a listener without TLS. */
-  Optional<ServerTls> tls() {
+  Optional<TlsEngines> tls() {
     return tls;
   }
 
   /** Stops following files. */
   void close() {
-    tls.ifPresent(loaded -> loaded.files().close());
+    tls.ifPresent(TlsEngines::close);
   }
 
   /** Sets the actual port when the listener is bound. */

@@ -2,7 +2,9 @@ package io.gofka.node.listener;
 
 import static io.gofka.platform.config.BrokerTlsKeys.SSL_CLIENT_AUTH;
 import static io.gofka.platform.config.BrokerTlsKeys.SSL_PRINCIPAL_MAPPING_RULES;
+import static io.gofka.platform.config.BrokerTlsKeys.SSL_PROVIDER;
 
+import io.gofka.broker.network.TlsEngines;
 import io.gofka.common.Loggers;
 import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.PrincipalRules;
@@ -48,7 +50,7 @@ public final class ListenerTls {
    *
    * @throws StartException when the settings or files can't be used
    */
-  static ServerTls open(ListenerConfig listener) {
+  static TlsEngines open(ListenerConfig listener) {
     ServerTls tls = load(listener);
     LOG.info("The listener {} uses TLS with {}.", listener.name(), tls.files().current());
     if (tls.clientAuth() != asWritten(listener)) {
@@ -58,7 +60,7 @@ public final class ListenerTls {
           listener.name(),
           listener.name().toLowerCase(Locale.ROOT));
     }
-    return tls;
+    return new TlsEngines(tls, listener.name(), listener.find(SSL_PROVIDER).orElse(""));
   }
 
   private static ServerTls load(ListenerConfig listener) {

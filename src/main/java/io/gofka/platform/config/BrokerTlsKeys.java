@@ -104,6 +104,13 @@ public final class BrokerTlsKeys {
               oneOfIgnoringCase("PKIX", "SunPKIX", "X509", "X.509", "SunX509").orEmpty()),
           "How the JVM checks certificates.");
 
+  public static final ConfigKey<String> SSL_PROVIDER =
+      TLS_KEYS.add(
+          ofText("ssl.provider", null, oneOfIgnoringCase("SunJSSE", "BoringSSL").orEmpty()),
+          "SunJSSE for the JDK's TLS. Default: BoringSSL where it can do the same; the log says"
+              + " which is used, and why. BoringSSL: also with ssl.client.auth, for clients with"
+              + " RSA, P-256 or P-384 keys.");
+
   private BrokerTlsKeys() {}
 
   private static boolean areVersions(List<?> names) {

@@ -38,7 +38,11 @@ class TlsHandshakesTest {
   private final List<EmbeddedChannel> channels = new ArrayList<>();
   private long nowMs;
   private final TlsHandshakes handshakes =
-      new TlsHandshakes(TLS, 1, new LogLimiter(Loggers.of(TlsHandshakesTest.class)), () -> nowMs);
+      new TlsHandshakes(
+          new TlsEngines(TLS, "TEST", ""),
+          1,
+          new LogLimiter(Loggers.of(TlsHandshakesTest.class)),
+          () -> nowMs);
 
   @AfterEach
   void close() {

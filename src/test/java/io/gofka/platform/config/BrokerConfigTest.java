@@ -142,7 +142,7 @@ class BrokerConfigTest {
   @ParameterizedTest
   @CsvSource({
     "principal.builder.class,a.B,loads no classes",
-    "ssl.provider,Other,the JVM's default",
+    "ssl.provider,Other,SunJSSE",
     "sasl.enabled.mechanism,PLAIN,no such security setting",
     "remote.log.storage.system.enable,true,gofka.remote.bucket",
     "remote.log.reader.threads,many,a whole number",

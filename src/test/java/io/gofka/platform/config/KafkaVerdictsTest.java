@@ -142,6 +142,7 @@ class KafkaVerdictsTest {
           "ssl.keymanager.algorithm",
           "ssl.keystore.type",
           "ssl.protocol",
+          "ssl.provider",
           "ssl.trustmanager.algorithm",
           "ssl.truststore.type");
 

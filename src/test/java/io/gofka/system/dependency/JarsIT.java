@@ -27,7 +27,7 @@ class JarsIT {
   /** What the POM declares for everybody: not the libraries that only a server needs. */
   private static final Pattern CLIENT_LIBRARIES =
       Pattern.compile(
-          "(vertx-core|vertx-core-logging|netty-(?!transport-native-epoll|transport-classes).*|jackson-core"
+          "(vertx-core|vertx-core-logging|netty-(?!transport-native-epoll|transport-classes|tcnative-boringssl).*|jackson-core"
               + "|mutiny|smallrye-common-annotation|jctools-core|slf4j-api|lz4-java|snappy-java"
               + "|zstd-jni)-[0-9].*\\.jar");
 
@@ -96,6 +96,7 @@ class JarsIT {
         assertFalse(
             name.startsWith("META-INF/services/") && !name.contains("/io.gofka.testing."), name);
         assertFalse(name.contains("/netty/channel/epoll/"), "JDK 25 warns of native code: " + name);
+        assertFalse(name.contains("tcnative"), "JDK 25 warns of native code: " + name);
         if (name.startsWith(PUBLIC) && !name.startsWith(MOVED)) {
           ours.add(name.substring(PUBLIC.length()));
         }

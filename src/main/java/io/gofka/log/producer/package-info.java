@@ -4,7 +4,6 @@
  *
  * <p>Start with {@link ProducerState}, which decides whether a batch is new, a duplicate or out of
  * order. {@link ProducerSnapshot} is its file, {@link ProducerMemory} its limit for all logs
- * together. {@link UnstableTransactions} decides the last stable offset, {@link RefusedSequences}
- * makes sure that later batches aren't accepted before a refused one is sent again.
+ * together. {@link UnstableTransactions} decides the last stable offset.
  */
 package io.gofka.log.producer;

@@ -306,15 +306,7 @@ public final class QueuedAppend {
 
   /** Of the first batch; it may not have been checked yet. */
   Optional<RecordBatch> header() {
-    if (!batches.isEmpty()) {
-      return Optional.of(firstBatch());
-    }
-    ByteBuf records = append.records();
-    if (records.readableBytes() < RecordBatch.HEADER_BYTES) {
-      return Optional.empty();
-    }
-    return Optional.of(new RecordBatch(records, records.readerIndex()))
-        .filter(batch -> batch.magic() == RecordBatch.MAGIC);
+    return batches.isEmpty() ? RecordBatch.headerOf(append.records()) : Optional.of(firstBatch());
   }
 
   public void refuse(RecordsRefusedException refused) {

@@ -5,6 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.log.disk.DiskPace;
 import io.gofka.log.message.AppendRecords;
+import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.AppendRecords.Transaction;
 import io.gofka.log.message.AppendResult;
@@ -13,6 +14,7 @@ import io.gofka.log.partition.LogAppend;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerState.Duplicate;
+import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.TimestampType;
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -82,6 +84,10 @@ public final class ShardAppends {
         }
       } else {
         ApiException unknown = shard.unknown(append.partition());
+        RecordBatch.headerOf(append.records())
+            .filter(batch -> request.origin() == Origin.CLIENT && batch.hasProducerId())
+            .ifPresent(
+                batch -> shard.limits().refusedSequences().refused(append.partition(), batch));
         answers.set(
             i,
             AppendResult.refused(

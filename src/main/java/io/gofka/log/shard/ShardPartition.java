@@ -9,7 +9,6 @@ import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.PartitionLog;
-import io.gofka.log.producer.RefusedSequences;
 import io.gofka.log.replica.ReplicaLog;
 import io.gofka.log.replication.FollowedPartition;
 import io.gofka.log.replication.LedPartition;
@@ -17,6 +16,7 @@ import io.gofka.log.replication.PartitionReplicaLog;
 import io.gofka.log.replication.ShardReplication;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.protocol.record.RefusedSequences;
 import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.Set;
@@ -411,7 +411,7 @@ public final class ShardPartition {
   }
 
   /** Producers whose batches were refused recently, in all partitions of the shard. */
-  RefusedSequences refusedSequences() {
+  RefusedSequences<TopicIdPartition> refusedSequences() {
     return limits.refusedSequences();
   }
 

@@ -74,6 +74,14 @@ public final class RecordBatch {
     this.start = start;
   }
 
+  /** The first batch of records that may not have been checked, if they have its whole header. */
+  public static Optional<RecordBatch> headerOf(ByteBuf records) {
+    return records.readableBytes() < HEADER_BYTES
+        ? Optional.empty()
+        : Optional.of(new RecordBatch(records, records.readerIndex()))
+            .filter(batch -> batch.magic() == MAGIC);
+  }
+
   /** The buffer that contains it. */
   public ByteBuf bytes() {
     return bytes;

@@ -34,6 +34,7 @@ import io.gofka.protocol.message.ProduceResponse.BatchIndexAndErrorMessage;
 import io.gofka.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.gofka.protocol.message.ProduceResponse.TopicProduceResponse;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.protocol.record.RefusedSequences;
 import io.gofka.protocol.record.compression.Codec;
 import io.netty.buffer.ByteBuf;
 import io.vertx.core.Future;
@@ -60,7 +61,23 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   private static final short FIRST_VERSION_WITH_ABORTABLE = 11;
   private static final short FIRST_VERSION_THAT_ADDS_PARTITIONS = 12;
 
+  /** The part of the heap, of which {@link #early} may take its share. */
+  private static final long EARLY_HEAP_BYTES = 16 << 20;
+
   private final BrokerContext broker;
+
+  /**
+   * Batches that came before this broker knew their partition, and so never reached its shard.
+   * Those that were in flight behind them come on the same connection.
+   */
+  private final RefusedSequences<Destination> early = new RefusedSequences<>(EARLY_HEAP_BYTES);
+
+  /** A partition as a connection names it. The name itself may be long. */
+  private record Destination(long connection, int nameHash, UUID topicId, int index) {
+    Destination(RequestContext context, TopicProduceData data, PartitionProduceData part) {
+      this(context.connection().id(), data.name().hashCode(), data.topicId(), part.index());
+    }
+  }
 
   public ProduceHandler(BrokerContext broker) {
     this.broker = broker;
@@ -112,10 +129,14 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
                   ? ErrorCode.UNKNOWN_TOPIC_OR_PARTITION
                   : PartitionLookup.unknown(data.topicId());
           partAnswer.errorCode(error.code());
+          idempotentBatch(part)
+              .ifPresent(batch -> early.refused(new Destination(context, data, part), batch));
         } else if (part.records() == null || !(part.records().part() instanceof ByteBuf records)) {
           partAnswer.errorCode(ErrorCode.INVALID_RECORD.code()).errorMessage("no records");
         } else if (context.apiVersion() < FIRST_VERSION_WITH_ZSTD && isZstd(records)) {
           partAnswer.errorCode(ErrorCode.UNSUPPORTED_COMPRESSION_TYPE.code());
+        } else if (!early.isEmpty() && mustWait(new Destination(context, data, part), part)) {
+          partAnswer.errorCode(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
         } else {
           appends.add(new PartitionAppend(partition.get(), records));
           awaiting.add(partAnswer);
@@ -144,6 +165,22 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
               LeaderHints.add(response, results, broker, context);
               return acks == ACKS_NONE ? withoutResponse(response) : Reply.of(response);
             });
+  }
+
+  /** Whether the batch follows an early one that hasn't been sent again. */
+  private boolean mustWait(Destination destination, PartitionProduceData part) {
+    Optional<RecordBatch> batch = idempotentBatch(part);
+    if (batch.isPresent() && early.mustWait(destination, batch.get())) {
+      return true;
+    }
+    batch.ifPresent(awaited -> early.forget(destination, awaited));
+    return false;
+  }
+
+  private static Optional<RecordBatch> idempotentBatch(PartitionProduceData part) {
+    return part.records() != null && part.records().part() instanceof ByteBuf records
+        ? RecordBatch.headerOf(records).filter(RecordBatch::hasProducerId)
+        : Optional.empty();
   }
 
   private void count(PartitionAppend append, AppendResult result) {

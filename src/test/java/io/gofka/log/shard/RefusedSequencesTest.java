@@ -1,18 +1,20 @@
-package io.gofka.log.producer;
+package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendRecords.Origin;
-import io.gofka.log.shard.ManualShardHost;
-import io.gofka.log.shard.ShardFixture;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.protocol.record.RefusedSequences;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,20 @@ class RefusedSequencesTest {
     assertEquals(ErrorCode.NONE, send(0, 0));
     assertEquals(ErrorCode.NONE, send(0, 1));
     assertEquals(ErrorCode.NONE, send(0, 2));
+  }
+
+  @Test
+  void batchThatCameBeforeItsPartitionIsWaitedFor() {
+    List<Integer> alone = List.of(ShardFixture.BROKER);
+    var led = new PartitionImage(alone, alone, ShardFixture.BROKER, 0, 0);
+    var topic = new TopicImage(new UUID(8, 8), "new", List.of(led));
+    partition = topic.partition(0);
+    assertTrue(send(0, 0).retriable());
+    fixture.change(topic, Map.of());
+
+    assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, send(0, 1));
+    assertEquals(ErrorCode.NONE, send(0, 0));
+    assertEquals(ErrorCode.NONE, send(0, 1));
   }
 
   @Test

@@ -1,39 +1,39 @@
-package io.gofka.log.producer;
+package io.gofka.protocol.record;
 
 import io.gofka.common.HeapShare;
-import io.gofka.common.TopicIdPartition;
-import io.gofka.protocol.record.RecordBatch;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Producers whose batch was refused by a partition of the shard with a retriable error.
+ * Producers whose batch was refused with a retriable error.
  *
  * <p>A producer that the log doesn't know may begin with any sequence number, because its first
  * batches may have been deleted long ago (KIP-360). But when the first of several batches in flight
  * is refused, the second must not be accepted before the first is sent again. Kafka accepts it.
  * After OUT_OF_ORDER_SEQUENCE_NUMBER for a batch that isn't its next one, a client sends all of
- * them again, in order. On the shard's thread.
+ * them again, in order. For one thread.
+ *
+ * @param <P> says to which partition a batch was sent
  */
-public final class RefusedSequences {
+public final class RefusedSequences<P> {
   /** Of one refusal in memory. */
   private static final int REFUSAL_BYTES = 160;
 
   /** After this many later batches, the refused one is not expected any more. */
-  static final int MAX_TURNED_AWAY = 30;
+  public static final int MAX_TURNED_AWAY = 30;
 
   // Above this number, the one refused first is removed.
   private final int limit;
-  private final Map<Key, Refused> byProducer = new LinkedHashMap<>();
+  private final Map<Key<P>, Refused> byProducer = new LinkedHashMap<>();
 
   /**
-   * @param heapBytes the shard's part of the heap
+   * @param heapBytes its owner's part of the heap
    */
   public RefusedSequences(long heapBytes) {
     this.limit = HeapShare.REFUSED_SEQUENCES.count(heapBytes, REFUSAL_BYTES);
   }
 
-  private record Key(TopicIdPartition partition, long producerId) {}
+  private record Key<P>(P partition, long producerId) {}
 
   private static final class Refused {
     private final short epoch;
@@ -46,16 +46,20 @@ public final class RefusedSequences {
     }
   }
 
+  public boolean isEmpty() {
+    return byProducer.isEmpty();
+  }
+
   /** The batch was refused, and is expected to be sent again. */
-  public void refused(TopicIdPartition partition, RecordBatch batch) {
-    Refused before = byProducer.get(new Key(partition, batch.producerId()));
+  public void refused(P partition, RecordBatch batch) {
+    Refused before = byProducer.get(new Key<>(partition, batch.producerId()));
     if (before != null
         && before.epoch == batch.producerEpoch()
         && before.sequence < batch.baseSequence()) {
       return; // The earliest refused batch is the one to wait for.
     }
     byProducer.put(
-        new Key(partition, batch.producerId()),
+        new Key<>(partition, batch.producerId()),
         new Refused(batch.producerEpoch(), batch.baseSequence()));
     if (byProducer.size() > limit) {
       byProducer.remove(byProducer.keySet().iterator().next());
@@ -63,8 +67,8 @@ public final class RefusedSequences {
   }
 
   /** Whether a batch of an unknown producer follows a refused one. */
-  public boolean mustWait(TopicIdPartition partition, RecordBatch batch) {
-    Refused refused = byProducer.get(new Key(partition, batch.producerId()));
+  public boolean mustWait(P partition, RecordBatch batch) {
+    Refused refused = byProducer.get(new Key<>(partition, batch.producerId()));
     if (refused == null
         || refused.epoch != batch.producerEpoch()
         || batch.baseSequence() <= refused.sequence) {
@@ -78,10 +82,10 @@ public final class RefusedSequences {
     return true;
   }
 
-  /** The log knows the producer now. */
-  public void forget(TopicIdPartition partition, RecordBatch batch) {
+  /** The refused batch has come again. */
+  public void forget(P partition, RecordBatch batch) {
     if (!byProducer.isEmpty()) {
-      byProducer.remove(new Key(partition, batch.producerId()));
+      byProducer.remove(new Key<>(partition, batch.producerId()));
     }
   }
 }

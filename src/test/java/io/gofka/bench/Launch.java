@@ -19,7 +19,8 @@ enum Launch {
   /** With what the script keeps in its cache after a first start and a first command. */
   SCRIPT;
 
-  static final Launch CHOSEN = Comparison.variable("GOFKA_BENCH_SCRIPT").isPresent() ? SCRIPT : JAR;
+  static final Launch CHOSEN =
+      Comparison.variable("GOFKA_BENCH_NO_SCRIPT").isPresent() ? JAR : SCRIPT;
 
   private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final long MIN_ARCHIVE_BYTES = 1 << 20;

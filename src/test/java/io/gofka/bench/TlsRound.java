@@ -127,6 +127,7 @@ final class TlsRound {
     var cpuSeconds = new ArrayList<>(List.of(ProcessStats.cpuSeconds(broker.pid())));
     long end = System.nanoTime() + limit.toNanos();
     while (cpuSeconds.size() == 1 || (System.nanoTime() < end && cpuSeconds.size() <= MAX_PASSES)) {
+      PageCache.touch();
       pass.run();
       cpuSeconds.add(ProcessStats.cpuSeconds(broker.pid()));
     }

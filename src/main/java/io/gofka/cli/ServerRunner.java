@@ -192,7 +192,9 @@ public final class ServerRunner {
     } catch (ExecutionException failed) {
       log.error("Gofka did not stop cleanly", failed.getCause());
     } catch (TimeoutException late) {
-      log.error("Gofka did not stop within {} s", STOP_TIMEOUT_SECONDS);
+      log.error(
+          "Gofka did not stop within {} s and ends as if killed; its next start recovers the logs",
+          STOP_TIMEOUT_SECONDS);
     } catch (InterruptedException halted) {
       Thread.currentThread().interrupt();
     }

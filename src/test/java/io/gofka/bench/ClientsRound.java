@@ -80,6 +80,7 @@ final class ClientsRound {
   /** Only the latency with {@code acks=all}, of a broker that has done nothing else. */
   static Map<Measure, Double> runLatency(Broker fresh) throws Exception {
     try (Broker broker = fresh) {
+      PageCache.empty(); // The disk may still be busy with what an earlier round has deleted.
       StartRound.launchMs(List.of(broker));
       var load = new Load(broker.bootstrap());
       load.createTopic("latency");

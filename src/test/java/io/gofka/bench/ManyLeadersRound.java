@@ -16,7 +16,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 
 /**
  * Many partitions with three replicas each, and what becomes of them when one broker dies. Fails
- * unless each has the record from before that and the one from the time without the broker.
+ * unless each has the record from before that and the one from the time without the broker, also
+ * after a restart of all nodes.
  */
 record ManyLeadersRound(ManyTopics topics) implements Round {
   private static final Measure FIRST = Measure.forInformation("First records to each", "records/s");
@@ -25,7 +26,9 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
           "kill -9 of a broker to the last of its partitions led by another", "ms");
   private static final Measure RETURN =
       Measure.forInformation("Its start to all replicas in sync again", "ms");
-  private static final Measure STOP = Measure.forInformation("Clean stop of all nodes", "ms");
+  private static final Measure STOP = Measure.forInformation("Stop of all nodes at once", "ms");
+  private static final Measure RESTART =
+      Measure.forInformation("Their start to all replicas in sync", "ms");
 
   private static final int TOPICS_PER_REQUEST = 10;
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -34,7 +37,8 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
       throws Exception {
     Map<Measure, Double> results = new LinkedHashMap<>();
-    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, settings, process)) {
+    BrokerSettings patient = settings.allowingInLog("did not stop within"); // The table shows it.
+    try (var cluster = Cluster.combined(ReplicatedTopic.NODES, patient, process)) {
       cluster.start();
       int victim = cluster.activeController() % ReplicatedTopic.NODES + 1;
       String witness = cluster.node(victim % ReplicatedTopic.NODES + 1).bootstrap();
@@ -62,6 +66,14 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
       long begin = System.nanoTime();
       cluster.stop();
       results.put(STOP, ReplicatedTopic.sinceMs(begin));
+
+      begin = System.nanoTime();
+      cluster.start();
+      try (Admin admin = Admin.create(Map.of("bootstrap.servers", witness))) {
+        awaitAll(admin, partition -> partition.isr().size() == ReplicatedTopic.NODES);
+        results.put(RESTART, ReplicatedTopic.sinceMs(begin));
+        topics.awaitEnds(admin, 2);
+      }
     }
     return results;
   }

@@ -87,7 +87,7 @@ public final class LogShard {
     this.brokerId = brokerId;
     this.shard = shard;
     this.shards = shards;
-    this.limits = ShardLimits.of(host.heapBytes(), shards.count());
+    this.limits = ShardLimits.of(host, shards.count());
     this.directories = new ShardDirectories(directories, offline, shard);
     this.configs = configs;
     this.host = host;

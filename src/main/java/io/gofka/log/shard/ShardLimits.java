@@ -15,12 +15,15 @@ record ShardLimits(
     OpenFiles openFiles,
     ProducerMemory producers,
     RefusedSequences<TopicIdPartition> refusedSequences) {
-  static ShardLimits of(long nodeHeapBytes, int shards) {
-    long heapBytes = nodeHeapBytes / shards;
+  /** The longest default of a producer's delivery timeout, which is librdkafka's. */
+  static final long REFUSAL_KEPT_MS = 300_000;
+
+  static ShardLimits of(ShardHost host, int shards) {
+    long heapBytes = host.heapBytes() / shards;
     return new ShardLimits(
         heapBytes,
         OpenFiles.ofShard(shards),
         ProducerMemory.ofHeap(heapBytes),
-        new RefusedSequences<>(heapBytes));
+        new RefusedSequences<>(heapBytes, REFUSAL_KEPT_MS, host::nowMs));
   }
 }

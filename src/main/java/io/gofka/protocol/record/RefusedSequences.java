@@ -3,6 +3,7 @@ package io.gofka.protocol.record;
 import io.gofka.common.HeapShare;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.LongSupplier;
 
 /**
  * Producers whose batch was refused with a retriable error.
@@ -24,12 +25,17 @@ public final class RefusedSequences<P> {
 
   // Above this number, the one refused first is removed.
   private final int limit;
+  private final long keptMs;
+  private final LongSupplier clockMs;
   private final Map<Key<P>, Refused> byProducer = new LinkedHashMap<>();
 
   /**
    * @param heapBytes its owner's part of the heap
+   * @param keptMs after this time the producer has sent the batch to another broker, or given it up
    */
-  public RefusedSequences(long heapBytes) {
+  public RefusedSequences(long heapBytes, long keptMs, LongSupplier clockMs) {
+    this.keptMs = keptMs;
+    this.clockMs = clockMs;
     this.limit = HeapShare.REFUSED_SEQUENCES.count(heapBytes, REFUSAL_BYTES);
   }
 
@@ -38,9 +44,11 @@ public final class RefusedSequences<P> {
   private static final class Refused {
     private final short epoch;
     private final int sequence;
+    private final long atMs;
     private int turnedAway;
 
-    Refused(short epoch, int sequence) {
+    Refused(short epoch, int sequence, long atMs) {
+      this.atMs = atMs;
       this.epoch = epoch;
       this.sequence = sequence;
     }
@@ -54,13 +62,14 @@ public final class RefusedSequences<P> {
   public void refused(P partition, RecordBatch batch) {
     Refused before = byProducer.get(new Key<>(partition, batch.producerId()));
     if (before != null
+        && !isOld(before)
         && before.epoch == batch.producerEpoch()
         && before.sequence < batch.baseSequence()) {
       return; // The earliest refused batch is the one to wait for.
     }
     byProducer.put(
         new Key<>(partition, batch.producerId()),
-        new Refused(batch.producerEpoch(), batch.baseSequence()));
+        new Refused(batch.producerEpoch(), batch.baseSequence(), clockMs.getAsLong()));
     if (byProducer.size() > limit) {
       byProducer.remove(byProducer.keySet().iterator().next());
     }
@@ -74,12 +83,16 @@ public final class RefusedSequences<P> {
         || batch.baseSequence() <= refused.sequence) {
       return false;
     }
-    if (refused.turnedAway == MAX_TURNED_AWAY) {
+    if (refused.turnedAway == MAX_TURNED_AWAY || isOld(refused)) {
       forget(partition, batch);
       return false;
     }
     refused.turnedAway++;
     return true;
+  }
+
+  private boolean isOld(Refused refused) {
+    return clockMs.getAsLong() - refused.atMs > keptMs;
   }
 
   /** The refused batch has come again. */

@@ -68,6 +68,18 @@ class RefusedSequencesTest {
   }
 
   @Test
+  void refusalIsForgottenWhenNoProducerWouldStillRetry() {
+    assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 0));
+    fixture.configure(partition, Map.of());
+    fixture.host().elapse(ShardLimits.REFUSAL_KEPT_MS);
+    assertEquals(ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER, send(0, 1));
+
+    fixture.host().elapse(1);
+
+    assertEquals(ErrorCode.NONE, send(0, 1));
+  }
+
+  @Test
   void leastOfTheRefusedIsWaitedFor() {
     assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 5));
     assertEquals(ErrorCode.NOT_ENOUGH_REPLICAS, send(0, 6));

@@ -11,6 +11,7 @@ import io.gofka.broker.api.RequestContext;
 import io.gofka.broker.api.ShardRequests;
 import io.gofka.broker.api.TopicTraffic.Api;
 import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.message.AppendRecords;
@@ -42,6 +43,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.LongSupplier;
 
 /**
  * Produce, key 0, versions 3 to 13: append record batches. v3 magic 2 and transactional id; v5 log
@@ -64,13 +66,16 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   /** The part of the heap, of which {@link #early} may take its share. */
   private static final long EARLY_HEAP_BYTES = 16 << 20;
 
+  /** Batches that were in flight together arrive within this time. */
+  static final long EARLY_KEPT_MS = 5_000;
+
   private final BrokerContext broker;
 
   /**
    * Batches that came before this broker knew their partition, and so never reached its shard.
    * Those that were in flight behind them come on the same connection.
    */
-  private final RefusedSequences<Destination> early = new RefusedSequences<>(EARLY_HEAP_BYTES);
+  private final RefusedSequences<Destination> early;
 
   /** A partition as a connection names it. The name itself may be long. */
   private record Destination(long connection, int nameHash, UUID topicId, int index) {
@@ -80,7 +85,12 @@ public final class ProduceHandler implements ApiHandler<ProduceRequest> {
   }
 
   public ProduceHandler(BrokerContext broker) {
+    this(broker, Clock.SYSTEM::nowMs);
+  }
+
+  ProduceHandler(BrokerContext broker, LongSupplier clockMs) {
     this.broker = broker;
+    this.early = new RefusedSequences<>(EARLY_HEAP_BYTES, EARLY_KEPT_MS, clockMs);
   }
 
   /**

@@ -28,11 +28,12 @@ class EarlyBatchesTest {
 
   private AdminBroker broker;
   private ProduceHandler handler;
+  private volatile long nowMs;
 
   @BeforeEach
   void start() throws Exception {
     broker = new AdminBroker(directory, Map.of());
-    handler = new ProduceHandler(broker.context);
+    handler = new ProduceHandler(broker.context, () -> nowMs);
   }
 
   @AfterEach
@@ -50,6 +51,15 @@ class EarlyBatchesTest {
     assertEquals(PASSED_ON, send(8, 1), "another producer");
     assertEquals(PASSED_ON, send(7, 0));
     assertEquals(PASSED_ON, send(7, 1));
+  }
+
+  @Test
+  void producerThatHasGoneOnAtAnotherBrokerIsNotHeldUpLater() throws Exception {
+    assertEquals(ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, send(7, 0));
+    createTopic();
+    nowMs = ProduceHandler.EARLY_KEPT_MS + 1;
+
+    assertEquals(PASSED_ON, send(7, 500));
   }
 
   private void createTopic() throws Exception {

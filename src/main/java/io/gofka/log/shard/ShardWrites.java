@@ -121,13 +121,13 @@ public final class ShardWrites {
       return;
     }
     partition.appends().endWriting();
-    if (partition.config().flushMs() != Long.MAX_VALUE) {
-      shard.work().flushLater(partition);
-    }
     reportWritten(partition, write);
   }
 
   private void reportWritten(ShardPartition partition, LogWrite write) {
+    if (partition.config().flushMs() != Long.MAX_VALUE) {
+      shard.work().flushLater(partition);
+    }
     try {
       write.onWritten();
       // The appends of other partitions must not be lost because of it.

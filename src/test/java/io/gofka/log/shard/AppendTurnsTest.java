@@ -123,6 +123,25 @@ class AppendTurnsTest {
   }
 
   @Test
+  void flushIntervalHoldsAlsoForWhatAWorkerHasWritten() {
+    TopicImage topic = ShardFixture.topic("topic", ShardWrites.MAX_OPENED_ON_LOOP + 1);
+    fixture.change(topic, Map.of("flush.ms", "100"));
+    host.runAll();
+    int partitions = topic.partitions().size();
+    for (int i = 0; i < partitions; i++) {
+      arrive(topic.partition(i), "a");
+    }
+    host.runAll();
+
+    host.advance(100);
+    host.runAll();
+
+    for (int i = 0; i < partitions; i++) {
+      assertEquals(1, fixture.log(topic.partition(i)).flushedOffset(), "partition " + i);
+    }
+  }
+
+  @Test
   void bugInOnePartitionIsNoMatterOfOthersThatTheSameWorkerHasWritten() throws IOException {
     int first = ShardWrites.MAX_OPENED_ON_LOOP;
     Disk faulty =

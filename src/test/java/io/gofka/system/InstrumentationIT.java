@@ -343,10 +343,10 @@ class InstrumentationIT {
       }
       assertEquals(List.of("process words", "mapAsync result", "process " + in.name()), ancestors);
       assertEquals(inCall.join(), span("mapAsync").getSpanId());
-      Await.until(registry::scrape, LIMIT, () -> value("gofka.streams.processed") == 2);
-      assertEquals(
-          running.status().tasks().size(), value("gofka.streams.tasks", "phase", "running"));
-      assertEquals(0, value("gofka.streams.lag", "task", in.name() + "-0"));
+      // The instance sets its meters one after the other.
+      awaitValue(2, "gofka.streams.processed");
+      awaitValue(running.status().tasks().size(), "gofka.streams.tasks", "phase", "running");
+      awaitValue(0, "gofka.streams.lag", "task", in.name() + "-0");
     }
     assertFalse(registry.scrape().contains("gofka_streams"));
   }
@@ -420,6 +420,13 @@ class InstrumentationIT {
 
   private long value(String meter, String... tags) {
     return (long) registry.get(meter).tags(tags).meter().measure().iterator().next().getValue();
+  }
+
+  private void awaitValue(long expected, String meter, String... tags) {
+    Await.until(
+        registry::scrape,
+        LIMIT,
+        () -> registry.find(meter).tags(tags).meter() != null && value(meter, tags) == expected);
   }
 
   private SpanData span(String name) {

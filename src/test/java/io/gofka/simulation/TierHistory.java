@@ -122,6 +122,22 @@ final class TierHistory {
     return Optional.ofNullable(replicas.get(broker)).map(Seen::last);
   }
 
+  /**
+   * Whether its producer may still wait for the answer: on no branch has it sent five batches
+   * behind it, which is the most in flight, or one of a later epoch.
+   */
+  boolean mayBeInFlight(Entry entry) {
+    RecordBatch first = entry.batch;
+    List<RecordBatch> own =
+        entries.values().stream()
+            .map(it -> it.batch)
+            .filter(it -> it.producerId() == first.producerId())
+            .filter(it -> it.producerEpoch() >= first.producerEpoch())
+            .toList();
+    return own.stream().allMatch(it -> it.producerEpoch() == first.producerEpoch())
+        && own.stream().filter(it -> it.baseSequence() > first.baseSequence()).count() < 5;
+  }
+
   /** The batches that the bucket has from its start on. */
   List<Entry> inBucket() {
     return List.copyOf(uploaded.tailMap(pointer.startOffset(), false).values());

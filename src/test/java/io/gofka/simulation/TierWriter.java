@@ -103,7 +103,7 @@ final class TierWriter {
     long producerId = last.batch.producerId();
     boolean hasEnded =
         own.stream().anyMatch(it -> it.end() > last.end() && it.batch.producerId() == producerId);
-    if (!hasEnded && world.chance(isRare(producerId) ? 0.6 : 0.15)) {
+    if (!hasEnded && world.chance(isRare(producerId) ? 0.6 : 0.15) && history.mayBeInFlight(last)) {
       if (last.end() <= shard.standing(id).orElseThrow().logStartOffset()) {
         workload.count(Situation.REPEATED_FROM_THE_BUCKET);
       }

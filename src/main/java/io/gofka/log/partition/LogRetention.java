@@ -30,6 +30,7 @@ final class LogRetention {
   private final SegmentList segments;
   private final LeaderEpochs epochs;
   private final RecoveryPoint recoveryPoint;
+  private final LogSnapshots snapshots;
   private final Disk disk;
   // Removed from the log, but their files may still exist: the disk may fail before they are
   // renamed.
@@ -44,12 +45,14 @@ final class LogRetention {
       SegmentList segments,
       LeaderEpochs epochs,
       RecoveryPoint recoveryPoint,
+      LogSnapshots snapshots,
       Disk disk,
       long logStartOffset) {
     this.log = log;
     this.segments = segments;
     this.epochs = epochs;
     this.recoveryPoint = recoveryPoint;
+    this.snapshots = snapshots;
     this.disk = disk;
     this.logStartOffset = logStartOffset;
     this.storedLogStart = logStartOffset;
@@ -81,8 +84,8 @@ final class LogRetention {
     }
     logStartOffset = offset;
     epochs.truncateFromStart(offset);
-    storeLogStart();
     dropFirst(segments.countBelow(logStartOffset));
+    storeLogStart();
   }
 
   /** See {@link PartitionLog#enforceRetention}. */
@@ -162,11 +165,16 @@ final class LogRetention {
     }
     long offset = logStartOffset;
     storedLogStart = offset;
+    DiskTask producers = secureProducers().orElse(() -> {});
+    DiskTask withSpace =
+        () -> {
+          write(offset);
+          producers.run();
+        };
     // First the segment that shows where the log ends: the failure may have delayed the creation of
     // its file.
     return List.of(
-        segments.first()::create,
-        deletion(List.copyOf(undeleted), Optional.of(() -> write(offset))));
+        segments.first()::create, deletion(List.copyOf(undeleted), Optional.of(withSpace)));
   }
 
   private void drop(int count, long timestampMs) throws IOException {
@@ -180,9 +188,17 @@ final class LogRetention {
   private void dropFirst(int count) {
     if (count > 0 && !log.compaction().holdsSegments()) {
       List<Segment> gone = takeFirst(count);
+      secureProducers().ifPresent(log::addDiskTask);
       storeLogStart();
       log.addDiskTask(deletion(gone, Optional.empty()));
     }
+  }
+
+  /** The deleted records of a tiered log still exist, so their producers must stay known. */
+  private Optional<DiskTask> secureProducers() {
+    return isTiered()
+        ? Optional.of(snapshots.secure(segments.first().baseOffset(), log.producers()))
+        : Optional.empty();
   }
 
   private List<Segment> takeFirst(int count) {

@@ -9,6 +9,7 @@ import io.gofka.log.producer.ProducerState;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -66,6 +67,34 @@ final class LogSnapshots {
     old.remove(offset);
     old.removeIf(kept);
     return new Taking(offset, content, old);
+  }
+
+  /**
+   * The task that makes a snapshot at {@code offset} durable, for a tiered log that will begin
+   * there. It has none, or an unsynced one, where a segment began before it was tiered, or where a
+   * crash or a failure came in between: then it gets what the producers still remember of the
+   * batches before.
+   */
+  DiskTask secure(long offset, ProducerState producers) {
+    byte[] current = producers.encode();
+    ProducerMemory memory = producers.memory().forWorker();
+    int at = Collections.binarySearch(offsets, offset);
+    if (at < 0) {
+      offsets.add(-at - 1, offset);
+    }
+    return () -> {
+      long anyTime = Long.MAX_VALUE; // A copy: recovery limits its times.
+      Optional<ProducerState> stored = read(disk, folder, partition, offset, anyTime, memory);
+      ProducerState state =
+          stored.or(() -> ProducerState.decode(current, anyTime, memory)).orElseThrow();
+      if (stored.isEmpty()) {
+        state.keepBefore(offset);
+      }
+      String name = LogFiles.name(offset, LogFiles.PRODUCERS);
+      byte[] stamped = Stamp.binary(partition, name, state.encode());
+      state.release();
+      disk.replace(LogFiles.in(folder, name), stamped);
+    };
   }
 
   private final class Taking implements DiskTask {
@@ -126,20 +155,30 @@ final class LogSnapshots {
       throws IOException {
     for (int i = offsets.size() - 1; i >= 0; i--) {
       long offset = offsets.get(i);
-      String file = LogFiles.producers(folder, offset);
-      String name = LogFiles.name(offset, LogFiles.PRODUCERS);
       Optional<ProducerState> state =
           offset < firstOffset || offset > endOffset
               ? Optional.empty()
-              : disk.readStart(file, LogFiles.MAX_SIDE_FILE_BYTES)
-                  .flatMap(bytes -> Stamp.fromBinary(partition, name, bytes))
-                  .flatMap(content -> ProducerState.decode(content, nowMs, memory));
+              : read(disk, folder, partition, offset, nowMs, memory);
       if (state.isPresent()) {
         return new Found(offset, state.get());
       }
-      disk.delete(file);
+      disk.delete(LogFiles.producers(folder, offset));
       offsets.remove(i);
     }
     return new Found(0, new ProducerState(memory));
+  }
+
+  private static Optional<ProducerState> read(
+      Disk disk,
+      String folder,
+      TopicIdPartition partition,
+      long offset,
+      long nowMs,
+      ProducerMemory memory)
+      throws IOException {
+    String name = LogFiles.name(offset, LogFiles.PRODUCERS);
+    return disk.readStart(LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
+        .flatMap(bytes -> Stamp.fromBinary(partition, name, bytes))
+        .flatMap(content -> ProducerState.decode(content, nowMs, memory));
   }
 }

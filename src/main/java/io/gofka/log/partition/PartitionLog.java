@@ -81,7 +81,8 @@ public final class PartitionLog {
     this.snapshots.syncWhile(() -> tier.pointer().isPresent());
     this.recoveryPoint = recovered.recoveryPoint();
     this.retention =
-        new LogRetention(this, segments, epochs, recoveryPoint, disk, recovered.logStartOffset());
+        new LogRetention(
+            this, segments, epochs, recoveryPoint, snapshots, disk, recovered.logStartOffset());
     this.reader = new LogReader(this, segments, disk);
     this.compaction = new LogCompaction(this, segments, disk);
     this.highWatermark = recovered.logStartOffset();

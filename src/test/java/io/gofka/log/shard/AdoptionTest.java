@@ -342,6 +342,37 @@ class AdoptionTest {
   }
 
   @Test
+  void producersOfALogThatIsTieredLateSurviveATruncationAndAPowerFailure() throws IOException {
+    for (int seed = 0; seed < 10; seed++) {
+      stop();
+      tiered = new TieredShards();
+      tiered.cluster.configure(
+          TieredShards.TOPIC,
+          Map.of("internal.segment.bytes", "100", "local.retention.bytes", "1"));
+      for (int sequence = 0; sequence < 3; sequence++) {
+        tiered.produce(PRODUCER, sequence);
+      }
+      tiered.appendPlain(3);
+      tiered.connect();
+      tiered.cluster.cut(1, 2);
+      tiered.appendPlain(5);
+      tiered.upload(4);
+      tiered.cluster.broker(1).shard().tidy();
+      tiered.cluster.settle();
+      assertEquals(List.of(4L, 11L), tiered.local(1));
+
+      tiered.cluster.broker(1).losePower(new Random(seed));
+      tiered.elect(2);
+      if (seed % 2 == 0) {
+        tiered.connect();
+        assertEquals(List.of(4L, 6L), tiered.local(1));
+      }
+      tiered.elect(1);
+      assertRepetitionIsRecognised();
+    }
+  }
+
+  @Test
   void powerFailureAtAnyStepLeadsToAdoptingAgain() throws IOException {
     int step = 0;
     boolean hasAdopted = false;

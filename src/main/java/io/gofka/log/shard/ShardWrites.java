@@ -125,7 +125,8 @@ public final class ShardWrites {
   }
 
   private void reportWritten(ShardPartition partition, LogWrite write) {
-    if (partition.config().flushMs() != Long.MAX_VALUE) {
+    if (partition.config().flushMs() != Long.MAX_VALUE
+        && write.log().flushedOffset() < write.log().logEndOffset()) {
       shard.work().flushLater(partition);
     }
     try {

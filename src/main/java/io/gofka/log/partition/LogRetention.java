@@ -165,11 +165,17 @@ final class LogRetention {
     }
     long offset = logStartOffset;
     storedLogStart = offset;
-    DiskTask producers = secureProducers().orElse(() -> {});
     DiskTask withSpace =
-        () -> {
-          write(offset);
-          producers.run();
+        new DiskTask() {
+          @Override
+          public void run() throws IOException {
+            write(offset);
+          }
+
+          @Override
+          public void done() {
+            secureProducers();
+          }
         };
     // First the segment that shows where the log ends: the failure may have delayed the creation of
     // its file.
@@ -188,17 +194,17 @@ final class LogRetention {
   private void dropFirst(int count) {
     if (count > 0 && !log.compaction().holdsSegments()) {
       List<Segment> gone = takeFirst(count);
-      secureProducers().ifPresent(log::addDiskTask);
+      secureProducers();
       storeLogStart();
       log.addDiskTask(deletion(gone, Optional.empty()));
     }
   }
 
   /** The deleted records of a tiered log still exist, so their producers must stay known. */
-  private Optional<DiskTask> secureProducers() {
-    return isTiered()
-        ? Optional.of(snapshots.secure(segments.first().baseOffset(), log.producers()))
-        : Optional.empty();
+  private void secureProducers() {
+    if (isTiered()) {
+      log.addDiskTask(snapshots.secure(segments.first().baseOffset(), log.producers()));
+    }
   }
 
   private List<Segment> takeFirst(int count) {

@@ -23,6 +23,12 @@ final class LogSnapshots {
   /** One more than needed, in case the newest is unreadable. */
   static final int KEPT = 2;
 
+  /**
+   * In the stamp of a snapshot that lacks the open transactions. It holds only where the log
+   * begins: with their records before it, their aborts would be missed.
+   */
+  private static final String PARTIAL = " partial";
+
   private final Disk disk;
   private final String folder;
   private final TopicIdPartition partition;
@@ -83,18 +89,23 @@ final class LogSnapshots {
       offsets.add(-at - 1, offset);
     }
     return () -> {
-      long anyTime = Long.MAX_VALUE; // A copy: recovery limits its times.
-      Optional<ProducerState> stored = read(disk, folder, partition, offset, anyTime, memory);
-      ProducerState state =
-          stored.or(() -> ProducerState.decode(current, anyTime, memory)).orElseThrow();
-      if (stored.isEmpty()) {
-        state.keepBefore(offset);
-      }
       String name = LogFiles.name(offset, LogFiles.PRODUCERS);
-      byte[] stamped = Stamp.binary(partition, name, state.encode());
-      state.release();
-      disk.replace(LogFiles.in(folder, name), stamped);
+      Optional<byte[]> stored =
+          disk.readStart(LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
+              .filter(file -> content(partition, name, file, true).isPresent());
+      disk.replace(
+          LogFiles.in(folder, name),
+          stored.orElseGet(
+              () -> Stamp.binary(partition, name + PARTIAL, before(offset, current, memory))));
     };
+  }
+
+  private static byte[] before(long offset, byte[] current, ProducerMemory memory) {
+    ProducerState state = ProducerState.decode(current, Long.MAX_VALUE, memory).orElseThrow();
+    state.keepBefore(offset);
+    byte[] content = state.encode();
+    state.release();
+    return content;
   }
 
   private final class Taking implements DiskTask {
@@ -155,30 +166,30 @@ final class LogSnapshots {
       throws IOException {
     for (int i = offsets.size() - 1; i >= 0; i--) {
       long offset = offsets.get(i);
+      String file = LogFiles.producers(folder, offset);
+      String name = LogFiles.name(offset, LogFiles.PRODUCERS);
       Optional<ProducerState> state =
           offset < firstOffset || offset > endOffset
               ? Optional.empty()
-              : read(disk, folder, partition, offset, nowMs, memory);
+              : disk.readStart(file, LogFiles.MAX_SIDE_FILE_BYTES)
+                  .flatMap(bytes -> content(partition, name, bytes, offset == firstOffset))
+                  .flatMap(content -> ProducerState.decode(content, nowMs, memory));
       if (state.isPresent()) {
         return new Found(offset, state.get());
       }
-      disk.delete(LogFiles.producers(folder, offset));
+      disk.delete(file);
       offsets.remove(i);
     }
     return new Found(0, new ProducerState(memory));
   }
 
-  private static Optional<ProducerState> read(
-      Disk disk,
-      String folder,
-      TopicIdPartition partition,
-      long offset,
-      long nowMs,
-      ProducerMemory memory)
-      throws IOException {
-    String name = LogFiles.name(offset, LogFiles.PRODUCERS);
-    return disk.readStart(LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
-        .flatMap(bytes -> Stamp.fromBinary(partition, name, bytes))
-        .flatMap(content -> ProducerState.decode(content, nowMs, memory));
+  private static Optional<byte[]> content(
+      TopicIdPartition partition, String name, byte[] file, boolean logBeginsThere) {
+    return Stamp.fromBinary(partition, name, file)
+        .or(
+            () ->
+                logBeginsThere
+                    ? Stamp.fromBinary(partition, name + PARTIAL, file)
+                    : Optional.empty());
   }
 }

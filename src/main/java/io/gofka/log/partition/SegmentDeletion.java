@@ -105,6 +105,11 @@ final class SegmentDeletion implements DiskTask {
     }
 
     @Override
+    public void done() {
+      storeLogStart.ifPresent(DiskTask::done);
+    }
+
+    @Override
     public long delayMs() {
       return diskIsFull
           ? 1

@@ -10,10 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.log.QuietRecovery;
+import io.gofka.log.disk.LogFiles;
 import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.ReadResult.AbortedTransaction;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.protocol.record.EndTxnMarker;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -357,8 +359,6 @@ class AdoptionTest {
       tiered.cluster.cut(1, 2);
       tiered.appendPlain(5);
       tiered.upload(4);
-      tiered.cluster.broker(1).shard().tidy();
-      tiered.cluster.settle();
       assertEquals(List.of(4L, 11L), tiered.local(1));
 
       tiered.cluster.broker(1).losePower(new Random(seed));
@@ -369,6 +369,36 @@ class AdoptionTest {
       }
       tiered.elect(1);
       assertRepetitionIsRecognised();
+    }
+  }
+
+  @Test
+  void abortIsKnownAfterACrashAtAnyStepOfDeletingItsRecordsLocally() throws IOException {
+    for (int step = 1; step <= 12; step++) {
+      stop();
+      tiered = new TieredShards();
+      tiered.cluster.configure(
+          TieredShards.TOPIC,
+          Map.of("internal.segment.bytes", "100", "local.retention.bytes", "1"));
+      tiered.appendPlain(3);
+      tiered.produceInTransaction(PRODUCER, 0);
+      tiered.appendPlain(1);
+      tiered.end(PRODUCER, EndTxnMarker.Type.ABORT);
+      var broker = tiered.cluster.broker(1);
+      for (String name : broker.disk().list(tiered.log(1).folder())) {
+        if (name.endsWith(LogFiles.PRODUCERS)) { // As after rolls that have failed.
+          broker.disk().delete(LogFiles.in(tiered.log(1).folder(), name));
+        }
+      }
+      broker.disk().dieAfter(step);
+      tiered.upload(4);
+      tiered.cluster.configure(TieredShards.TOPIC, Map.of("local.retention.bytes", "-1"));
+      broker.kill();
+      tiered.elect(1);
+
+      if (tiered.log(1).logStartOffset() < 4) {
+        assertEquals(1, tiered.log(1).reader().aborted(3, 4).size(), "step " + step);
+      }
     }
   }
 

@@ -127,6 +127,14 @@ public final class ReplicatedShards {
       start();
     }
 
+    /** Its process is killed, with the streams cut before, and starts again. */
+    void kill() throws IOException {
+      host.forgetWork();
+      disk.kill();
+      registerAgain(id);
+      start();
+    }
+
     /** Its machine loses its power, with the streams cut before, and starts again. */
     void losePower(Random random) throws IOException {
       host.forgetWork();

@@ -136,6 +136,9 @@ final class RaftSimulation {
     phase("stands: " + kind + " " + victim.name());
     if (kind == 0) {
       liveness.healAll();
+      if (!cluster.operator().isServedWithout(victim.name(), false)) {
+        return; // A change of the voters was under way.
+      }
       victim.crash(SimulatedStorage.Kept.ALL);
     } else {
       for (SimulatedNode other : cluster.nodes()) {

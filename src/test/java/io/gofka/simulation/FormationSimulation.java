@@ -206,6 +206,7 @@ final class FormationSimulation {
   // ---- Invariants, whenever a disk has changed.
 
   private void check() {
+    chosen = chosen(); // Before a later ballot splits the majority that shows it.
     for (FormationNode node : network.nodes()) {
       ReplicaIdentity identity = node.identity();
       world.note(identity.hashCode());

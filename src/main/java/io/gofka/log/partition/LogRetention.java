@@ -165,18 +165,7 @@ final class LogRetention {
     }
     long offset = logStartOffset;
     storedLogStart = offset;
-    DiskTask withSpace =
-        new DiskTask() {
-          @Override
-          public void run() throws IOException {
-            write(offset);
-          }
-
-          @Override
-          public void done() {
-            secureProducers();
-          }
-        };
+    DiskTask withSpace = () -> write(offset);
     // First the segment that shows where the log ends: the failure may have delayed the creation of
     // its file.
     return List.of(
@@ -204,6 +193,14 @@ final class LogRetention {
   private void secureProducers() {
     if (isTiered()) {
       log.addDiskTask(snapshots.secure(segments.first().baseOffset(), log.producers()));
+    }
+  }
+
+  /** Segments that were deleted to make room have left no snapshot: there was no space for it. */
+  void secureProducersIfMissing() {
+    long firstOffset = segments.first().baseOffset();
+    if (firstOffset > 0 && !snapshots.existsAt(firstOffset)) {
+      secureProducers();
     }
   }
 

@@ -529,6 +529,14 @@ public final class PartitionLog {
   // ---- truncation
 
   /**
+   * Issues the disk tasks that must be done before a truncation. It may remove the newest
+   * snapshots, and a tiered log can't rebuild them from batches that are only in the bucket.
+   */
+  public void prepareTruncation() {
+    retention.secureProducersIfMissing();
+  }
+
+  /**
    * Removes all batches from the first one whose last offset is at or after {@code offset}, with
    * their producer state and leader epochs. For a worker: it blocks on the disk. Nothing else may
    * be done with this log meanwhile, and all its disk tasks must be done.

@@ -65,6 +65,7 @@ public final class LogTruncations {
       return;
     }
     partition.appends().beginWriting();
+    partition.log().prepareTruncation();
     shard.work().runDiskTasks(partition);
     shard
         .work()

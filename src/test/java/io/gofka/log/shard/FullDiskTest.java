@@ -5,16 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.log.Batches;
 import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.message.AppendRecords.Origin;
+import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
 import io.gofka.log.partition.LogState;
+import io.gofka.log.replication.LogTruncations;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
+import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Old records go though nothing can be written any more, not even that they are gone: on a full
@@ -213,6 +219,48 @@ class FullDiskTest {
     restart();
     heal();
     assertEquals(List.of("5=value5", "6=value6", "7=value7"), fixture.records(partition));
+  }
+
+  /** The log is tiered late, so there is no snapshot where it will begin, nor space for one. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void tieredLogThatHasMadeRoomKnowsItsProducersAfterATruncation(boolean restarts)
+      throws IOException {
+    disk.heal();
+    long offset = produce().baseOffset();
+    for (int i = 0; i < 5; i++) {
+      assertEquals(ErrorCode.NONE, fixture.errorOfAppend(partition, "later"));
+    }
+    int epoch = fixture.log(partition).epochAt(offset);
+    fixture.tier(partition, new TierPointer(1, "manifest", 0, offset + 1, epoch));
+    disk.fail(Fault.FULL, 1, true);
+    fixture.errorOfAppend(partition, "refused");
+    pass(ShardFailures.MAX_TRIAL_MS);
+    pass(REMOVAL_DELAY_MS);
+    assertEquals(offset + 1, fixture.log(partition).logStartOffset());
+
+    if (restarts) {
+      restart();
+    }
+    heal();
+    new LogTruncations(fixture.shard(), host)
+        .truncate(
+            fixture.partition(partition),
+            () -> true,
+            (log, timestampMs) -> log.truncateTo(offset + 2, timestampMs),
+            isTruncated -> {});
+    host.runAll();
+    disk.losePower(new Random(1));
+    fixture.start();
+    assertEquals(offset + 2, fixture.log(partition).logEndOffset());
+    assertEquals(offset, produce().baseOffset(), "the batch is a repeated one");
+  }
+
+  private AppendResult produce() {
+    ByteBuf batch = Batches.produced(7, 0, 0, ManualShardHost.NOW, "once");
+    List<AppendResult> answer = fixture.append(partition, batch, Origin.CLIENT, 1);
+    host.runAll();
+    return answer.get(0);
   }
 
   /** More and more expires, and the process or the machine stops at any moment of it. */

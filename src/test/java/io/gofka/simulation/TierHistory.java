@@ -128,14 +128,23 @@ final class TierHistory {
    */
   boolean mayBeInFlight(Entry entry) {
     RecordBatch first = entry.batch;
-    List<RecordBatch> own =
-        entries.values().stream()
-            .map(it -> it.batch)
-            .filter(it -> it.producerId() == first.producerId())
-            .filter(it -> it.producerEpoch() >= first.producerEpoch())
-            .toList();
-    return own.stream().allMatch(it -> it.producerEpoch() == first.producerEpoch())
-        && own.stream().filter(it -> it.baseSequence() > first.baseSequence()).count() < 5;
+    return latestEpoch(first.producerId()) == first.producerEpoch()
+        && batchesOf(first.producerId())
+                .filter(it -> it.producerEpoch() == first.producerEpoch())
+                .filter(it -> it.baseSequence() > first.baseSequence())
+                .count()
+            < 5;
+  }
+
+  /** Of a producer that has written, on any branch. */
+  int latestEpoch(long producerId) {
+    return batchesOf(producerId).mapToInt(RecordBatch::producerEpoch).max().orElseThrow();
+  }
+
+  private Stream<RecordBatch> batchesOf(long producerId) {
+    return entries.values().stream()
+        .map(it -> it.batch)
+        .filter(it -> it.producerId() == producerId);
   }
 
   /** The batches that the bucket has from its start on. */
@@ -160,7 +169,7 @@ final class TierHistory {
   }
 
   /** Whether DeleteRecords or the total retention allow this start; sizes are estimates. */
-  private boolean isDeletable(long start) {
+  boolean isDeletable(long start) {
     return start <= Math.max(deletable, start())
         || entries.values().stream()
             .anyMatch(

@@ -182,7 +182,7 @@ final class TierReader {
       boolean isBehind = log.leadsInEpoch() < 0 && offset > log.logEndOffset();
       boolean isDeleted = offset < history.start() + (result.divergingEpoch().isPresent() ? 1 : 0);
       require(
-          isDeleted || isLost || isBehind,
+          isDeleted || isLost || isBehind || hasExpiredUntiered(broker, asked, log),
           "no consumer is reset from the start on",
           broker,
           asked,
@@ -235,6 +235,17 @@ final class TierReader {
       position = given.isEmpty() ? position : last().end();
       world.note(position);
     };
+  }
+
+  /**
+   * A deposed leader may not have heard that the topic is tiered. It applies the total retention,
+   * perhaps before the new one does.
+   */
+  private boolean hasExpiredUntiered(SimulatedBroker broker, PartitionRead asked, Standing log) {
+    return log.leadsInEpoch() >= 0
+        && workload.replicas(broker).orElseThrow().shard().pointer(asked.partition()).isEmpty()
+        && asked.fetchOffset() < log.logStartOffset()
+        && history.isDeletable(log.logStartOffset());
   }
 
   /** The first record from the start on that is not older than some time. */

@@ -111,13 +111,11 @@ final class TierWriter {
       send(shard, id, again.setLong(0, 0), Optional.of(last)); // A producer's base offset is 0.
       return;
     }
-    int bump = hasEnded ? (int) world.between(0, 2) : 0;
-    int sequence = bump > 0 ? 0 : last.batch.baseSequence() + last.batch.recordsCount();
-    send(
-        shard,
-        id,
-        batch(producerId, last.batch.producerEpoch() + bump, sequence),
-        Optional.empty());
+    int lastEpoch = last.batch.producerEpoch();
+    // No transaction begins in an epoch that its producer has left on another branch.
+    int epoch = hasEnded ? history.latestEpoch(producerId) + (int) world.between(0, 2) : lastEpoch;
+    int sequence = epoch > lastEpoch ? 0 : last.batch.baseSequence() + last.batch.recordsCount();
+    send(shard, id, batch(producerId, epoch, sequence), Optional.empty());
   }
 
   private ByteBuf batch(long producerId, int epoch, int sequence) {

@@ -238,8 +238,8 @@ final class TierReader {
   }
 
   /**
-   * A deposed leader may not have heard that the topic is tiered. It applies the total retention,
-   * perhaps before the new one does.
+   * A leader that hasn't heard that the topic is tiered applies the total retention, perhaps before
+   * its successor does.
    */
   private boolean hasExpiredUntiered(SimulatedBroker broker, PartitionRead asked, Standing log) {
     return log.leadsInEpoch() >= 0

@@ -333,6 +333,9 @@ public final class LogRecovery {
   }
 
   private void removeLeftovers(List<Long> gone) throws IOException {
+    if (!deletedOffsets.isEmpty()) {
+      disk.syncFolder(folder); // A killed process may have created the first segment.
+    }
     for (String name : leftovers) {
       disk.delete(LogFiles.in(folder, name));
     }

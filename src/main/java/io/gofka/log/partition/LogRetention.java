@@ -165,7 +165,18 @@ final class LogRetention {
     }
     long offset = logStartOffset;
     storedLogStart = offset;
-    DiskTask withSpace = () -> write(offset);
+    DiskTask withSpace =
+        new DiskTask() {
+          @Override
+          public void run() throws IOException {
+            write(offset);
+          }
+
+          @Override
+          public void done() {
+            secureProducers();
+          }
+        };
     // First the segment that shows where the log ends: the failure may have delayed the creation of
     // its file.
     return List.of(
@@ -190,17 +201,9 @@ final class LogRetention {
   }
 
   /** The deleted records of a tiered log still exist, so their producers must stay known. */
-  private void secureProducers() {
+  void secureProducers() {
     if (isTiered()) {
       log.addDiskTask(snapshots.secure(segments.first().baseOffset(), log.producers()));
-    }
-  }
-
-  /** Segments that were deleted to make room have left no snapshot: there was no space for it. */
-  void secureProducersIfMissing() {
-    long firstOffset = segments.first().baseOffset();
-    if (firstOffset > 0 && !snapshots.existsAt(firstOffset)) {
-      secureProducers();
     }
   }
 
@@ -230,6 +233,15 @@ final class LogRetention {
       LogStartFile.write(disk, log.folder(), log.partition(), offset);
       durableLogStart = offset;
     }
+  }
+
+  /**
+   * For a worker: empties the log, which then has another start. A removal of segments may still be
+   * running, and must not store the old one afterwards.
+   */
+  synchronized void replaceStart(DiskTask emptying) throws IOException {
+    emptying.run();
+    durableLogStart = Long.MAX_VALUE;
   }
 
   private DiskTask deletion(List<Segment> gone, Optional<DiskTask> storeLogStart) {

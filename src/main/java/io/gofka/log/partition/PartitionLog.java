@@ -529,11 +529,13 @@ public final class PartitionLog {
   // ---- truncation
 
   /**
-   * Issues the disk tasks that must be done before a truncation. It may remove the newest
-   * snapshots, and a tiered log can't rebuild them from batches that are only in the bucket.
+   * Issues the disk tasks that must be done before {@link #truncateTo}, which removes the newest
+   * snapshots. A tiered log then needs one where it begins; a full disk may have prevented that.
    */
-  public void prepareTruncation() {
-    retention.secureProducersIfMissing();
+  public void prepareTruncationTo(long offset) {
+    if (offset >= logStartOffset() && offset < logEndOffset()) {
+      retention.secureProducers();
+    }
   }
 
   /**
@@ -573,7 +575,8 @@ public final class PartitionLog {
     if (!appender.isOnDisk()) {
       makeFolder();
     }
-    new LogTruncation(disk, folder, partition).truncateFullyAndStartAt(offset, producerState);
+    LogTruncation truncation = new LogTruncation(disk, folder, partition);
+    retention.replaceStart(() -> truncation.truncateFullyAndStartAt(offset, producerState));
     return reopened(timestampMs);
   }
 

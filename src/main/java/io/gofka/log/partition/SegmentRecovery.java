@@ -146,7 +146,8 @@ final class SegmentRecovery {
 
   /**
    * Whether earlier segments were deleted although the log start could not be stored, because the
-   * disk was full.
+   * disk was full. So the name of a log's first segment must be durable while the file of a deleted
+   * one exists or can come back.
    */
   private boolean wereDeletedBefore(long baseOffset) {
     return deletedOffsets.stream().anyMatch(deleted -> deleted < baseOffset);
@@ -475,6 +476,7 @@ final class SegmentRecovery {
 
   private void addEmpty(long offset) throws IOException {
     disk.open(LogFiles.segment(folder, offset)).release();
+    disk.syncFolder(folder); // Or a later segment could pass for the first: see wereDeletedBefore.
     segments.add(Segment.empty(disk, folder, offset, timestampMs));
     provenOffset = offset;
     proven = SegmentSummary.empty(offset);

@@ -27,6 +27,13 @@ public final class LogTruncations {
     PartitionLog apply(PartitionLog log, long timestampMs) throws IOException;
   }
 
+  /** Removes the records from {@code offset} on; otherwise as {@link #truncate}. */
+  public void truncateTo(
+      ShardPartition partition, BooleanSupplier wanted, long offset, Consumer<Boolean> done) {
+    partition.log().prepareTruncationTo(offset);
+    truncate(partition, wanted, (log, timestampMs) -> log.truncateTo(offset, timestampMs), done);
+  }
+
   /**
    * @param wanted asked after all earlier disk tasks: this broker may have become the leader
    *     meanwhile, and then records that a former leader didn't have must stay
@@ -65,7 +72,6 @@ public final class LogTruncations {
       return;
     }
     partition.appends().beginWriting();
-    partition.log().prepareTruncation();
     shard.work().runDiskTasks(partition);
     shard
         .work()

@@ -332,10 +332,10 @@ final class ShardFollowing {
       } else if (next instanceof Sync) {
         sync(partition, followed);
       } else if (next instanceof TruncateTo cut) {
-        truncations.truncate(
+        truncations.truncateTo(
             partition,
             () -> partition.isFollowedAs(followed),
-            (log, timestampMs) -> log.truncateTo(cut.offset(), timestampMs),
+            cut.offset(),
             done -> ended(partition, followed, Ended.TRUNCATED));
       } else if (next instanceof Adopt adopt) {
         adoptions.adopt(

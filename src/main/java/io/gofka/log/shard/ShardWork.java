@@ -201,7 +201,12 @@ public final class ShardWork {
           task.run();
           return true;
         },
-        done -> task.done(),
+        done -> {
+          task.done();
+          if (partition.isOpen()) {
+            runDiskTasks(partition); // It may have led to new ones.
+          }
+        },
         failure -> {
           LOG.warn(
               "{}: failed to delete old files, will retry: {}", partition.id(), failure.toString());

@@ -4,22 +4,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
+import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.MemoryDisk;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Power fails before a rolled segment was synced; the disk wrote the next one back first. */
+/** Gaps that a log has when it is opened, as when the disk wrote a later segment back first. */
+@ExtendWith(QuietRecovery.class)
 class LogRecoveryGapTest {
   private static final long NOW = 1_700_000_000_000L;
   private static final TopicIdPartition PARTITION =
@@ -89,6 +95,73 @@ class LogRecoveryGapTest {
     disk.kill();
     disk.put(LogFiles.segment(FOLDER, 2), new byte[0]);
     assertEquals(2, recover().logEndOffset());
+  }
+
+  /** Runs the tasks that are due, and returns those that would follow later. */
+  private List<DiskTask> runDue(PartitionLog log) throws IOException {
+    List<DiskTask> delayed = new ArrayList<>();
+    for (tasks.addAll(log.takeDiskTasks()); !tasks.isEmpty(); tasks.addAll(log.takeDiskTasks())) {
+      DiskTask task = tasks.remove(0);
+      if (task.delayMs() > 0) {
+        delayed.add(task);
+      } else {
+        task.run();
+        task.done();
+      }
+    }
+    return delayed;
+  }
+
+  /** A file of a deleted segment says that the records before the first segment are deleted. */
+  @Test
+  void emptiedLogKeepsItsStartThoughAPowerFailureBringsBackADeletedSegment() throws IOException {
+    for (int seed = 0; seed < 600; seed++) {
+      disk.restore(Map.of());
+      tasks.clear();
+      PartitionLog old = logOfFive();
+      old.onCommitted(5);
+      old.deleteBefore(2);
+      runDue(old);
+
+      disk.dieAfter(seed % 2 == 0 ? 0 : 1 + seed / 2 % 30);
+      PartitionLog log = emptiedAt(old, 10);
+      for (int i = 0; i < 3; i++) {
+        append(log);
+      }
+      disk.losePower(new Random(seed));
+
+      assertEquals(10, recover().logStartOffset(), "seed " + seed);
+    }
+  }
+
+  /** If the process dies meanwhile, the next one finishes it. */
+  private PartitionLog emptiedAt(PartitionLog old, long offset) throws IOException {
+    try {
+      return old.truncateFullyAndStartAt(offset, NOW);
+    } catch (IOException | UncheckedIOException died) {
+      disk.kill();
+      PartitionLog log = recover();
+      return log.logStartOffset() == offset ? log : log.truncateFullyAndStartAt(offset, NOW);
+    } finally {
+      disk.dieAfter(0);
+    }
+  }
+
+  @Test
+  void lateRemovalOfSegmentsDoesNotStoreTheStartOfALogThatWasEmptiedMeanwhile() throws IOException {
+    PartitionLog old = logOfFive();
+    old.onCommitted(5);
+    runDue(old);
+    old.tier().update(Optional.of(new TierPointer(1, "manifest", 0, 2, 0)));
+    old.makeRoom(NOW);
+    List<DiskTask> removals = runDue(old);
+    assertEquals(1, removals.size());
+
+    old.truncateFullyAndStartAt(10, NOW);
+    removals.get(0).run();
+
+    assertEquals(10, LogStartFile.read(disk, FOLDER, PARTITION));
+    assertEquals(10, recover().logStartOffset());
   }
 
   @Test

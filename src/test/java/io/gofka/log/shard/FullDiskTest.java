@@ -221,11 +221,12 @@ class FullDiskTest {
     assertEquals(List.of("5=value5", "6=value6", "7=value7"), fixture.records(partition));
   }
 
-  /** The log is tiered late, so there is no snapshot where it will begin, nor space for one. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void tieredLogThatHasMadeRoomKnowsItsProducersAfterATruncation(boolean restarts)
-      throws IOException {
+  /**
+   * The log is tiered late, so there is no snapshot where it will begin, nor space for one.
+   *
+   * @return the offset of a producer's only batch, which was the last to be deleted
+   */
+  private long makeRoomUpToAProducersBatch() {
     disk.heal();
     long offset = produce().baseOffset();
     for (int i = 0; i < 5; i++) {
@@ -238,17 +239,32 @@ class FullDiskTest {
     pass(ShardFailures.MAX_TRIAL_MS);
     pass(REMOVAL_DELAY_MS);
     assertEquals(offset + 1, fixture.log(partition).logStartOffset());
+    return offset;
+  }
 
-    if (restarts) {
-      restart();
+  @Test
+  void tieredLogWritesASnapshotAsSoonAsItHasMadeRoom() throws IOException {
+    long offset = makeRoomUpToAProducersBatch();
+    for (String name : memory.files(LogFiles.PRODUCERS)) {
+      memory.delete(name); // As after rolls that have failed.
     }
     heal();
+    restart();
+    assertEquals(offset, produce().baseOffset(), "the batch is a repeated one");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void tieredLogThatWasRestartedWithoutRoomKnowsItsProducersAfterATruncation(
+      boolean hasEmptySnapshot) throws IOException {
+    long offset = makeRoomUpToAProducersBatch();
+    if (hasEmptySnapshot) { // An unsynced one, after a power failure.
+      memory.write(LogFiles.producers(fixture.log(partition).folder(), offset + 1), new byte[0]);
+    }
+    restart();
+    heal();
     new LogTruncations(fixture.shard(), host)
-        .truncate(
-            fixture.partition(partition),
-            () -> true,
-            (log, timestampMs) -> log.truncateTo(offset + 2, timestampMs),
-            isTruncated -> {});
+        .truncateTo(fixture.partition(partition), () -> true, offset + 2, isTruncated -> {});
     host.runAll();
     disk.losePower(new Random(1));
     fixture.start();

@@ -40,9 +40,19 @@ public record FindOffsets(List<Query> queries, IsolationLevel isolationLevel) {
    * @param currentLeaderEpoch the leader epoch that the sender of the request knows, -1 for none
    * @param timestamp wall clock in ms, to find the first record that is not older; or one of the
    *     constants above
+   * @param maxWaitMs for the bucket of a tiered topic; the broker has a limit of its own, too
    */
   public record Query(
-      TopicIdPartition partition, int currentLeaderEpoch, long timestamp, Replica replica) {
+      TopicIdPartition partition,
+      int currentLeaderEpoch,
+      long timestamp,
+      Replica replica,
+      long maxWaitMs) {
+    public Query(
+        TopicIdPartition partition, int currentLeaderEpoch, long timestamp, Replica replica) {
+      this(partition, currentLeaderEpoch, timestamp, replica, Long.MAX_VALUE);
+    }
+
     /** A query to the leader. */
     public Query(TopicIdPartition partition, int currentLeaderEpoch, long timestamp) {
       this(partition, currentLeaderEpoch, timestamp, Replica.LEADER);

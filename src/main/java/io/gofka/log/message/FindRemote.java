@@ -15,7 +15,8 @@ public record FindRemote(
     long fromOffset,
     long endOffset,
     long timestampMs,
-    Goal goal) {
+    Goal goal,
+    long maxWaitMs) {
   /** Which of these records is wanted. */
   public enum Goal {
     FIRST,

@@ -278,7 +278,7 @@ final class ShardQueries {
     Step local = () -> findLatest(partition, query, end, reply);
     searchBucket(
         query,
-        inBucket(partition, 0, localMaxMs, Goal.HIGHEST),
+        inBucket(partition, query, 0, localMaxMs, Goal.HIGHEST),
         again,
         () -> (log.logStartOffset() == localStart ? local : again).run(),
         reply);
@@ -291,14 +291,15 @@ final class ShardQueries {
   }
 
   private static FindRemote inBucket(
-      ShardPartition partition, long from, long timestampMs, Goal goal) {
+      ShardPartition partition, FindOffsets.Query query, long from, long timestampMs, Goal goal) {
     return new FindRemote(
         partition.id(),
         partition.log().tier().pointer().orElseThrow(),
         Math.max(from, partition.visibleStartOffset()),
         partition.log().logStartOffset(),
         timestampMs,
-        goal);
+        goal,
+        query.maxWaitMs());
   }
 
   /**
@@ -390,7 +391,7 @@ final class ShardQueries {
       throws IOException {
     PartitionLog log = partition.log();
     if (needsBucket(partition, query, from)) {
-      FindRemote asked = inBucket(partition, from, timestampMs, Goal.FIRST);
+      FindRemote asked = inBucket(partition, query, from, timestampMs, Goal.FIRST);
       searchBucket(
           query,
           asked,

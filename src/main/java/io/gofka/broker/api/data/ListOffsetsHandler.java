@@ -102,7 +102,8 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
                     partition.get(),
                     asked.currentLeaderEpoch(),
                     asked.timestamp(),
-                    replica(request)));
+                    replica(request),
+                    request.timeoutMs() > 0 ? request.timeoutMs() : Long.MAX_VALUE));
             awaiting.add(answer);
           }
         });

@@ -146,13 +146,14 @@ public final class RemoteReads {
   }
 
   public void find(FindRemote asked, Consumer<Optional<Found>> found, Consumer<Throwable> failed) {
-    new RemoteSearch(this, asked, waitOrFail(asked.pointer(), failed), found).step();
+    Wait wait = waitOrFail(asked.pointer(), Math.min(asked.maxWaitMs(), MAX_WAIT_MS), failed);
+    new RemoteSearch(this, asked, wait, found).step();
     beginDownloads();
   }
 
   /** The meta of the last piece of a pointer whose end is above its start. */
   public void lastMeta(TierPointer pointer, Consumer<PieceMeta> found, Consumer<Throwable> failed) {
-    Wait wait = waitOrFail(pointer, failed);
+    Wait wait = waitOrFail(pointer, MAX_WAIT_MS, failed);
     wait.forEntry(
         () -> meta(pointer.endOffset() + pointer.manifest(), pointer, pointer.endOffset() - 1),
         entry -> {
@@ -373,11 +374,11 @@ public final class RemoteReads {
 
   // ---- waiting
 
-  private Wait waitOrFail(TierPointer pointer, Consumer<Throwable> failed) {
+  private Wait waitOrFail(TierPointer pointer, long waitMs, Consumer<Throwable> failed) {
     String late =
         "Objects of %s haven't arrived in time: check the bucket, or raise gofka.remote.cache.bytes."
             .formatted(pointer.manifest());
-    return new Wait(MAX_WAIT_MS, failed, () -> failed.accept(Download.failure(late)));
+    return new Wait(waitMs, failed, () -> failed.accept(Download.failure(late)));
   }
 
   /** What a request does when a download has ended. */

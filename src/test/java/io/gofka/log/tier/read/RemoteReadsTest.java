@@ -315,7 +315,9 @@ class RemoteReadsTest {
 
   private Optional<Found> find(long from, long timestampMs, Goal goal) {
     List<Optional<Found>> found = new ArrayList<>();
-    var asked = new FindRemote(topic(0), pointer, from, pointer.endOffset(), timestampMs, goal);
+    var asked =
+        new FindRemote(
+            topic(0), pointer, from, pointer.endOffset(), timestampMs, goal, Long.MAX_VALUE);
     host.remote().find(asked, found::add, Throwable::printStackTrace);
     host.runAll();
     return found.get(0);
@@ -368,11 +370,24 @@ class RemoteReadsTest {
   }
 
   @Test
+  void searchWaitsNoLongerThanItsRequestSays() throws IOException {
+    uploadTimes(1);
+    host.downloadsHang = true;
+    List<Throwable> failures = new ArrayList<>();
+    var asked = new FindRemote(topic(0), pointer, 0, 81, 0, Goal.FIRST, 3_000);
+    host.remote().find(asked, found -> {}, failures::add);
+    pass(2_999);
+    assertEquals(List.of(), failures);
+    pass(1);
+    assertEquals(1, failures.size());
+  }
+
+  @Test
   void searchEndsWhenTheBucketHangs() throws IOException {
     uploadTimes(1);
     host.downloadsHang = true;
     List<Throwable> failures = new ArrayList<>();
-    var asked = new FindRemote(topic(0), pointer, 0, 81, 0, Goal.FIRST);
+    var asked = new FindRemote(topic(0), pointer, 0, 81, 0, Goal.FIRST, Long.MAX_VALUE);
     host.remote().find(asked, found -> {}, failures::add);
     pass(RemoteReads.MAX_WAIT_MS);
     assertTrue(failures.get(0).getMessage().contains(pointer.manifest()));

@@ -23,6 +23,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
@@ -113,6 +114,30 @@ class TieredReadsIT {
         }
         var letters = new TopicPartition("dlq.old", 0);
         assertEquals(all, valuesOf(KafkaClients.readAll(node.bootstrap(), letters, 3)));
+      }
+    }
+  }
+
+  @Test
+  void groupsAreShownAndResetWhileTheBucketDoesNotAnswer() throws Exception {
+    try (S3Server server = S3Server.seaweedFs();
+        Broker node = server.node(settings().allowingInLog("bucket"))) {
+      node.start();
+      try (ShareQueue queue = new ShareQueue(node.bootstrap())) {
+        queue.create(TIERED).send("a", "b");
+        awaitAllInBucketOnly(queue.admin, queue.partition(), 2);
+        for (int offset = 0; offset <= 2; offset += 2) {
+          var committed = Map.of(queue.partition(), new OffsetAndMetadata(offset));
+          get(queue.admin.alterConsumerGroupOffsets("at-" + offset, committed).all());
+        }
+        server.pause();
+
+        String list = gofka(node, "groups --lag").replaceAll(" +", " ");
+        assertTrue(list.contains("at-0 empty 0 2 ? ") && list.contains("at-2 empty 0 0 - "), list);
+        assertTrue(list.contains("records of '" + queue.name + "' can't be read"), list);
+        gofka(node, "groups reset at-0 --topic " + queue.name + " --to +2 --yes");
+        assertTrue(gofka(node, "groups at-0").contains("nothing left to read"));
+        server.resume();
       }
     }
   }

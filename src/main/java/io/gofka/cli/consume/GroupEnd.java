@@ -5,6 +5,7 @@ import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.KafkaRecord;
+import io.gofka.client.admin.ClientAdmin;
 import io.gofka.client.facade.ClientParts;
 import io.gofka.client.fetch.OffsetRanges;
 import io.gofka.common.TopicPartition;
@@ -61,7 +62,7 @@ final class GroupEnd {
   /** A new group has no offsets, and may not even be known yet. */
   private List<PartitionLag> committed() {
     try {
-      return connection.await(kafka.admin().lag(group)).partitions();
+      return connection.await(ClientAdmin.of(kafka).measuredLag(group)).lag().partitions();
     } catch (GofkaException.Refused noSuchGroup) {
       return List.of();
     }

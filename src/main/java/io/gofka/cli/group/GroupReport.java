@@ -8,6 +8,7 @@ import io.gofka.client.GroupDetails.Member;
 import io.gofka.client.GroupLag;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.TopicPartition;
+import io.gofka.client.admin.MeasuredLag;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
@@ -25,8 +26,9 @@ import java.util.Optional;
  *
  * @param history as the coordinator sends it; empty if it doesn't, or wasn't asked
  */
-record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> history) {
+record GroupReport(GroupDetails group, MeasuredLag measured, Optional<JsonObject> history) {
   private static final String NONE = "-";
+  private static final String UNKNOWN = "?";
 
   private static final Comparator<TopicPartition> BY_PARTITION =
       Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition);
@@ -47,12 +49,41 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
           report.group.name(),
           state(report.group),
           members(report.group),
-          report.knowsOffsets() ? Counts.text(report.lag.records()) : NONE,
-          age(report.lag.records(), report.lag.time()),
+          report.knowsOffsets() ? Counts.text(report.lag().records()) : NONE,
+          age(report.lag().records(), report.time()),
           type(report.group));
     }
     table.print(out);
     printSwitchedOff(groups.stream().map(GroupReport::group).toList(), out);
+    printWithoutAge(groups, out);
+  }
+
+  private GroupLag lag() {
+    return measured.lag();
+  }
+
+  /** Empty if that of a partition is unknown. */
+  private Optional<Duration> time() {
+    return Optional.of(lag().time()).filter(any -> measured.withoutAge().isEmpty());
+  }
+
+  private Optional<Duration> time(PartitionLag partition) {
+    return Optional.of(partition.time())
+        .filter(any -> !measured.withoutAge().contains(partition.partition()));
+  }
+
+  private static void printWithoutAge(List<GroupReport> groups, PrintWriter out) {
+    groups.stream()
+        .flatMap(report -> report.measured.withoutAge().stream())
+        .map(TopicPartition::topic)
+        .distinct()
+        .sorted()
+        .forEach(
+            topic ->
+                out.println(
+                    ("Warning: records of '%s' can't be read, so their age is unknown."
+                            + " The leader's log says why; for a tiered topic, so does 'gofka tiered'.")
+                        .formatted(topic)));
   }
 
   private static String members(GroupDetails group) {
@@ -72,8 +103,8 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
             type -> out.println("Warning: " + type + " groups are switched off in this cluster."));
   }
 
-  private static String age(long records, Duration time) {
-    return records == 0 ? NONE : Ages.text(time);
+  private static String age(long records, Optional<Duration> time) {
+    return records == 0 ? NONE : time.map(Ages::text).orElse(UNKNOWN);
   }
 
   void print(PrintWriter out) {
@@ -88,8 +119,9 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
                 progress()));
     out.println(facts());
     printSwitchedOff(List.of(group), out);
+    printWithoutAge(List.of(this), out);
     history.flatMap(HistoryReport::unowned).ifPresent(out::println);
-    if (!lag.partitions().isEmpty()) {
+    if (!lag().partitions().isEmpty()) {
       out.println();
       printLag(out);
     }
@@ -103,8 +135,9 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
     if (!knowsOffsets()) {
       return "offsets unknown";
     }
-    if (lag.records() > 0) {
-      return Counts.of(lag.records(), "record") + " behind, " + Ages.text(lag.time());
+    if (lag().records() > 0) {
+      String age = time().map(Ages::text).orElse("age unknown");
+      return Counts.of(lag().records(), "record") + " behind, " + age;
     }
     // The lag covers only partitions with an offset, which one without an owner may never have got.
     int unowned =
@@ -138,14 +171,14 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
           partition.partition().partition(),
           Counts.text(partition.committedOffset()),
           Counts.text(partition.records()),
-          age(partition.records(), partition.time()),
+          age(partition.records(), time(partition)),
           ids.get(0) + (ids.size() > 1 ? " and " + (ids.size() - 1) + " more" : ""));
     }
     table.print(out);
   }
 
   private List<PartitionLag> sorted() {
-    return lag.partitions().stream()
+    return lag().partitions().stream()
         .sorted(Comparator.comparing(PartitionLag::partition, BY_PARTITION))
         .toList();
   }
@@ -182,13 +215,13 @@ record GroupReport(GroupDetails group, GroupLag lag, Optional<JsonObject> histor
               .put("partition", partition.partition().partition())
               .put("committedOffset", partition.committedOffset())
               .put("lagRecords", partition.records())
-              .put("lagMs", partition.time().toMillis())
+              .put("lagMs", time(partition).map(Duration::toMillis).orElse(null))
               .put("member", ids.isEmpty() ? null : ids.get(0)));
     }
     JsonObject json =
         json(group, true)
-            .put("lagRecords", lag.records())
-            .put("lagMs", lag.time().toMillis())
+            .put("lagRecords", lag().records())
+            .put("lagMs", time().map(Duration::toMillis).orElse(null))
             .put("partitions", partitions);
     history.ifPresent(known -> json.put("unowned", known.getJsonObject("unowned")));
     return json;

@@ -83,7 +83,7 @@ public final class GroupsCommand implements Callable<Integer> {
     private static int printWithLag(ClientConnection connection, Gofka kafka) {
       List<GroupReport> reports =
           connection.await(ClientAdmin.of(kafka).groupsWithLag()).stream()
-              .map(each -> new GroupReport(each.group(), each.lag(), Optional.empty()))
+              .map(each -> new GroupReport(each.group(), each.measured(), Optional.empty()))
               .toList();
       return new Listing<>("groups", reports, GroupReport::jsonDetailed)
           .print(connection, GroupReport::printListWithLag);
@@ -99,7 +99,7 @@ public final class GroupsCommand implements Callable<Integer> {
             groups.add(
                 new GroupReport(
                     GroupLookup.find(connection, kafka, name, commands),
-                    connection.await(kafka.admin().lag(name)),
+                    connection.await(ClientAdmin.of(kafka).measuredLag(name)),
                     connection.await(ClientAdmin.of(kafka).history(name))));
           }
           return new Listing<>("groups", groups, GroupReport::jsonDetailed)

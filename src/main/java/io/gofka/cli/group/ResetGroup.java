@@ -7,7 +7,6 @@ import io.gofka.cli.text.PositionText;
 import io.gofka.cli.text.Sentences;
 import io.gofka.cli.text.TextTable;
 import io.gofka.cli.topic.TopicLookup;
-import io.gofka.client.Admin;
 import io.gofka.client.Position;
 import io.gofka.client.TopicPartition;
 import io.gofka.client.admin.ClientAdmin;
@@ -94,10 +93,10 @@ final class ResetGroup implements Callable<Integer> {
         .toList();
   }
 
-  private List<ResetTarget> shifted(Admin admin, long records) {
+  private List<ResetTarget> shifted(ClientAdmin admin, long records) {
     List<ResetTarget> targets =
         ResetTarget.shifted(
-            connection.await(admin.lag(group)).partitions(), this::isChosen, records);
+            connection.await(admin.measuredLag(group)).lag().partitions(), this::isChosen, records);
     if (targets.isEmpty()) {
       throw connection.mistake(
           "Group '%s' has no offsets there that could be shifted; --to earliest gives it some"

@@ -75,7 +75,9 @@ public final class TransactionsCommand implements Callable<Integer> {
           List<OpenTransaction> chosen = choice.among(connection.await(admin.transactions()));
           List<TransactionReport.Reader> readers =
               connection.await(ClientAdmin.of(kafka).groupsWithLag()).stream()
-                  .map(each -> new TransactionReport.Reader(each.group().name(), each.lag()))
+                  .map(
+                      each ->
+                          new TransactionReport.Reader(each.group().name(), each.measured().lag()))
                   .toList();
           List<TransactionReport> reports =
               chosen.stream().map(each -> new TransactionReport(each, readers)).toList();

@@ -165,6 +165,11 @@ public final class ClientAdmin implements Admin {
     return loop.uni(() -> lags.lag(group));
   }
 
+  /** The same, also if some ages can't be read. */
+  public Uni<MeasuredLag> measuredLag(String group) {
+    return loop.uni(() -> lags.measured(group));
+  }
+
   /** All groups in the order of their names, with far fewer requests than {@link #lag} for each. */
   public Uni<List<GroupWithLag>> groupsWithLag() {
     return loop.uni(lags::all);

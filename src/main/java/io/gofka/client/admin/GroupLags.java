@@ -10,7 +10,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Calculates how far a group is behind. */
 final class GroupLags {
@@ -71,6 +73,19 @@ final class GroupLags {
     return new GroupLag(records, oldest, partitions);
   }
 
+  /** The partitions of a lag that have records left, for which no time was found. */
+  static Set<io.gofka.client.TopicPartition> withoutAge(
+      GroupLag lag, Map<TopicPartition, Range> ranges, Found first) {
+    return lag.partitions().stream()
+        .filter(each -> each.records() > 0 && !first.timesMs().containsKey(ranges.get(key(each))))
+        .map(PartitionLag::partition)
+        .collect(Collectors.toSet());
+  }
+
+  private static TopicPartition key(PartitionLag lag) {
+    return new TopicPartition(lag.partition().topic(), lag.partition().partition());
+  }
+
   /**
    * Leaves out the records that a share group has finished after its start offsets.
    *
@@ -79,8 +94,7 @@ final class GroupLags {
   static GroupLag corrected(GroupLag lag, Map<TopicPartition, Long> told) {
     List<PartitionLag> partitions = new ArrayList<>();
     for (PartitionLag each : lag.partitions()) {
-      var key = new TopicPartition(each.partition().topic(), each.partition().partition());
-      long left = Math.min(each.records(), told.getOrDefault(key, Long.MAX_VALUE));
+      long left = Math.min(each.records(), told.getOrDefault(key(each), Long.MAX_VALUE));
       partitions.add(
           new PartitionLag(
               each.partition(),

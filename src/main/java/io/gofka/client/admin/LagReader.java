@@ -1,6 +1,7 @@
 package io.gofka.client.admin;
 
 import io.gofka.client.GroupLag;
+import io.gofka.client.admin.FirstRecords.Found;
 import io.gofka.client.admin.FirstRecords.Range;
 import io.gofka.client.admin.ProgressReader.Listed;
 import io.gofka.client.fetch.OffsetLookup;
@@ -23,6 +24,9 @@ import java.util.stream.IntStream;
 
 /** Finds out how far groups are behind, with some requests to each coordinator and leader. */
 final class LagReader {
+  private static final MeasuredLag NONE =
+      new MeasuredLag(new GroupLag(0, Duration.ZERO, List.of()), Set.of());
+
   private final AdminCalls calls;
   private final GroupReader groups;
   private final ProgressReader offsets;
@@ -35,13 +39,24 @@ final class LagReader {
     this.times = new RecordTimes(calls.cluster());
   }
 
+  /** Waits a while for ages that can't be read. */
   Future<GroupLag> lag(String group) {
+    return measured(group)
+        .compose(
+            first ->
+                first.withoutAge().isEmpty()
+                    ? Future.succeededFuture(first.lag())
+                    : calls.repeat(
+                        ApiKey.LIST_OFFSETS, () -> measured(group).map(MeasuredLag::complete)));
+  }
+
+  Future<MeasuredLag> measured(String group) {
     return offsets
         .of(group, false)
         .compose(
             progress ->
                 progress.offsets().isEmpty()
-                    ? groups.group(group).map(new GroupLag(0, Duration.ZERO, List.of()))
+                    ? groups.group(group).map(NONE)
                     : lags(List.of(progress)).map(lags -> lags.get(0)));
   }
 
@@ -62,7 +77,7 @@ final class LagReader {
   }
 
   /** In the same order. A partition is asked for once, however many groups read it. */
-  private Future<List<GroupLag>> lags(List<GroupProgress> progress) {
+  private Future<List<MeasuredLag>> lags(List<GroupProgress> progress) {
     return calls.repeat( // A topic may be deleted meanwhile.
         ApiKey.LIST_OFFSETS, () -> existing(progress).compose(this::measure));
   }
@@ -92,24 +107,26 @@ final class LagReader {
                     : Future.failedFuture(cause));
   }
 
-  private Future<List<GroupLag>> measure(List<GroupProgress> progress) {
+  private Future<List<MeasuredLag>> measure(List<GroupProgress> progress) {
     return ranges(progress)
         .compose(
             ranges ->
                 times
                     .find(ranges.stream().map(LagReader::unread).toList())
-                    .map(
-                        first -> {
-                          long nowMs = Clock.SYSTEM.timestampMs();
-                          List<GroupLag> lags = new ArrayList<>();
-                          for (int i = 0; i < progress.size(); i++) {
-                            GroupProgress group = progress.get(i);
-                            GroupLag lag =
-                                GroupLags.of(group.offsets(), ranges.get(i), first, nowMs);
-                            lags.add(GroupLags.corrected(lag, group.lags()));
-                          }
-                          return lags;
-                        }));
+                    .map(first -> calculate(progress, ranges, first)));
+  }
+
+  private static List<MeasuredLag> calculate(
+      List<GroupProgress> progress, List<Map<TopicPartition, Range>> ranges, Found first) {
+    long nowMs = Clock.SYSTEM.timestampMs();
+    List<MeasuredLag> lags = new ArrayList<>();
+    for (int i = 0; i < progress.size(); i++) {
+      GroupProgress group = progress.get(i);
+      GroupLag uncorrected = GroupLags.of(group.offsets(), ranges.get(i), first, nowMs);
+      GroupLag lag = GroupLags.corrected(uncorrected, group.lags());
+      lags.add(new MeasuredLag(lag, GroupLags.withoutAge(lag, ranges.get(i), first)));
+    }
+    return lags;
   }
 
   private static List<Range> unread(Map<TopicPartition, Range> ranges) {

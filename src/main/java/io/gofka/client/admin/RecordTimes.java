@@ -4,12 +4,10 @@ import io.gofka.client.admin.FirstRecords.Found;
 import io.gofka.client.admin.FirstRecords.Range;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.fetch.OffsetLookup;
-import io.gofka.client.value.Place;
 import io.gofka.common.Clock;
 import io.gofka.common.TopicPartition;
 import io.vertx.core.Future;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -42,7 +40,7 @@ final class RecordTimes {
   }
 
   /**
-   * Every range with a record has a time.
+   * Every range with a record has a time, unless its leader can't read that record.
    *
    * @param groups the ranges of each group; those that several have are looked up once
    */
@@ -99,11 +97,14 @@ final class RecordTimes {
     Set<TopicPartition> partitions =
         ranges.stream().map(Range::partition).collect(Collectors.toSet());
     return lookup
-        .find(partitions, new Place.At(Instant.ofEpochMilli(timeMs)))
+        .atWhereReadable(partitions, timeMs)
         .compose(
             offsets -> {
               Set<Range> older = new HashSet<>(ranges);
-              older.removeIf(range -> offsets.get(range.partition()) <= range.from());
+              ranges.stream()
+                  .filter(range -> !offsets.containsKey(range.partition()))
+                  .forEach(times::remove);
+              older.removeIf(range -> offsets.getOrDefault(range.partition(), 0L) <= range.from());
               older.forEach(range -> times.put(range, timeMs));
               return findOlder(2 * ageMs, nowMs, older, times);
             });

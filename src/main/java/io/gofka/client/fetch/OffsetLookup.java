@@ -54,10 +54,11 @@ public final class OffsetLookup {
       return latest(partitions);
     }
     if (place instanceof Place.At at) {
-      return at(partitions, at.time().toEpochMilli());
+      return at(partitions, at.time().toEpochMilli(), OffsetQuery::run);
     }
     if (place instanceof Place.Ago ago) {
-      return at(partitions, Clock.SYSTEM.timestampMs() - ago.duration().toMillis());
+      return at(
+          partitions, Clock.SYSTEM.timestampMs() - ago.duration().toMillis(), OffsetQuery::run);
     }
     return nearest(partitions, ((Place.AtOffset) place).offset());
   }
@@ -88,28 +89,32 @@ public final class OffsetLookup {
     return ask(partitions, OffsetQuery.LATEST, readCommitted);
   }
 
+  /** The offsets at a time, without the partitions whose leader can't read its records. */
+  public Future<Map<TopicPartition, Long>> atWhereReadable(
+      Collection<TopicPartition> partitions, long timestampMs) {
+    return at(partitions, timestampMs, OffsetQuery::runWhereReadable);
+  }
+
   /**
    * The end is asked for first. In the other order, a record that is written between the two
    * answers would be skipped, though it is later than the time.
    */
   private Future<Map<TopicPartition, Long>> at(
-      Collection<TopicPartition> partitions, long timestampMs) {
+      Collection<TopicPartition> partitions,
+      long timestampMs,
+      Function<OffsetQuery, Future<Map<TopicPartition, Long>>> run) {
     return latest(partitions)
         .compose(
             ends ->
-                ask(partitions, Math.max(0, timestampMs), readCommitted)
+                ask(partitions, Math.max(0, timestampMs), readCommitted, run)
                     .map(found -> merge(ends, found)));
   }
 
   private static Map<TopicPartition, Long> merge(
       Map<TopicPartition, Long> ends, Map<TopicPartition, Long> found) {
-    Map<TopicPartition, Long> merged = new HashMap<>(ends);
-    found.forEach(
-        (partition, offset) -> {
-          if (offset != OffsetQuery.NO_OFFSET) {
-            merged.put(partition, offset);
-          }
-        });
+    Map<TopicPartition, Long> merged = new HashMap<>(found);
+    merged.replaceAll(
+        (partition, offset) -> offset == OffsetQuery.NO_OFFSET ? ends.get(partition) : offset);
     return merged;
   }
 

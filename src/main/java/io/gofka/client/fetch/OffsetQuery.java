@@ -50,6 +50,9 @@ final class OffsetQuery {
   private static final long RETRY_MS = 50;
   private static final long MAX_RETRY_MS = 1_000;
 
+  /** How long a leader is to wait for a bucket, if its partitions may be left out. */
+  private static final int UNREADABLE_AFTER_MS = 5_000;
+
   /** Time for all attempts, in time-outs of one request: one node that hangs may cost the first. */
   private static final int MAX_TIMEOUTS = 2;
 
@@ -63,6 +66,7 @@ final class OffsetQuery {
   private final Map<TopicPartition, Long> found = new HashMap<>();
   private final Map<TopicPartition, Long> timestampsMs = new HashMap<>();
   private final Set<String> moved = new HashSet<>();
+  private boolean skipsUnreadable;
   private Throwable lastFailure =
       new ClientException(Kind.TIMED_OUT, "the leaders have not told their offsets in time");
 
@@ -98,6 +102,12 @@ final class OffsetQuery {
                   ? cluster.pause(pauseMs).compose(over -> run())
                   : Future.failedFuture(lastFailure);
             });
+  }
+
+  /** The same, without the partitions whose leader answers that it can't read its records. */
+  Future<Map<TopicPartition, Long>> runWhereReadable() {
+    skipsUnreadable = true;
+    return run();
   }
 
   /** Of the records that {@link #run} has found by their time. */
@@ -173,7 +183,7 @@ final class OffsetQuery {
     return new ListOffsetsRequest()
         .replicaId(CONSUMER)
         .isolationLevel((byte) (readCommitted ? 1 : 0))
-        .timeoutMs(cluster.settings().requestTimeoutMs())
+        .timeoutMs(skipsUnreadable ? UNREADABLE_AFTER_MS : cluster.settings().requestTimeoutMs())
         .topics(new ArrayList<>(topics.values()));
   }
 
@@ -181,7 +191,9 @@ final class OffsetQuery {
     for (ListOffsetsPartitionResponse answer : topic.partitions()) {
       TopicPartition partition = new TopicPartition(topic.name(), answer.partitionIndex());
       ErrorCode error = ErrorCode.of(answer.errorCode());
-      if (error != ErrorCode.NONE) {
+      if (skipsUnreadable && error == ErrorCode.KAFKA_STORAGE_ERROR) {
+        open.remove(partition);
+      } else if (error != ErrorCode.NONE) {
         onError(partition, error);
       } else if (open.remove(partition)) {
         found.put(partition, answer.offset());

@@ -1,6 +1,7 @@
 package io.gofka.cli.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.GroupDetails;
@@ -10,6 +11,7 @@ import io.gofka.client.GroupDetails.Task;
 import io.gofka.client.GroupLag;
 import io.gofka.client.GroupLag.PartitionLag;
 import io.gofka.client.TopicPartition;
+import io.gofka.client.admin.MeasuredLag;
 import io.vertx.core.json.JsonObject;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -29,13 +31,18 @@ class GroupReportTest {
   private static final GroupReport BILLING =
       new GroupReport(
           group(GroupDetails.Type.CLASSIC, "Stable", member("m-1", Assignment.of(Set.of(FIRST)))),
-          new GroupLag(
-              12_480,
-              Duration.ofMinutes(3),
-              List.of(
-                  new PartitionLag(SECOND, 7, 0, Duration.ZERO),
-                  new PartitionLag(FIRST, 4_711, 12_480, Duration.ofMinutes(3)))),
+          new MeasuredLag(
+              new GroupLag(
+                  12_480,
+                  Duration.ofMinutes(3),
+                  List.of(
+                      new PartitionLag(SECOND, 7, 0, Duration.ZERO),
+                      new PartitionLag(FIRST, 4_711, 12_480, Duration.ofMinutes(3)))),
+              Set.of()),
           Optional.empty());
+
+  private static final MeasuredLag NO_LAG =
+      new MeasuredLag(new GroupLag(0, Duration.ZERO, List.of()), Set.of());
 
   private final StringWriter out = new StringWriter();
 
@@ -66,7 +73,7 @@ class GroupReportTest {
   }
 
   private String printed(GroupDetails group, Optional<JsonObject> history) {
-    new GroupReport(group, BILLING.lag(), history).print(new PrintWriter(out));
+    new GroupReport(group, BILLING.measured(), history).print(new PrintWriter(out));
     return out.toString();
   }
 
@@ -108,8 +115,7 @@ class GroupReportTest {
         new GroupDetails(
             "jobs", GroupDetails.Type.SHARE, "Empty", none, none, Optional.empty(), List.of());
 
-    new GroupReport(share, new GroupLag(0, Duration.ZERO, List.of()), Optional.empty())
-        .print(new PrintWriter(out));
+    new GroupReport(share, NO_LAG, Optional.empty()).print(new PrintWriter(out));
     GroupReport.printList(List.of(share), new PrintWriter(out));
 
     assertEquals(
@@ -130,12 +136,28 @@ class GroupReportTest {
     JsonObject history =
         new JsonObject().put("unowned", new JsonObject().put("count", unowned).put("text", ""));
 
-    new GroupReport(
-            BILLING.group(), new GroupLag(0, Duration.ZERO, List.of()), Optional.of(history))
-        .print(new PrintWriter(out));
+    new GroupReport(BILLING.group(), NO_LAG, Optional.of(history)).print(new PrintWriter(out));
 
     assertEquals(
         "billing: stable, 1 member, " + verdict, out.toString().lines().findFirst().orElseThrow());
+  }
+
+  @Test
+  void ageThatCannotBeReadIsShownAsUnknown() {
+    var measured = new MeasuredLag(BILLING.measured().lag(), Set.of(FIRST));
+    var report = new GroupReport(BILLING.group(), measured, Optional.empty());
+
+    report.print(new PrintWriter(out));
+    GroupReport.printListWithLag(List.of(report), new PrintWriter(out));
+
+    List<String> lines = out.toString().lines().toList();
+    assertEquals("billing: stable, 1 member, 12,480 records behind, age unknown", lines.get(0));
+    assertEquals(2, lines.stream().filter(line -> line.matches(".*12,480 +\\? .*")).count());
+    assertEquals(2, lines.stream().filter(line -> line.contains("'orders' can't be read")).count());
+    JsonObject json = report.jsonDetailed();
+    assertNull(json.getLong("lagMs"));
+    assertNull(json.getJsonArray("partitions").getJsonObject(0).getLong("lagMs"));
+    assertEquals(0, json.getJsonArray("partitions").getJsonObject(1).getLong("lagMs"));
   }
 
   @Test

@@ -60,6 +60,7 @@ class ScriptedAdminTest {
   private final Queue<ErrorCode> creations = new ArrayDeque<>();
   private final Queue<ErrorCode> descriptions = new ArrayDeque<>();
   private int coordinator = 1;
+  private int failingSearches;
   private volatile boolean vanishes;
   private volatile boolean hasManyGroups;
   private ScriptedCluster nodes;
@@ -269,7 +270,7 @@ class ScriptedAdminTest {
                                         .toList())))));
   }
 
-  private static ListOffsetsResponse offsets(ListOffsetsRequest request) {
+  private ListOffsetsResponse offsets(ListOffsetsRequest request) {
     long nowMs = System.currentTimeMillis();
     return new ListOffsetsResponse()
         .topics(
@@ -284,9 +285,16 @@ class ScriptedAdminTest {
                                         each ->
                                             new ListOffsetsResponse.ListOffsetsPartitionResponse()
                                                 .partitionIndex(each.partitionIndex())
+                                                .errorCode(errorOfSearch(each).code())
                                                 .offset(offset(each.timestamp(), nowMs)))
                                     .toList()))
                 .toList());
+  }
+
+  private ErrorCode errorOfSearch(ListOffsetsRequest.ListOffsetsPartition asked) {
+    return asked.timestamp() >= 0 && asked.partitionIndex() == 1 && failingSearches-- > 0
+        ? ErrorCode.KAFKA_STORAGE_ERROR
+        : ErrorCode.NONE;
   }
 
   private static long offset(long timestamp, long nowMs) {
@@ -327,6 +335,28 @@ class ScriptedAdminTest {
     // The oldest is 50 s old; an estimate is between the half and that.
     assertTrue(lag.time().toSeconds() >= 25 && lag.time().toSeconds() <= 51, lag.time()::toString);
     assertTrue(nodes.received.size() < 100, () -> nodes.received.size() + " requests");
+  }
+
+  private synchronized void failSearchesOfTheSecondPartition(int count) {
+    failingSearches = count;
+  }
+
+  @Test
+  void partitionThatCannotBeReadLacksOnlyItsAge() {
+    nodes.create("many", 3);
+    failSearchesOfTheSecondPartition(Integer.MAX_VALUE);
+    MeasuredLag measured = await(ClientAdmin.of(kafka).measuredLag("g"));
+    assertEquals("[many-1]", measured.withoutAge().toString());
+    assertEquals(6, measured.lag().records());
+    assertTrue(measured.lag().partitions().get(2).time().toSeconds() >= 1, measured::toString);
+  }
+
+  @Test
+  void lagWaitsForAnAgeThatCannotBeRead() {
+    nodes.create("many", 3);
+    failSearchesOfTheSecondPartition(2);
+    GroupLag lag = await(kafka.admin().lag("g"));
+    assertTrue(lag.partitions().get(1).time().toSeconds() >= 1, lag::toString);
   }
 
   // ---- Many groups: each is called by the number of records that it is behind
@@ -389,7 +419,7 @@ class ScriptedAdminTest {
     nodes.create("many", 1);
     List<GroupWithLag> all = await(ClientAdmin.of(kafka).groupsWithLag());
     assertEquals(GROUPS, all.size());
-    all.forEach(each -> assertEquals(each.group().name(), "" + each.lag().records()));
+    all.forEach(each -> assertEquals(each.group().name(), "" + each.measured().lag().records()));
   }
 
   @Test

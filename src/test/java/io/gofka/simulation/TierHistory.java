@@ -269,6 +269,10 @@ final class TierHistory {
     }
   }
 
+  boolean has(SimulatedBroker broker, Entry entry) {
+    return has(replicas.get(broker), entry);
+  }
+
   private boolean has(Seen replica, Entry entry) {
     return entry.end() <= Math.min(start(), replica.standing().logEndOffset())
         || (replica.last() != null

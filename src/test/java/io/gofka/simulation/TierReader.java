@@ -175,11 +175,14 @@ final class TierReader {
       return () -> {};
     }
     if (result.error() == ErrorCode.OFFSET_OUT_OF_RANGE || result.divergingEpoch().isPresent()) {
+      // A deposed leader answers for its own branch; the bucket may have got another one since.
+      boolean isDeposed = log.leadsInEpoch() >= 0 && log.leadsInEpoch() < newestLeaderEpoch();
       boolean isLost =
           workload.isLossy()
               && (offset > log.logEndOffset()
-                  || before.filter(it -> !history.isInBucket(it)).isPresent());
-      boolean isBehind = log.leadsInEpoch() < 0 && offset > log.logEndOffset();
+                  || before.filter(it -> !history.isInBucket(it)).isPresent()
+                  || before.filter(it -> isDeposed && !history.has(broker, it)).isPresent());
+      boolean isBehind = (log.leadsInEpoch() < 0 || isDeposed) && offset > log.logEndOffset();
       boolean isDeleted = offset < history.start() + (result.divergingEpoch().isPresent() ? 1 : 0);
       require(
           isDeleted || isLost || isBehind || hasExpiredUntiered(broker, asked, log),
@@ -235,6 +238,15 @@ final class TierReader {
       position = given.isEmpty() ? position : last().end();
       world.note(position);
     };
+  }
+
+  private int newestLeaderEpoch() {
+    return workload
+        .topic(ReplicationWorkload.TOPIC)
+        .orElseThrow()
+        .partitions()
+        .get(index)
+        .leaderEpoch();
   }
 
   /**

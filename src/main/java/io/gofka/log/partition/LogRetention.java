@@ -235,15 +235,6 @@ final class LogRetention {
     }
   }
 
-  /**
-   * For a worker: empties the log, which then has another start. A removal of segments may still be
-   * running, and must not store the old one afterwards.
-   */
-  synchronized void replaceStart(DiskTask emptying) throws IOException {
-    emptying.run();
-    durableLogStart = Long.MAX_VALUE;
-  }
-
   private DiskTask deletion(List<Segment> gone, Optional<DiskTask> storeLogStart) {
     return new SegmentDeletion(
         disk,

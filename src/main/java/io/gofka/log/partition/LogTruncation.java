@@ -27,6 +27,7 @@ final class LogTruncation {
   private final String folder;
   private final TopicIdPartition partition;
   private final CleanerCheckpoint cleaned;
+  private final boolean hasDeletedSegments;
   private final List<Long> baseOffsets = new ArrayList<>();
   private final List<Long> indexOffsets = new ArrayList<>();
   private final List<Long> snapshotOffsets = new ArrayList<>();
@@ -36,7 +37,9 @@ final class LogTruncation {
     this.folder = folder;
     this.partition = partition;
     this.cleaned = CleanerCheckpoint.read(disk, folder, partition);
-    for (String name : disk.list(folder)) {
+    List<String> names = disk.list(folder);
+    this.hasDeletedSegments = names.stream().anyMatch(name -> name.endsWith(LogFiles.DELETED));
+    for (String name : names) {
       LogFiles.offset(name, LogFiles.SEGMENT).ifPresent(baseOffsets::add);
       LogFiles.offset(name, LogFiles.INDEX).ifPresent(indexOffsets::add);
       LogFiles.offset(name, LogFiles.PRODUCERS).ifPresent(snapshotOffsets::add);
@@ -164,15 +167,15 @@ final class LogTruncation {
   }
 
   /**
-   * From the end, each one durably in a compacted log: a hole left by a crash could not be told
-   * from a gap of compaction.
+   * From the end, and each one durably where a hole left by a crash could not be told from a gap of
+   * compaction, or from a deletion.
    */
   private void deleteLastFirst(List<Long> segments) throws IOException {
     List<Long> lastFirst = new ArrayList<>(segments);
     Collections.reverse(lastFirst);
     for (long gone : lastFirst) {
       disk.delete(LogFiles.segment(folder, gone));
-      if (!cleaned.equals(CleanerCheckpoint.NEVER_CLEANED)) {
+      if (hasDeletedSegments || !cleaned.equals(CleanerCheckpoint.NEVER_CLEANED)) {
         disk.syncFolder(folder);
       }
     }

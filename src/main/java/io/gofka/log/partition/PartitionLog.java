@@ -575,8 +575,7 @@ public final class PartitionLog {
     if (!appender.isOnDisk()) {
       makeFolder();
     }
-    LogTruncation truncation = new LogTruncation(disk, folder, partition);
-    retention.replaceStart(() -> truncation.truncateFullyAndStartAt(offset, producerState));
+    new LogTruncation(disk, folder, partition).truncateFullyAndStartAt(offset, producerState);
     return reopened(timestampMs);
   }
 

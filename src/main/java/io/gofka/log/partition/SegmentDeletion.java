@@ -29,7 +29,7 @@ final class SegmentDeletion implements DiskTask {
    *     space; until then, the file name of the last deleted segment shows that the records are
    *     deleted, not lost
    * @param renamed called on the owner's thread when the segments can no longer be opened by name
-   * @param next receives the task that removes the files
+   * @param next receives the tasks that remove the files
    */
   SegmentDeletion(
       Disk disk,
@@ -79,6 +79,29 @@ final class SegmentDeletion implements DiskTask {
     return LogFiles.segment(folder, baseOffset) + LogFiles.DELETED;
   }
 
+  /**
+   * Not part of the removal, which has no order: that may still be running when the log has been
+   * replaced or deleted, and would store a start over another log's.
+   */
+  private final class Storing implements DiskTask {
+    private final DiskTask store;
+
+    Storing(DiskTask store) {
+      this.store = store;
+    }
+
+    @Override
+    public void run() throws IOException {
+      store.run();
+      disk.delete(deleted(baseOffsets.get(baseOffsets.size() - 1)));
+    }
+
+    @Override
+    public void done() {
+      store.done();
+    }
+  }
+
   private final class Removal implements DiskTask {
     @Override
     public void run() throws IOException {
@@ -95,8 +118,6 @@ final class SegmentDeletion implements DiskTask {
         } finally {
           sign.release();
         }
-        storeLogStart.get().run();
-        disk.delete(last);
         return;
       }
       for (String file : files) {
@@ -106,7 +127,7 @@ final class SegmentDeletion implements DiskTask {
 
     @Override
     public void done() {
-      storeLogStart.ifPresent(DiskTask::done);
+      storeLogStart.map(Storing::new).ifPresent(next);
     }
 
     @Override

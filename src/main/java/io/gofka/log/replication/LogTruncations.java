@@ -25,13 +25,27 @@ public final class LogTruncations {
   /** The truncation itself; a worker runs it while nothing else uses the log. */
   public interface Truncation {
     PartitionLog apply(PartitionLog log, long timestampMs) throws IOException;
+
+    /** On the shard's thread, when appends are held: issues disk tasks that must come before. */
+    default void prepare(PartitionLog log) {}
   }
 
   /** Removes the records from {@code offset} on; otherwise as {@link #truncate}. */
   public void truncateTo(
       ShardPartition partition, BooleanSupplier wanted, long offset, Consumer<Boolean> done) {
-    partition.log().prepareTruncationTo(offset);
-    truncate(partition, wanted, (log, timestampMs) -> log.truncateTo(offset, timestampMs), done);
+    truncate(partition, wanted, new To(offset), done);
+  }
+
+  private record To(long offset) implements Truncation {
+    @Override
+    public void prepare(PartitionLog log) {
+      log.prepareTruncationTo(offset);
+    }
+
+    @Override
+    public PartitionLog apply(PartitionLog log, long timestampMs) throws IOException {
+      return log.truncateTo(offset, timestampMs);
+    }
   }
 
   /**
@@ -72,6 +86,7 @@ public final class LogTruncations {
       return;
     }
     partition.appends().beginWriting();
+    truncation.prepare(partition.log());
     shard.work().runDiskTasks(partition);
     shard
         .work()

@@ -1,6 +1,7 @@
 package io.gofka.log.partition;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.Batches;
@@ -134,6 +135,29 @@ class LogRecoveryGapTest {
     }
   }
 
+  @Test
+  void powerFailureWhileALogIsEmptiedLeavesTheOldStartOrTheNewOne() throws IOException {
+    for (int seed = 0; seed < 600; seed++) {
+      disk.restore(Map.of());
+      tasks.clear();
+      PartitionLog old = logOfFive();
+      old.onCommitted(5);
+      old.deleteBefore(2);
+      runDue(old);
+
+      disk.dieAfter(1 + seed % 15);
+      try {
+        old.truncateFullyAndStartAt(10, NOW);
+      } catch (IOException | UncheckedIOException died) {
+        assertTrue(disk.hasDied());
+      }
+      disk.losePower(new Random(seed));
+
+      long start = recover().logStartOffset();
+      assertTrue(start == 2 || start == 10, "seed " + seed + " begins at " + start);
+    }
+  }
+
   /** If the process dies meanwhile, the next one finishes it. */
   private PartitionLog emptiedAt(PartitionLog old, long offset) throws IOException {
     try {
@@ -157,7 +181,7 @@ class LogRecoveryGapTest {
     List<DiskTask> removals = runDue(old);
     assertEquals(1, removals.size());
 
-    old.truncateFullyAndStartAt(10, NOW);
+    old.truncateTo(3, NOW).truncateFullyAndStartAt(10, NOW);
     removals.get(0).run();
 
     assertEquals(10, LogStartFile.read(disk, FOLDER, PARTITION));

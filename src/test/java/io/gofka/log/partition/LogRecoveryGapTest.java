@@ -113,17 +113,22 @@ class LogRecoveryGapTest {
     return delayed;
   }
 
+  /** On a disk that has nothing else; it begins at 2. */
+  private PartitionLog logWithTheFileOfADeletedSegment() throws IOException {
+    disk.restore(Map.of());
+    tasks.clear();
+    PartitionLog log = logOfFive();
+    log.onCommitted(5);
+    log.deleteBefore(2);
+    runDue(log);
+    return log;
+  }
+
   /** A file of a deleted segment says that the records before the first segment are deleted. */
   @Test
   void emptiedLogKeepsItsStartThoughAPowerFailureBringsBackADeletedSegment() throws IOException {
     for (int seed = 0; seed < 600; seed++) {
-      disk.restore(Map.of());
-      tasks.clear();
-      PartitionLog old = logOfFive();
-      old.onCommitted(5);
-      old.deleteBefore(2);
-      runDue(old);
-
+      PartitionLog old = logWithTheFileOfADeletedSegment();
       disk.dieAfter(seed % 2 == 0 ? 0 : 1 + seed / 2 % 30);
       PartitionLog log = emptiedAt(old, 10);
       for (int i = 0; i < 3; i++) {
@@ -138,13 +143,7 @@ class LogRecoveryGapTest {
   @Test
   void powerFailureWhileALogIsEmptiedLeavesTheOldStartOrTheNewOne() throws IOException {
     for (int seed = 0; seed < 600; seed++) {
-      disk.restore(Map.of());
-      tasks.clear();
-      PartitionLog old = logOfFive();
-      old.onCommitted(5);
-      old.deleteBefore(2);
-      runDue(old);
-
+      PartitionLog old = logWithTheFileOfADeletedSegment();
       disk.dieAfter(1 + seed % 15);
       try {
         old.truncateFullyAndStartAt(10, NOW);

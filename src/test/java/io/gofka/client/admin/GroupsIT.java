@@ -201,7 +201,7 @@ class GroupsIT {
     List<GroupLag> lags =
         await(ClientAdmin.of(kafka).groupsWithLag()).stream()
             .filter(each -> each.group().name().startsWith("several-"))
-            .map(GroupWithLag::lag)
+            .map(each -> each.measured().lag())
             .toList();
 
     assertEquals(List.of(2L, 9L, 8L), lags.stream().map(GroupLag::records).toList());

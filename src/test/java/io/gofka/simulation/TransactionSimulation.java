@@ -1,5 +1,7 @@
 package io.gofka.simulation;
 
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TopicImage;
 import io.gofka.simulation.TransactionHistory.Tally;
 import io.vertx.core.Future;
 import java.util.List;
@@ -149,7 +151,22 @@ final class TransactionSimulation {
     world.runUntil(world.nowMicros() + workload.sessionTimeoutMs() * World.MILLIS);
     long timeoutMs =
         workload.jobs().stream().mapToLong(TransactionalJob::timeoutMs).max().orElse(0);
-    await("no transaction hangs", timeoutMs + GRACE_MS, anyOpen);
+    // A partition may go back to its preferred leader, whose coordinator gives the timeout anew.
+    List<Integer> epochs = coordinatorEpochs();
+    await(
+        "no transaction hangs",
+        timeoutMs + GRACE_MS,
+        () -> coordinatorEpochs().equals(epochs) ? anyOpen.get() : Optional.empty());
+    if (!coordinatorEpochs().equals(epochs)) {
+      await("no transaction hangs", timeoutMs + GRACE_MS, anyOpen);
+    }
+  }
+
+  private List<Integer> coordinatorEpochs() {
+    return workload.topic(TopicImage.TRANSACTION_STATE).stream()
+        .flatMap(topic -> topic.partitions().stream())
+        .map(PartitionImage::leaderEpoch)
+        .toList();
   }
 
   private Optional<String> missingReads() {

@@ -15,6 +15,7 @@ import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
@@ -230,7 +231,10 @@ final class NodeRegistration {
                     + at.bucket()
                     + "/"
                     + at.prefix())
-        .map(location -> BrokerBucket.addedTo(Features.supported(), location));
+        .map(location -> BrokerBucket.addedTo(Features.supported(), location))
+        .map(
+            features ->
+                new DeleteDelay(RemoteConfig.deleteDelayMs(config.kafka())).addedTo(features));
   }
 
   private static Endpoint unadvertised(Listener listener) {

@@ -163,7 +163,7 @@ public final class TierSimulation {
     for (int i = 0; i < PARTITIONS; i++) {
       keys.removeAll(workload.history(i).named());
     }
-    keys.addAll(workload.agreed().image().tiers().deletedFolders());
+    keys.addAll(workload.agreed().image().tiers().deletedFolders().keySet());
     return keys.stream().findFirst();
   }
 

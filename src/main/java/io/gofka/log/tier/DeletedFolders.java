@@ -43,7 +43,7 @@ final class DeletedFolders {
   }
 
   void onImage(ClusterImage image, long nowMs) {
-    Set<String> deleted = image.tiers().deletedFolders();
+    Set<String> deleted = image.tiers().deletedFolders().keySet();
     Set<String> own = !deleted.isEmpty() && isInCharge(image) ? deleted : Set.of();
     folders.keySet().retainAll(own);
     own.forEach(folder -> folders.putIfAbsent(folder, new Progress(0, Bucket.NO_TOKEN, nowMs)));

@@ -3,6 +3,7 @@ package io.gofka.log.tier;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,14 @@ public interface UploadHost {
 
   /** {@code log.retention.check.interval.ms} */
   long retentionCheckMs();
+
+  /**
+   * Present until this broker has marked the bucket; a leader puts nothing meanwhile. The sentence
+   * is empty unless there is a problem to show.
+   */
+  default Optional<String> whyUploadsWait() {
+    return Optional.empty();
+  }
 
   default int pieceBytes() {
     return TieredPartition.PIECE_BYTES;

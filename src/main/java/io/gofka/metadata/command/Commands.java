@@ -20,6 +20,8 @@ import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsResponse;
 import io.gofka.protocol.message.AskToStopCommand;
+import io.gofka.protocol.message.BeginRoundCommand;
+import io.gofka.protocol.message.BeginRoundReply;
 import io.gofka.protocol.message.CreateAclsRequest;
 import io.gofka.protocol.message.CreateAclsResponse;
 import io.gofka.protocol.message.CreatePartitionsRequest;
@@ -34,6 +36,8 @@ import io.gofka.protocol.message.DescribeQuorumRequest;
 import io.gofka.protocol.message.DescribeQuorumResponse;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.ElectLeadersResponse;
+import io.gofka.protocol.message.FinishRoundCommand;
+import io.gofka.protocol.message.FinishRoundReply;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.IncrementalAlterConfigsResponse;
 import io.gofka.protocol.message.RegisterBrokerCommand;
@@ -305,6 +309,30 @@ public final class Commands {
       Command.ofNodes(
           FIRST_OWN + 10, "RestoreTopic", 0, () -> Form.of(RestoreTopicCommand::read), () -> null);
 
+  /**
+   * Issue the next mark for the bucket; the first raises gofka.version. UNSUPPORTED_VERSION while a
+   * node is too old for that, INVALID_CONFIG while the brokers have different buckets.
+   */
+  public static final Command<BeginRoundCommand, BeginRoundReply> BEGIN_ROUND =
+      Command.ofNodes(
+          FIRST_OWN + 11,
+          "BeginRound",
+          0,
+          () -> Form.of(BeginRoundCommand::read),
+          () -> Form.of(BeginRoundReply::read));
+
+  /**
+   * Judge a listing of the bucket's marks. Repeating it does no harm. INVALID_CONFIG while the
+   * brokers have different buckets, INVALID_UPDATE_VERSION for a round that began before a claim.
+   */
+  public static final Command<FinishRoundCommand, FinishRoundReply> FINISH_ROUND =
+      Command.ofNodes(
+          FIRST_OWN + 12,
+          "FinishRound",
+          0,
+          () -> Form.of(FinishRoundCommand::read),
+          () -> Form.of(FinishRoundReply::read));
+
   private static final Map<Short, Command<?, ?>> BY_ID = new HashMap<>();
 
   static {
@@ -338,7 +366,9 @@ public final class Commands {
             ALTER_MIRROR,
             UPDATE_MIRROR,
             UPDATE_TIERS,
-            RESTORE_TOPIC)) {
+            RESTORE_TOPIC,
+            BEGIN_ROUND,
+            FINISH_ROUND)) {
       BY_ID.put(command.id(), command);
     }
   }

@@ -98,7 +98,7 @@ final class FeatureDecisions {
     checkDependencies(after);
     short release = level(after, Features.GOFKA_VERSION);
     if (level(image, Features.GOFKA_VERSION) >= Features.FIRST_GOFKA_VERSION_WITH_MIRRORS
-        && release < Features.FIRST_GOFKA_VERSION_WITH_MIRRORS) {
+        && release < level(image, Features.GOFKA_VERSION)) {
       throw refused(
           Features.GOFKA_VERSION,
           release,
@@ -246,17 +246,14 @@ final class FeatureDecisions {
    * @throws ApiException UNSUPPORTED_VERSION with the names of all nodes that are too old
    */
   static List<MetadataRecord> allowing(ClusterImage image, String what) {
-    short needed = Features.FIRST_GOFKA_VERSION_WITH_MIRRORS;
+    return allowing(image, what, Features.FIRST_GOFKA_VERSION_WITH_MIRRORS);
+  }
+
+  static List<MetadataRecord> allowing(ClusterImage image, String what, short needed) {
     if (level(image, Features.GOFKA_VERSION) >= needed) {
       return List.of();
     }
-    Set<String> tooOld = new TreeSet<>();
-    image.brokers().values().stream()
-        .filter(node -> lacks(node.features(), needed))
-        .forEach(node -> tooOld.add(node.nodeId()));
-    image.controllers().values().stream()
-        .filter(node -> lacks(node.features(), needed))
-        .forEach(node -> tooOld.add(node.nodeId()));
+    Set<String> tooOld = nodesBelow(image, needed);
     if (!tooOld.isEmpty()) {
       throw new ApiException(
           ErrorCode.UNSUPPORTED_VERSION,
@@ -264,6 +261,20 @@ final class FeatureDecisions {
               .formatted(what, String.join(", ", tooOld)));
     }
     return List.of(new FeatureLevelRecord().feature(Features.GOFKA_VERSION).level(needed));
+  }
+
+  /** The ids of the nodes that keep gofka.version below this level. */
+  static Set<String> nodesBelow(ClusterImage image, short needed) {
+    Set<String> tooOld = new TreeSet<>();
+    if (level(image, Features.GOFKA_VERSION) < needed) {
+      image.brokers().values().stream()
+          .filter(node -> lacks(node.features(), needed))
+          .forEach(node -> tooOld.add(node.nodeId()));
+      image.controllers().values().stream()
+          .filter(node -> lacks(node.features(), needed))
+          .forEach(node -> tooOld.add(node.nodeId()));
+    }
+    return tooOld;
   }
 
   /** As in {@link #checkNode}, a node that sent no features is no obstacle. */

@@ -4,6 +4,7 @@ import io.gofka.common.GroupType;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.VersionRange;
 import java.util.Collections;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -17,8 +18,8 @@ public final class Features {
    * read does so only from a new level of this feature on.
    *
    * <p>0: all that speak a version of the protocol between nodes which this release speaks, too. 1:
-   * only those that speak version 4 of it. 2: only those that know mirrors and tiered storage; this
-   * level is never lowered.
+   * only those that speak version 4 of it. 2: only those that know mirrors and tiered storage. 3:
+   * only those that mark the bucket and delay its deletions. Levels from 2 on are never lowered.
    *
    * <p>Unlike the other features, it isn't at its highest level in a new cluster, so that its nodes
    * can go back to an earlier release when the other features are lowered.
@@ -57,6 +58,7 @@ public final class Features {
   static final short FIRST_METADATA_VERSION_WITH_ELR = 23;
 
   static final short FIRST_GOFKA_VERSION_WITH_MIRRORS = 2;
+  static final short FIRST_GOFKA_VERSION_WITH_MARKS = 3;
 
   private static final SortedMap<String, VersionRange> SUPPORTED =
       Collections.unmodifiableSortedMap(supportedRanges());
@@ -65,7 +67,7 @@ public final class Features {
 
   private static SortedMap<String, VersionRange> supportedRanges() {
     SortedMap<String, VersionRange> ranges = new TreeMap<>();
-    ranges.put(GOFKA_VERSION, new VersionRange((short) 0, FIRST_GOFKA_VERSION_WITH_MIRRORS));
+    ranges.put(GOFKA_VERSION, new VersionRange((short) 0, FIRST_GOFKA_VERSION_WITH_MARKS));
     ranges.put(METADATA_VERSION, new VersionRange((short) 7, (short) 30)); // 3.3-IV3 to 4.3-IV0
     ranges.put(KRAFT_VERSION, new VersionRange((short) 0, (short) 1));
     ranges.put(ELIGIBLE_LEADER_REPLICAS, new VersionRange((short) 0, (short) 1));
@@ -83,6 +85,11 @@ public final class Features {
   public static boolean hasTransactions(ClusterImage image) {
     return image.featureLevels().containsKey(TRANSACTION_VERSION)
         || image.featureLevels().containsKey(GOFKA_VERSION);
+  }
+
+  /** The nodes whose release deletes in the bucket at once, without looking for other clusters. */
+  public static Set<String> nodesWithoutMarks(ClusterImage image) {
+    return FeatureDecisions.nodesBelow(image, FIRST_GOFKA_VERSION_WITH_MARKS);
   }
 
   /** The feature that switches a kind of group on. */

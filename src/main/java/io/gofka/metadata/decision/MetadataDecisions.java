@@ -15,6 +15,7 @@ import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterPartitionCommand;
 import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
+import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
@@ -26,6 +27,7 @@ import io.gofka.protocol.message.DeleteAclsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest;
 import io.gofka.protocol.message.ElectLeadersRequest;
 import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.IncrementalAlterConfigsRequest;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.ReplicasFailedCommand;
@@ -157,9 +159,15 @@ public final class MetadataDecisions {
     if (asked instanceof UpdateTiersCommand update) {
       return atOnce(TierDecisions::update, update);
     }
+    if (asked instanceof BeginRoundCommand begin) {
+      return atOnce(RoundDecisions::begin, begin);
+    }
+    if (asked instanceof FinishRoundCommand finish) {
+      return atOnce(RoundDecisions::finish, finish);
+    }
     if (asked instanceof RestoreTopicCommand restore) {
       return atOnce(
-          (image, command) -> TierDecisions.restore(image, command, topics, random), restore);
+          (image, command) -> RestoreDecisions.restore(image, command, topics, random), restore);
     }
     throw new IllegalArgumentException("no decision for a " + asked.getClass().getSimpleName());
   }

@@ -74,7 +74,7 @@ final class TierSettings {
     do {
       int random = (int) randomIds.get().getLeastSignificantBits();
       folder = image.clusterId() + "/" + name + "-" + HexFormat.of().toHexDigits(random);
-    } while (image.tiers().deletedFolders().contains(folder));
+    } while (image.tiers().deletedFolders().containsKey(folder));
     records.add(new TieredTopicRecord().topicId(id).folder(folder));
     return records;
   }

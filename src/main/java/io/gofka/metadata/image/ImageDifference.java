@@ -49,7 +49,9 @@ public final class ImageDifference {
       TieredTopicImage now = after.tiers().topics().get(id);
       boolean sameFolder = old != null && now != null && old.folder().equals(now.folder());
       for (int i = 0; topic != null && i < topic.partitions().size(); i++) {
-        if (!sameFolder || !old.pointer(i).equals(now.pointer(i))) {
+        if (!sameFolder
+            || !old.pointer(i).equals(now.pointer(i))
+            || !old.history(i).equals(now.history(i))) {
           changed.add(topic.partition(i));
         }
       }

@@ -1,5 +1,6 @@
 package io.gofka.metadata.image;
 
+import java.util.List;
 import org.pcollections.PSortedMap;
 import org.pcollections.TreePMap;
 
@@ -9,10 +10,27 @@ import org.pcollections.TreePMap;
  * @param folder {@code <cluster id>/<topic>-<random>} below the brokers' prefix, without a slash at
  *     its end; new each time that tiered storage is enabled
  * @param pointers by partition, without the empty ones
+ * @param histories by partition, without the empty histories
  */
-public record TieredTopicImage(String folder, PSortedMap<Integer, TierPointer> pointers) {
+public record TieredTopicImage(
+    String folder,
+    PSortedMap<Integer, TierPointer> pointers,
+    PSortedMap<Integer, ManifestHistory> histories) {
   public TieredTopicImage(String folder) {
-    this(folder, TreePMap.empty());
+    this(folder, TreePMap.empty(), TreePMap.empty());
+  }
+
+  public ManifestHistory history(int partition) {
+    return histories.getOrDefault(partition, ManifestHistory.EMPTY);
+  }
+
+  /** The other topics' folders that any partition uses, sorted. */
+  public List<String> borrowedFolders() {
+    return histories.values().stream()
+        .flatMap(history -> history.borrowedFolders().stream())
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   public TierPointer pointer(int partition) {
@@ -20,6 +38,14 @@ public record TieredTopicImage(String folder, PSortedMap<Integer, TierPointer> p
   }
 
   public TieredTopicImage with(int partition, TierPointer pointer) {
-    return new TieredTopicImage(folder, pointers.plus(partition, pointer));
+    return new TieredTopicImage(folder, pointers.plus(partition, pointer), histories);
+  }
+
+  public TieredTopicImage with(int partition, ManifestHistory history) {
+    boolean isEmpty = history.equals(ManifestHistory.EMPTY);
+    return new TieredTopicImage(
+        folder,
+        pointers,
+        isEmpty ? histories.minus(partition) : histories.plus(partition, history));
   }
 }

@@ -30,7 +30,6 @@ import io.gofka.protocol.message.ConfigRecord;
 import io.gofka.protocol.message.ControllerRecord;
 import io.gofka.protocol.message.DelegationTokenRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
-import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRecord;
@@ -244,13 +243,8 @@ public final class ImageUpdate {
       onTierPointer(set);
     } else if (record instanceof TieredTopicRecord set) {
       onTieredTopic(set);
-    } else if (record instanceof DeletedFolderRecord set) {
-      var folders = tiers.deletedFolders();
-      tiers =
-          tiers.withDeletedFolders(
-              set.emptied() ? folders.minus(set.folder()) : folders.plus(set.folder()));
     } else {
-      throw new IllegalStateException("unknown record " + record);
+      tiers = TierRecords.apply(tiers, record);
     }
   }
 
@@ -258,7 +252,7 @@ public final class ImageUpdate {
     UUID id = set.topicId();
     TopicImage topic = topicsById.get(id);
     require(topic != null, set, "there is no such topic");
-    tiers = tiers.disabled(id);
+    tiers = withoutFolder(topic);
     if (!set.folder().isEmpty()) {
       tiers = tiers.with(id, new TieredTopicImage(set.folder()));
     }
@@ -268,6 +262,10 @@ public final class ImageUpdate {
     for (int i = 0; i < partitionCount(topic); i++) {
       changedPointers.add(topic.partition(i));
     }
+  }
+
+  private TiersImage withoutFolder(TopicImage topic) {
+    return tiers.disabled(topic, before.overrides(ConfigResource.topic(topic.name())));
   }
 
   private void onTierPointer(TierPointerRecord set) {
@@ -283,7 +281,10 @@ public final class ImageUpdate {
             && next.endOffset() >= old.endOffset(),
         set,
         "the pointer goes back");
-    tiers = tiers.with(topic.id(), tiered.with(set.partition(), next));
+    tiers =
+        tiers.with(
+            topic.id(),
+            tiered.with(set.partition(), next).with(set.partition(), TierRecords.historyOf(set)));
     changedPointers.add(topic.partition(set.partition()));
   }
 
@@ -399,7 +400,7 @@ public final class ImageUpdate {
       mirrors = mirrors.withoutTopic(gone.topicId());
       changedMirroredTopics.add(gone.topicId());
     }
-    tiers = tiers.disabled(topic.id()).withRestored(tiers.restored().minus(topic.id()));
+    tiers = withoutFolder(topic).withRestored(tiers.restored().minus(topic.id()));
     ConfigResource resource = ConfigResource.topic(topic.name());
     if (configs.containsKey(resource)) {
       configs = configs.minus(resource);

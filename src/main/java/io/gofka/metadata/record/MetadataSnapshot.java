@@ -1,22 +1,17 @@
 package io.gofka.metadata.record;
 
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.TieredTopicImage;
-import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.protocol.message.ClusterRecord;
-import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.NodeIdRecord;
 import io.gofka.protocol.message.ProducerIdsRecord;
-import io.gofka.protocol.message.TieredTopicRecord;
 import io.gofka.protocol.message.TopicRecord;
 import io.netty.buffer.ByteBuf;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 
 /**
  * Encodes an image as a snapshot, which replaces log entries: the records that create the image
@@ -86,17 +81,7 @@ public final class MetadataSnapshot {
     image.acls().values().forEach(acl -> records.add(ToRecord.acl(acl)));
     image.mirrors().byName().values().forEach(one -> records.add(ToRecord.mirror(one)));
     image.mirrors().topics().values().forEach(one -> records.add(ToRecord.mirroredTopic(one)));
-    addTiers(image.tiers(), records);
+    records.addAll(TierRecords.all(image.tiers()));
     return records;
-  }
-
-  private static void addTiers(TiersImage tiers, List<MetadataRecord> records) {
-    tiers.restored().forEach(id -> records.add(new TieredTopicRecord().topicId(id).restored(true)));
-    for (UUID id : tiers.topics().keySet()) {
-      TieredTopicImage topic = tiers.topics().get(id);
-      records.add(new TieredTopicRecord().topicId(id).folder(topic.folder()));
-      topic.pointers().forEach((index, at) -> records.add(ToRecord.pointer(id, index, at)));
-    }
-    tiers.deletedFolders().forEach(one -> records.add(new DeletedFolderRecord().folder(one)));
   }
 }

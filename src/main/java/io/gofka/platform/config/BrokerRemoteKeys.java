@@ -79,6 +79,14 @@ final class BrokerRemoteKeys {
           "Memory outside the heap for reading from the bucket. By default 256 MiB, and at most a"
               + " quarter of the heap's size.");
 
+  static final ConfigKey<Long> GOFKA_REMOTE_DELETE_DELAY_MS =
+      REMOTE_KEYS.add(
+          ofLong(
+              "gofka.remote.delete.delay.ms", RemoteConfig.DEFAULT_DELETE_DELAY_MS, atLeast(1_000)),
+          "How long the objects of deleted topics and records stay in the bucket. In this time, a"
+              + " deleted topic can be restored, and a copy of the cluster can be noticed. The"
+              + " longest delay of all brokers counts.");
+
   static final ConfigKey<Long> REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND =
       REMOTE_KEYS.add(
           ofLong("remote.log.manager.copy.max.bytes.per.second", Long.MAX_VALUE, atLeast(1))

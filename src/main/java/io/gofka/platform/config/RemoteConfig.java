@@ -30,6 +30,8 @@ public record RemoteConfig(
     int fetchMaxWaitMs) {
   public static final String TRUSTSTORE = "gofka.remote.ssl.truststore.location";
 
+  public static final long DEFAULT_DELETE_DELAY_MS = 86_400_000;
+
   private static final long DEFAULT_CACHE_BYTES = 256 << 20;
 
   private static final List<String> PLUG_IN_SETTINGS =
@@ -77,6 +79,11 @@ public record RemoteConfig(
             config.get(BrokerRemoteKeys.REMOTE_LOG_MANAGER_COPY_MAX_BYTES_PER_SECOND),
             config.get(BrokerRemoteKeys.REMOTE_LOG_READER_THREADS),
             config.get(BrokerRemoteKeys.REMOTE_FETCH_MAX_WAIT_MS)));
+  }
+
+  /** This broker's own setting; the longest of all brokers counts. */
+  public static long deleteDelayMs(BrokerConfig config) {
+    return config.get(BrokerRemoteKeys.GOFKA_REMOTE_DELETE_DELAY_MS);
   }
 
   public boolean usesTls() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.VersionRange;
@@ -16,8 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.pcollections.TreePSet;
+import org.pcollections.TreePMap;
 
 class DeletedFoldersTest {
   private final MemoryBucket bucket = new MemoryBucket();
@@ -45,7 +48,11 @@ class DeletedFoldersTest {
   static ClusterImage image(BrokerImage lowest, String... deleted) {
     var brokers = new TreeMap<>(Map.of(1, lowest, 2, broker(2, true, false)));
     return Images.withBrokers(ClusterImage.EMPTY, brokers)
-        .withTiers(TiersImage.EMPTY.withDeletedFolders(TreePSet.from(List.of(deleted))));
+        .withTiers(
+            TiersImage.EMPTY.withDeletedFolders(
+                TreePMap.from(
+                    Stream.of(deleted)
+                        .collect(Collectors.toMap(it -> it, it -> DeletedFolder.EMPTYING)))));
   }
 
   private void run(long nowMs) {

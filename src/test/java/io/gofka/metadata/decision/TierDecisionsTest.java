@@ -85,9 +85,9 @@ class TierDecisionsTest {
     controller.ask(
         new DeleteTopicsRequest()
             .topics(List.of(new DeleteTopicsRequest.DeleteTopicState().name("t"))));
-    assertEquals(Set.of(first, second), tiers().deletedFolders());
+    assertEquals(Set.of(first, second), tiers().deletedFolders().keySet());
     controller.ask(new UpdateTiersCommand().emptiedFolders(List.of(first, first, "unknown")));
-    assertEquals(Set.of(second), tiers().deletedFolders());
+    assertEquals(Set.of(second), tiers().deletedFolders().keySet());
     var down =
         new UpdateFeaturesRequest.FeatureUpdateKey()
             .feature(Features.GOFKA_VERSION)
@@ -257,7 +257,7 @@ class TierDecisionsTest {
     String own = folder("t");
     controller.refused(POLICY_VIOLATION, restore(own).name("second"));
     set("t", OFF, MAY_DELETE);
-    assertEquals(Set.of(own), tiers().deletedFolders());
+    assertEquals(Set.of(own), tiers().deletedFolders().keySet());
     controller.refused(POLICY_VIOLATION, restore(own).name("second"));
     controller.refused(INVALID_REQUEST, restore(own).folder(OLD).name("second"));
     controller.refused(

@@ -91,7 +91,7 @@ public final class Images {
     TiersImage tiers =
         pointer
             .map(it -> image.tiers().with(id, topic.with(partition.partition(), it)))
-            .orElse(image.tiers().disabled(id));
+            .orElse(image.tiers().disabled(image.topic(id).orElseThrow(), Map.of()));
     return with(image, image.mirrors(), tiers, image.metadataOffset() + 1);
   }
 

@@ -105,7 +105,7 @@ public final class RestoreVerticle extends VerticleBase {
     Search(RestoreQuery asked) {
       this.asked = asked;
       deadlineMs = clock.nowMs() + Math.min(asked.maxWaitMs(), MAX_TIMEOUT_MS);
-      own = new HashSet<>(asked.tiers().deletedFolders());
+      own = new HashSet<>(asked.tiers().deletedFolders().keySet());
       asked.tiers().topics().values().forEach(topic -> own.add(topic.folder()));
     }
 

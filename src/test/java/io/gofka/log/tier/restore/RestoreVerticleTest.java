@@ -15,6 +15,7 @@ import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.restore.FoundFolder.Plan;
 import io.gofka.log.tier.restore.RestoreVerticle.Listed;
+import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TiersImage;
 import io.gofka.platform.bucket.BucketException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.TreePMap;
 
 /** Each piece has ten records and ten bytes; that of generation n ends at offset 10 n. */
 @Timeout(60)
@@ -305,8 +307,9 @@ class RestoreVerticleTest {
             OLD + "/00/z",
             OLD + "/0/9-9.log")
         .forEach(key -> bucket.put(key, new byte[1]));
-    UUID gone = new UUID(0, 1);
-    tiers = tiers.with(gone, new TieredTopicImage(cluster + "gone-00000001")).disabled(gone);
+    tiers =
+        tiers.withDeletedFolders(
+            TreePMap.singleton(cluster + "gone-00000001", DeletedFolder.EMPTYING));
     tiers = tiers.with(new UUID(0, 2), new TieredTopicImage(LATER));
 
     assertEquals(List.of(OLD), list().folders().stream().map(it -> it.folder()).toList());

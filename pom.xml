@@ -33,14 +33,17 @@
 
     <!-- libraries -->
     <vertx.version>5.2.3</vertx.version>
+    <netty.version>4.2.21.Final</netty.version>
     <protobuf.version>4.32.1</protobuf.version>
-    <jackson.version>2.22.1</jackson.version>
+    <jackson.version>2.22.4</jackson.version>
     <logback.version>1.6.10</logback.version>
     <picocli.version>4.7.7</picocli.version>
     <mutiny.version>3.3.2</mutiny.version>
     <slf4j.version>2.0.19</slf4j.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <aws.version>2.59.7</aws.version>
+    <httpclient.version>5.6.5</httpclient.version>
+    <httpcore.version>5.4.4</httpcore.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <lit.version>3.3.2</lit.version>
     <sockjs.version>1.6.1</sockjs.version>
@@ -51,7 +54,7 @@
     <json-schema.version>2.0.8</json-schema.version>
     <jackson3.version>3.1.8</jackson3.version>
     <lz4.version>1.16.0</lz4.version>
-    <snappy.version>1.1.10.8</snappy.version>
+    <snappy.version>1.1.10.12</snappy.version>
     <zstd.version>1.6.0-2</zstd.version>
     <rocksdb.version>10.1.3</rocksdb.version>
     <micrometer.version>1.16.0</micrometer.version>
@@ -110,12 +113,36 @@
         <type>pom</type>
         <scope>import</scope>
       </dependency>
+      <!-- A later patch than Vert.x brings. Check it at each update of Vert.x. -->
+      <dependency>
+        <groupId>io.netty</groupId>
+        <artifactId>netty-bom</artifactId>
+        <version>${netty.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
       <dependency>
         <groupId>io.vertx</groupId>
         <artifactId>vertx-dependencies</artifactId>
         <version>${vertx.version}</version>
         <type>pom</type>
         <scope>import</scope>
+      </dependency>
+      <!-- Later patches than the AWS SDK brings. Check them at each update of the SDK. -->
+      <dependency>
+        <groupId>org.apache.httpcomponents.client5</groupId>
+        <artifactId>httpclient5</artifactId>
+        <version>${httpclient.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5</artifactId>
+        <version>${httpcore.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.httpcomponents.core5</groupId>
+        <artifactId>httpcore5-h2</artifactId>
+        <version>${httpcore.version}</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -329,7 +356,7 @@
       <version>${hazelcast.version}</version>
       <optional>true</optional>
     </dependency>
-    <!-- For tiered storage; loaded only with a bucket. Without its Netty client, Vert.x alone decides Netty's version. -->
+    <!-- For tiered storage; loaded only with a bucket. Its Netty client is not used. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>s3</artifactId>
@@ -346,6 +373,43 @@
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
       <artifactId>sts</artifactId>
+      <version>${aws.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- For profiles from `aws sso login` and `aws login`. -->
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>sso</artifactId>
+      <version>${aws.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>ssooidc</artifactId>
+      <version>${aws.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>signin</artifactId>
       <version>${aws.version}</version>
       <optional>true</optional>
       <exclusions>
@@ -944,7 +1008,7 @@
                     <exclude>org/xerial/snappy/native/FreeBSD/**</exclude>
                     <exclude>org/xerial/snappy/native/SunOS/**</exclude>
                     <exclude>org/xerial/snappy/native/Windows/x86/**</exclude>
-                    <exclude>org/xerial/snappy/native/Linux/android-arm/**</exclude>
+                    <exclude>org/xerial/snappy/native/Linux/android-*/**</exclude>
                     <exclude>org/xerial/snappy/native/Linux/arm*/**</exclude>
                     <exclude>org/xerial/snappy/native/Linux/loongarch64/**</exclude>
                     <exclude>org/xerial/snappy/native/Linux/ppc*/**</exclude>
@@ -1350,7 +1414,7 @@
                     <exclude>io/gofka/protocol/CoordinatorRecords*</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]+(Record|Key|Value|Command|Reply)[.$].*]</exclude>
                     <exclude>%regex[io.gofka.protocol.message.[A-Za-z]*(Broker|Controller|DelegationToken|QuorumEpoch|ShareGroupState|Snapshot|Telemetry).*]</exclude>
-                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|DescribeTiers|Envelope|RestoreTopic|StreamsGroupHeartbeat|UpdateRaftVoter|Vote)Re(quest|sponse).*]</exclude>
+                    <exclude>%regex[io.gofka.protocol.message.(AllocateProducerIds|AlterConfigs|AlterPartition|AlterReplicaLogDirs|AssignReplicasToDirs|ClaimBucket|DescribeTiers|Envelope|RestoreTopic|StreamsGroupHeartbeat|UpdateRaftVoter|VerifyTier|Vote)Re(quest|sponse).*]</exclude>
                   </excludes>
                 </filter>
                 <!-- Only for the text of the Apache License, which the jars of Vert.x and Netty lack. -->

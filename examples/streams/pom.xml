@@ -23,7 +23,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.datatype</groupId>
       <artifactId>jackson-datatype-jsr310</artifactId>
-      <version>2.22.1</version>
+      <version>2.22.4</version>
     </dependency>
     <!-- Shows the log, which tells of late records and stuck tasks. Any back end of SLF4J does. -->
     <dependency>

@@ -308,10 +308,10 @@ class ArchitectureTest {
 
   /** Its classes are loaded only with a bucket, and the jar for tests lacks them. */
   @ArchTest
-  static final ArchRule ONLY_ONE_CLASS_KNOWS_THE_AWS_SDK =
+  static final ArchRule ONLY_THE_S3_CLIENT_KNOWS_THE_AWS_SDK =
       noClasses()
           .that()
-          .haveNameNotMatching(".*\\.S3Bucket(\\$.*)?")
+          .haveNameNotMatching(".*\\.S3(Bucket|Connections|Credentials)(\\$.*)?")
           .should()
           .dependOnClassesThat()
           .resideInAnyPackage("software.amazon..", "org.apache.hc..");

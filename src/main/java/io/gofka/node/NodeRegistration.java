@@ -15,7 +15,6 @@ import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
@@ -23,6 +22,7 @@ import io.gofka.metadata.node.BrokerLifecycleVerticle;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeKeys;
+import io.gofka.platform.bucket.BucketAddress;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.Listener;
@@ -225,16 +225,11 @@ final class NodeRegistration {
   /** Empty for a broker without a bucket. */
   private Optional<Map<String, VersionRange>> featuresWithBucket() {
     return RemoteConfig.of(config.kafka())
+        .map(remote -> new BucketAddress(remote, System.getenv()))
         .map(
             at ->
-                at.endpoint().map(uri -> uri.getAuthority() + "/").orElse("")
-                    + at.bucket()
-                    + "/"
-                    + at.prefix())
-        .map(location -> BrokerBucket.addedTo(Features.supported(), location))
-        .map(
-            features ->
-                new DeleteDelay(RemoteConfig.deleteDelayMs(config.kafka())).addedTo(features));
+                BrokerBucket.addedTo(
+                    Features.supported(), at.configuredLocation(), at.resolvedLocation()));
   }
 
   private static Endpoint unadvertised(Listener listener) {

@@ -15,6 +15,7 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.log.tier.read.RemoteReads;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.RemoteConfig;
+import io.gofka.platform.config.RemoteRequests;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.TierWorkload.Situation;
 import io.netty.buffer.ByteBuf;
@@ -47,7 +48,19 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
     this.bucket = workload.bucket();
     this.life = broker.incarnation();
     this.cacheBytes = 8_000L << (3 * broker.world().between(0, 2));
-    var config = new RemoteConfig("b", "r", Optional.empty(), "", "", false, cacheBytes, 1, 3, 500);
+    var config =
+        new RemoteConfig(
+            "b",
+            "r",
+            Optional.empty(),
+            "",
+            "",
+            false,
+            RemoteRequests.DEFAULT,
+            cacheBytes,
+            1,
+            3,
+            500);
     this.reads = new RemoteReads(bucket, () -> config, this);
     Clock fast =
         new Clock() {

@@ -1,5 +1,7 @@
 package io.gofka.log.tier;
 
+import static io.gofka.platform.bucket.BucketException.withoutRequestId;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -234,7 +236,7 @@ public final class TierVerticle extends VerticleBase {
   }
 
   private void onChecked(String found) {
-    if (!isStopped && !found.equals(problem)) {
+    if (!isStopped && !withoutRequestId(found).equals(withoutRequestId(problem))) {
       if (found.isEmpty()) {
         LOG.info("The bucket can be used again");
       } else {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
  */
 public final class BrokerBucket {
   private static final String AT = "gofka.remote.at.";
+  private static final String RESOLVED = "gofka.remote.resolved.";
 
   private BrokerBucket() {}
 
@@ -26,21 +27,51 @@ public final class BrokerBucket {
     return all;
   }
 
+  /**
+   * @param location as the broker's settings spell it; release 0.2 knows only this text
+   * @param resolved equal for all spellings, and with an endpoint from the environment
+   */
+  public static Map<String, VersionRange> addedTo(
+      Map<String, VersionRange> features, String location, String resolved) {
+    Map<String, VersionRange> all = addedTo(features, location);
+    all.put(RESOLVED + resolved, all.get(AT + location));
+    return all;
+  }
+
   /** The location in a broker's features; empty if it has no bucket. */
   public static Optional<String> in(Map<String, VersionRange> features) {
+    return after(AT, features);
+  }
+
+  private static Optional<String> after(String prefix, Map<String, VersionRange> features) {
     return features.keySet().stream()
-        .filter(name -> name.startsWith(AT))
-        .map(name -> name.substring(AT.length()))
+        .filter(name -> name.startsWith(prefix))
+        .map(name -> name.substring(prefix.length()))
         .findFirst();
+  }
+
+  /** How many different locations the registered brokers with a bucket have. */
+  public static long locationCount(ClusterImage image) {
+    return nodesByLocation(image).keySet().stream().filter(it -> !it.isEmpty()).count();
+  }
+
+  /** Resolved locations can be compared only when every broker with a bucket has registered one. */
+  private static Map<String, Set<String>> nodesByLocation(ClusterImage image) {
+    boolean areResolved =
+        image.brokers().values().stream()
+            .map(BrokerImage::features)
+            .allMatch(features -> in(features).isEmpty() || after(RESOLVED, features).isPresent());
+    Map<String, Set<String>> nodes = new TreeMap<>();
+    for (BrokerImage broker : image.brokers().values()) {
+      String location = after(areResolved ? RESOLVED : AT, broker.features()).orElse("");
+      nodes.computeIfAbsent(location, none -> new TreeSet<>()).add(broker.nodeId());
+    }
+    return nodes;
   }
 
   /** Why the registered brokers have no common bucket; empty if they have one. */
   public static Optional<String> whyNotShared(ClusterImage image) {
-    Map<String, Set<String>> nodes = new TreeMap<>();
-    for (BrokerImage broker : image.brokers().values()) {
-      String location = in(broker.features()).orElse("");
-      nodes.computeIfAbsent(location, none -> new TreeSet<>()).add(broker.nodeId());
-    }
+    Map<String, Set<String>> nodes = nodesByLocation(image);
     if (nodes.containsKey("") || nodes.isEmpty()) {
       return Optional.of(
           "set remote.log.storage.system.enable=true and gofka.remote.bucket on these brokers: "

@@ -1,6 +1,7 @@
 package io.gofka.platform.bucket;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -19,6 +20,7 @@ final class BucketCall implements AutoCloseable {
   private Future<?> deadline;
   private int transferredBytes;
   private Runnable abort = () -> {};
+  private Optional<BucketProxy> proxy = Optional.empty();
   private boolean expired;
 
   BucketCall(ScheduledThreadPoolExecutor timer, Duration timeout) {
@@ -52,11 +54,16 @@ final class BucketCall implements AutoCloseable {
     }
   }
 
-  synchronized void onAttempt(Runnable abortAttempt) {
+  synchronized void onAttempt(Runnable abortAttempt, Optional<BucketProxy> proxyOfAttempt) {
     if (expired) {
       throw new CancellationException();
     }
     abort = abortAttempt;
+    proxy = proxyOfAttempt;
+  }
+
+  synchronized Optional<BucketProxy> proxy() {
+    return proxy;
   }
 
   synchronized boolean isExpired() {

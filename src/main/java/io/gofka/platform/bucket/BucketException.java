@@ -1,8 +1,9 @@
 package io.gofka.platform.bucket;
 
 /**
- * A call of a {@link Bucket} has failed. The message is one sentence for users, with cause and
- * remedy, and without secrets. It is no IOException, because those take a log directory offline.
+ * A call of a {@link Bucket} has failed. The message is one line for users, with cause, remedy and
+ * what the server said, and without secrets. It is no IOException, because those take a log
+ * directory offline.
  */
 public final class BucketException extends RuntimeException {
   private static final long serialVersionUID = 1L;
@@ -24,6 +25,11 @@ public final class BucketException extends RuntimeException {
             + key
             + " is missing in the bucket: restore it, and remove any rule that expires objects.",
         true);
+  }
+
+  /** A message in the form that is equal for repetitions of the same failure. */
+  public static String withoutRequestId(String message) {
+    return message.replaceAll("Request ID: [^,)]*", "");
   }
 
   /** Whether the bucket has answered that it has no such object. Otherwise, that is unknown. */

@@ -10,16 +10,34 @@ import java.util.Optional;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
-/** Cause and remedy of each way in which a call can fail, in one sentence. */
-record BucketFailures(RemoteConfig config) {
-  private static final String CHECK_ENDPOINT =
-      "check gofka.remote.endpoint, the network, and that the server runs";
+/**
+ * Cause and remedy of each way in which a call can fail, in one sentence.
+ *
+ * @param proxy through which the call was sent
+ */
+record BucketFailures(RemoteConfig config, BucketAddress address, Optional<BucketProxy> proxy) {
+  BucketFailures through(Optional<BucketProxy> used) {
+    return new BucketFailures(config, address, used);
+  }
 
-  /** The server has answered with an error; {@code code} is empty if that is none of S3's. */
-  BucketException ofAnswer(
-      String action, String key, int status, String code, Optional<String> region) {
-    return switch (code) {
-      case "NoSuchKey" -> BucketException.missingObject(key);
+  BucketException ofAnswer(String action, String key, Refusal refusal) {
+    return refusal.code().equals("NoSuchKey")
+        ? BucketException.missingObject(key)
+        : new BucketException(explain(action, key, refusal).getMessage() + refusal.quoted());
+  }
+
+  private BucketException explain(String action, String key, Refusal refusal) {
+    if (refusal.isWrongRegion()) {
+      return because(
+          "is not in the region " + address.regions().get(0),
+          "set gofka.remote.region to " + refusal.region().orElse("its region"));
+    }
+    if (refusal.code().matches("(?i)kms.*") || refusal.message().matches(".*\\bkms:[A-Z].*")) {
+      return because(
+          "can't use its KMS key to " + action + " objects",
+          "enable the key, allow the broker kms:GenerateDataKey and kms:Decrypt on it, and check gofka.remote.kms.key.id");
+    }
+    return switch (refusal.code()) {
       case "NoSuchBucket" -> because("doesn't exist", "create it, or correct gofka.remote.bucket");
       case "InvalidAccessKeyId", "AuthorizationQueryParametersError" ->
           because("doesn't know the access key", "correct AWS_ACCESS_KEY_ID");
@@ -32,16 +50,14 @@ record BucketFailures(RemoteConfig config) {
       case "AccessDenied" ->
           because(
               "doesn't allow these keys to " + action + " objects",
-              "allow them to get, put, list and delete");
+              "allow them to get, put, list and delete"
+                  + (action.equals("put")
+                      ? ", and if a policy demands encryption, set gofka.remote.encryption or gofka.remote.kms.key.id"
+                      : ""));
+      case "SecondLevelDomainForbidden", "PathStyleDomainForbidden", "VirtualHostDomainRequired" ->
+          because("must be named in the host name", "set gofka.remote.addressing to virtual");
       case "RequestTimeTooSkewed" ->
           because("has another time than this broker", "synchronize the clocks of both");
-      case "AuthorizationHeaderMalformed",
-          "PermanentRedirect",
-          "IllegalLocationConstraintException",
-          "InvalidRegion" ->
-          because(
-              "is not in the region " + config.region(),
-              "set gofka.remote.region to " + region.orElse("its region"));
       case "InvalidRange" ->
           because("has fewer bytes in " + key + " than were uploaded", "restore that object");
       case "InvalidObjectState" ->
@@ -50,13 +66,36 @@ record BucketFailures(RemoteConfig config) {
           because(
               "has received other bytes for " + key + " than were checked",
               "check this broker's disk and the network");
-      default ->
-          code.isEmpty() && status < 500 && status != 429
-              ? notS3()
-              : because(
-                  ("answers a " + action + " with " + status + " " + code).strip(),
-                  "look at the server's log and load");
+      default -> explainStatus(action, refusal.status(), refusal.code());
     };
+  }
+
+  private BucketException explainStatus(String action, int status, String code) {
+    String cause = ("answers a " + action + " with " + status + " " + code).strip();
+    if (proxy.isPresent() && code.isEmpty()) {
+      return status == 407
+          ? because(
+              "can't be reached without the proxy's login",
+              "give its user and password with " + proxy.get().source())
+          : because(cause, checkConnection());
+    }
+    if (status >= 500 || status == 429) {
+      return because(cause, "if that lasts, check the server's state and load");
+    }
+    return code.isEmpty()
+        ? notS3()
+        : because(cause, "check the bucket's policy and the settings gofka.remote.*");
+  }
+
+  private String checkConnection() {
+    return proxy
+        .map(
+            it ->
+                "check "
+                    + it.source()
+                    + " and the proxy's rules, or add the bucket's host to "
+                    + it.directHostsSource())
+        .orElse("check " + address.endpointSource() + ", the network, and that the server runs");
   }
 
   /** There was no answer, or none that can be used. */
@@ -65,10 +104,12 @@ record BucketFailures(RemoteConfig config) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       if (cause instanceof BucketException known) {
         return known;
-      } else if (cause instanceof UnknownHostException) {
+      } else if (cause instanceof UnknownHostException && proxy.isEmpty()) {
         return because(
             "has a host name that isn't found",
-            "check gofka.remote.endpoint, gofka.remote.region and DNS");
+            "check "
+                + address.endpointSource()
+                + ", gofka.remote.region, gofka.remote.addressing and DNS");
       } else if (cause instanceof CertificateException
           || cause instanceof SSLPeerUnverifiedException) {
         return because(
@@ -79,22 +120,26 @@ record BucketFailures(RemoteConfig config) {
         found =
             because(
                 "can't be reached with TLS",
-                "check the port in gofka.remote.endpoint, and whether it needs http://");
+                proxy.isPresent()
+                    ? checkConnection()
+                    : "check the port in "
+                        + address.endpointSource()
+                        + ", and whether it needs http://");
       } else if (cause instanceof IOException) {
-        found = because("can't be reached (" + cause.getMessage() + ")", CHECK_ENDPOINT);
+        found = because("can't be reached (" + cause.getMessage() + ")", checkConnection());
       }
     }
     return found;
   }
 
   BucketException timeout(Duration timeout) {
-    return because("hasn't answered in time (" + timeout.toSeconds() + " s)", CHECK_ENDPOINT);
+    return because("hasn't answered in time (" + timeout.toSeconds() + " s)", checkConnection());
   }
 
   BucketException notS3() {
     return because(
         "is on a server that doesn't answer like S3",
-        "check the port and the scheme in gofka.remote.endpoint");
+        "check the port and the scheme in " + address.endpointSource());
   }
 
   BucketException noTrust(String cause) {
@@ -104,14 +149,21 @@ record BucketFailures(RemoteConfig config) {
   BucketException noKeys() {
     return because(
         "needs keys, and this broker has found none",
-        "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or "
-            + (config.awsCredentials()
-                ? "check its profile or role"
-                : "set gofka.remote.credentials to aws"));
+        "set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or set gofka.remote.credentials to aws");
+  }
+
+  BucketException noKeysInChain(String causes) {
+    BucketException summary =
+        because(
+            "needs keys, and this broker has got none",
+            "check its profile or role, or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY");
+    return new BucketException(summary.getMessage() + " The sources of keys say: " + causes);
   }
 
   private BucketException because(String cause, String remedy) {
-    String server = config.endpoint().map(URI::toString).orElse("Amazon S3");
+    String server =
+        address.endpoint().map(URI::toString).orElse("Amazon S3")
+            + proxy.map(it -> " (through the proxy " + it + ")").orElse("");
     return new BucketException(
         "The bucket " + config.bucket() + " at " + server + " " + cause + ": " + remedy + ".");
   }

@@ -10,17 +10,15 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
-import software.amazon.awssdk.auth.credentials.AwsCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
-import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
 import software.amazon.awssdk.auth.credentials.DefaultCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
@@ -35,7 +33,6 @@ import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.http.TlsTrustManagersProvider;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
-import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
@@ -43,9 +40,9 @@ import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 
 /**
- * A bucket through S3's API, and the only class that uses the AWS SDK. It asks for nothing that
- * compatible servers lack: no newer checksums, no chunked encoding, no deletes in bulk. Region and
- * defaults mode are never discovered, which would ask a cloud's metadata service.
+ * A bucket through S3's API, with the AWS SDK. It asks for nothing that compatible servers lack: no
+ * newer checksums, no chunked encoding, no deletes in bulk. Region and defaults mode are never
+ * discovered, which would ask a cloud's metadata service.
  */
 final class S3Bucket implements Bucket {
   static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
@@ -58,16 +55,26 @@ final class S3Bucket implements Bucket {
   private final Duration timeout;
   private final BucketFailures failures;
   private final Optional<FileTls> trust;
-  private final SdkHttpClient http;
-  private final S3Client s3;
+  private final S3Connections http;
+  private final S3Credentials credentials;
   private final ScheduledThreadPoolExecutor timer = BucketCall.newTimer();
 
   /** The SDK prepares each request on the thread of its caller. */
   private final Map<Thread, BucketCall> running = new ConcurrentHashMap<>();
 
+  /** A client for each of {@link BucketAddress#regions}. */
+  private final List<S3Client> clients;
+
+  /** All clients at first, and later only the client whose region the server has accepted. */
+  private volatile List<S3Client> candidates;
+
   static Bucket open(RemoteConfig config, Map<String, String> environment) {
-    return new S3Bucket(
-        config, environment, () -> DefaultCredentialsProvider.builder().build(), CALL_TIMEOUT);
+    return new S3Bucket(config, environment, S3Bucket::defaultChain, CALL_TIMEOUT);
+  }
+
+  private static AwsCredentialsProvider defaultChain() {
+    S3Connections.useForCredentials();
+    return DefaultCredentialsProvider.builder().build();
   }
 
   S3Bucket(
@@ -77,53 +84,60 @@ final class S3Bucket implements Bucket {
       Duration timeout) {
     this.config = config;
     this.timeout = timeout;
-    failures = new BucketFailures(config);
-    trust = config.usesTls() ? trustIn(environment) : Optional.empty();
-    boolean mayUseProxy =
-        config
-            .endpoint()
-            .filter(uri -> uri.getHost().matches("localhost|127[.\\d]+|\\[::1]"))
-            .isEmpty();
+    var variables = new Variables(environment);
+    var address = new BucketAddress(config, environment);
+    failures = new BucketFailures(config, address, Optional.empty());
+    trust = address.usesTls() ? trustIn(variables) : Optional.empty();
+    credentials =
+        new S3Credentials(
+            variables,
+            config.awsCredentials() ? Optional.of(awsChain.get()) : Optional.empty(),
+            failures);
+    boolean isLocal =
+        address.endpoint().filter(uri -> BucketProxy.isLoopback(uri.getHost())).isPresent();
     http =
-        Apache5HttpClient.builder()
-            .connectionTimeout(CONNECT_TIMEOUT)
-            .socketTimeout(CALL_TIMEOUT)
-            .maxConnections(MAX_CONNECTIONS)
-            .tlsTrustManagersProvider(
-                trust.<TlsTrustManagersProvider>map(tls -> tls::trustManagers).orElse(null))
-            .proxyConfiguration(
-                ProxyConfiguration.builder()
-                    .useSystemPropertyValues(mayUseProxy)
-                    .useEnvironmentVariableValues(mayUseProxy)
-                    .build())
-            .build();
-    AwsCredentialsProvider keys =
-        config.awsCredentials() ? awsChain.get() : () -> keysIn(environment);
-    s3 =
-        S3Client.builder()
-            .httpClient(new AbortingClient())
-            .region(Region.of(config.region()))
-            .defaultsMode(DefaultsMode.STANDARD)
-            .endpointOverride(config.endpoint().orElse(null))
-            .forcePathStyle(config.endpoint().isPresent())
-            .credentialsProvider(() -> resolve(keys))
-            .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
-            .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
-            .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
-            .overrideConfiguration(
-                client ->
-                    client
-                        .defaultProfileFile(ProfileFile.aggregator().build())
-                        .retryStrategy(
-                            AwsRetryStrategy.standardRetryStrategy().toBuilder()
-                                .maxAttempts(MAX_ATTEMPTS)
-                                .build()))
-            .build();
+        new S3Connections(
+            isLocal ? Optional.empty() : BucketProxy.find(variables, address.usesTls()),
+            this::connections);
+    clients = address.regions().stream().map(region -> client(address, region)).toList();
+    candidates = clients;
   }
 
-  private Optional<FileTls> trustIn(Map<String, String> environment) {
+  private SdkHttpClient connections(Apache5HttpClient.Builder builder) {
+    return builder
+        .connectionTimeout(CONNECT_TIMEOUT)
+        .socketTimeout(CALL_TIMEOUT)
+        .maxConnections(MAX_CONNECTIONS)
+        .tlsTrustManagersProvider(
+            trust.<TlsTrustManagersProvider>map(tls -> tls::trustManagers).orElse(null))
+        .build();
+  }
+
+  private S3Client client(BucketAddress address, String region) {
+    return S3Client.builder()
+        .httpClient(new AbortingClient())
+        .region(Region.of(region))
+        .defaultsMode(DefaultsMode.STANDARD)
+        .endpointOverride(address.endpoint().orElse(null))
+        .forcePathStyle(address.isPathStyle())
+        .credentialsProvider(credentials)
+        .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
+        .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+        .serviceConfiguration(service -> service.chunkedEncodingEnabled(false))
+        .overrideConfiguration(
+            client ->
+                client
+                    .defaultProfileFile(ProfileFile.aggregator().build())
+                    .retryStrategy(
+                        AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                            .maxAttempts(MAX_ATTEMPTS)
+                            .build()))
+        .build();
+  }
+
+  private Optional<FileTls> trustIn(Variables variables) {
     boolean isSet = !config.truststore().isEmpty();
-    String path = isSet ? config.truststore() : environment.getOrDefault(CA_BUNDLE, "").strip();
+    String path = isSet ? config.truststore() : variables.text(CA_BUNDLE);
     var settings =
         new TlsSettings(
             name -> Optional.of(path).filter(any -> name.equals("ssl.truststore.location")),
@@ -145,13 +159,15 @@ final class S3Bucket implements Bucket {
       call(
           "put",
           key,
-          call -> {
+          (s3, call) -> {
             String tag =
                 s3.putObject(
                         request ->
                             request
                                 .bucket(config.bucket())
                                 .key(config.prefix() + key)
+                                .serverSideEncryption(config.requests().encryption().orElse(null))
+                                .ssekmsKeyId(config.requests().kmsKeyId().orElse(null))
                                 .contentMD5(Base64.getEncoder().encodeToString(md5)),
                         RequestBody.fromContentProvider(
                             () -> range.open(call), length, "application/octet-stream"))
@@ -170,7 +186,7 @@ final class S3Bucket implements Bucket {
     return call(
         "get",
         key,
-        call ->
+        (s3, call) ->
             s3.getObject(
                 request -> request.bucket(config.bucket()).key(config.prefix() + key).range(range),
                 (GetObjectResponse response, AbortableInputStream body) -> {
@@ -208,7 +224,7 @@ final class S3Bucket implements Bucket {
     return call(
         "list",
         prefix,
-        call -> {
+        (s3, call) -> {
           ListObjectsV2Response page =
               s3.listObjectsV2(
                   request ->
@@ -237,7 +253,7 @@ final class S3Bucket implements Bucket {
       call(
           "delete",
           key,
-          call ->
+          (s3, call) ->
               s3.deleteObject(
                   request -> request.bucket(config.bucket()).key(config.prefix() + key)));
     } catch (BucketException failed) {
@@ -251,35 +267,60 @@ final class S3Bucket implements Bucket {
   public void close() {
     timer.shutdownNow();
     running.values().forEach(BucketCall::expire);
-    s3.close();
+    clients.forEach(S3Client::close);
     http.close();
   }
 
   /** No cause is passed on: the messages of servers can contain the access key. */
   @CanIgnoreReturnValue
-  private <T> T call(String action, String key, Function<BucketCall, T> request) {
+  private <T> T call(String action, String key, BiFunction<S3Client, BucketCall, T> request) {
     BucketCall call = new BucketCall(timer, timeout);
     running.put(Thread.currentThread(), call);
     try (call) {
       call.renewDeadline();
-      return request.apply(call);
+      return inItsRegion(s3 -> request.apply(s3, call));
     } catch (AwsServiceException refused) {
-      var details = refused.awsErrorDetails();
-      throw failures.ofAnswer(
-          action,
-          config.prefix() + key,
-          refused.statusCode(),
-          Objects.requireNonNullElse(details.errorCode(), ""),
-          details.sdkHttpResponse().firstMatchingHeader("x-amz-bucket-region"));
+      throw failures
+          .through(call.proxy())
+          .ofAnswer(action, config.prefix() + key, refusal(refused));
     } catch (RuntimeException failed) {
       if (timer.isShutdown()) {
         throw new BucketException("The call has ended because the broker is stopping.");
       }
       trust.ifPresent(FileTls::latest); // The server may have a new CA, and the file too.
-      throw call.isExpired() ? failures.timeout(timeout) : failures.of(failed);
+      BucketFailures ofCall = failures.through(call.proxy());
+      throw call.isExpired() ? ofCall.timeout(timeout) : ofCall.of(failed);
     } finally {
       running.remove(Thread.currentThread());
     }
+  }
+
+  private <T> T inItsRegion(Function<S3Client, T> request) {
+    List<S3Client> untried = candidates;
+    for (int i = 0; ; i++) {
+      try {
+        T answer = request.apply(untried.get(i));
+        candidates = List.of(untried.get(i));
+        return answer;
+      } catch (AwsServiceException refused) {
+        if (i == untried.size() - 1 || !refusal(refused).mayBeWrongRegion()) {
+          throw refused;
+        }
+      }
+    }
+  }
+
+  private Refusal refusal(AwsServiceException refused) {
+    var details = refused.awsErrorDetails();
+    return new Refusal(
+        refused.statusCode(),
+        Refusal.shown(details.errorCode(), List.of()),
+        credentials.shown(details.errorMessage()),
+        credentials.shown(refused.requestId()),
+        details
+            .sdkHttpResponse()
+            .firstMatchingHeader("x-amz-bucket-region")
+            .map(credentials::shown));
   }
 
   /** Any web server answers with 200, which must not pass for an upload or an empty listing. */
@@ -290,30 +331,12 @@ final class S3Bucket implements Bucket {
     return partOfAnswer;
   }
 
-  private AwsCredentials resolve(AwsCredentialsProvider keys) {
-    try {
-      return keys.resolveCredentials();
-    } catch (RuntimeException none) {
-      throw failures.noKeys();
-    }
-  }
-
-  /** Strips the values, because secrets from files often end with a line break. */
-  private static AwsCredentials keysIn(Map<String, String> environment) {
-    String id = environment.getOrDefault("AWS_ACCESS_KEY_ID", "").strip();
-    String secret = environment.getOrDefault("AWS_SECRET_ACCESS_KEY", "").strip();
-    String token = environment.getOrDefault("AWS_SESSION_TOKEN", "").strip();
-    return token.isEmpty()
-        ? AwsBasicCredentials.create(id, secret)
-        : AwsSessionCredentials.create(id, secret, token);
-  }
-
   /** Lets the deadline of a call close the connection of its request. */
   private final class AbortingClient implements SdkHttpClient {
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
       ExecutableHttpRequest prepared = http.prepareRequest(request);
-      running.get(Thread.currentThread()).onAttempt(prepared::abort);
+      running.get(Thread.currentThread()).onAttempt(prepared::abort, http.proxyOf(request));
       return prepared;
     }
 

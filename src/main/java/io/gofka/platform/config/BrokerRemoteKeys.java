@@ -33,9 +33,9 @@ final class BrokerRemoteKeys {
       REMOTE_KEYS.add(
           ofText(
               "gofka.remote.region",
-              "us-east-1",
+              RemoteConfig.DEFAULT_REGION,
               matching("a region such as eu-central-1", "[\\w-]{1,63}")),
-          "The region of the bucket.");
+          "The region of the bucket. If it is not set, the region in AWS_REGION is tried first.");
 
   static final ConfigKey<String> GOFKA_REMOTE_ENDPOINT =
       REMOTE_KEYS.add(
@@ -46,7 +46,28 @@ final class BrokerRemoteKeys {
                       "an address such as https://s3.internal:9000, without user and path",
                       BrokerRemoteKeys::isEndpoint)
                   .orEmpty()),
-          "The server that has the bucket; empty for Amazon S3.");
+          "The server that has the bucket. By default the server in AWS_ENDPOINT_URL_S3 or"
+              + " AWS_ENDPOINT_URL, or else Amazon S3.");
+
+  static final ConfigKey<String> GOFKA_REMOTE_ADDRESSING =
+      REMOTE_KEYS.add(
+          ofText("gofka.remote.addressing", "auto", oneOf("auto", "path", "virtual")),
+          "Whether requests have the bucket's name in the path, or in the host name (virtual)."
+              + " With auto, it is in the path if gofka.remote.endpoint is set.");
+
+  static final ConfigKey<String> GOFKA_REMOTE_ENCRYPTION =
+      REMOTE_KEYS.add(
+          ofText(
+              "gofka.remote.encryption", "", oneOf("AES256", "aws:kms", "aws:kms:dsse").orEmpty()),
+          "The server-side encryption that each upload asks for. Empty leaves it to the bucket.");
+
+  static final ConfigKey<String> GOFKA_REMOTE_KMS_KEY_ID =
+      REMOTE_KEYS.add(
+          ofText(
+              "gofka.remote.kms.key.id",
+              "",
+              matching("a key's ARN, id or alias", "[!-~]{1,2048}").orEmpty()),
+          "The KMS key that each upload asks for. With it, the encryption is aws:kms by default.");
 
   static final ConfigKey<String> GOFKA_REMOTE_SSL_TRUSTSTORE_LOCATION =
       REMOTE_KEYS.add(

@@ -12,7 +12,8 @@ import java.util.Optional;
 /**
  * A broker's settings of tiered storage. The last three can be altered while it runs.
  *
- * @param endpoint empty for Amazon S3
+ * @param region empty if it is not set
+ * @param endpoint empty if it is not set
  * @param truststore a path, or empty
  * @param prefix empty, or a folder with a slash at its end
  * @param awsCredentials whether keys are looked for wherever Amazon's tools do
@@ -24,10 +25,12 @@ public record RemoteConfig(
     String truststore,
     String prefix,
     boolean awsCredentials,
+    RemoteRequests requests,
     long cacheBytes,
     long copyMaxBytesPerSecond,
     int readerThreads,
     int fetchMaxWaitMs) {
+  public static final String DEFAULT_REGION = "us-east-1";
   public static final String TRUSTSTORE = "gofka.remote.ssl.truststore.location";
 
   public static final long DEFAULT_DELETE_DELAY_MS = 86_400_000;
@@ -45,17 +48,19 @@ public record RemoteConfig(
 
   /** What replaces the settings of Aiven's plug-in. */
   private static final Map<String, String> COUNTERPARTS =
-      Map.of(
-          "storage.s3.bucket.name", "gofka.remote.bucket",
-          "storage.s3.region", "gofka.remote.region",
-          "storage.s3.endpoint.url", "gofka.remote.endpoint",
-          "key.prefix", "gofka.remote.prefix",
-          "storage.aws.access.key.id", "the variable AWS_ACCESS_KEY_ID",
-          "storage.aws.secret.access.key", "the variable AWS_SECRET_ACCESS_KEY",
-          "storage.aws.credentials.provider.class", "gofka.remote.credentials",
-          "fetch.chunk.cache.size", "gofka.remote.cache.bytes",
-          "upload.rate.limit.bytes.per.second", "remote.log.manager.copy.max.bytes.per.second",
-          "encryption.enabled", "the bucket's own encryption");
+      Map.ofEntries(
+          Map.entry("storage.s3.bucket.name", "gofka.remote.bucket"),
+          Map.entry("storage.s3.region", "gofka.remote.region"),
+          Map.entry("storage.s3.endpoint.url", "gofka.remote.endpoint"),
+          Map.entry("key.prefix", "gofka.remote.prefix"),
+          Map.entry("storage.aws.access.key.id", "the variable AWS_ACCESS_KEY_ID"),
+          Map.entry("storage.aws.secret.access.key", "the variable AWS_SECRET_ACCESS_KEY"),
+          Map.entry("storage.aws.credentials.provider.class", "gofka.remote.credentials"),
+          Map.entry("fetch.chunk.cache.size", "gofka.remote.cache.bytes"),
+          Map.entry(
+              "upload.rate.limit.bytes.per.second", "remote.log.manager.copy.max.bytes.per.second"),
+          Map.entry("encryption.enabled", "gofka.remote.encryption"),
+          Map.entry("storage.s3.path.style.access.enabled", "gofka.remote.addressing"));
 
   /** Empty when tiered storage is off. */
   public static Optional<RemoteConfig> of(BrokerConfig config) {
@@ -65,7 +70,9 @@ public record RemoteConfig(
     return Optional.of(
         new RemoteConfig(
             config.get(GOFKA_REMOTE_BUCKET),
-            config.get(BrokerRemoteKeys.GOFKA_REMOTE_REGION),
+            config.isSet(BrokerRemoteKeys.GOFKA_REMOTE_REGION)
+                ? config.get(BrokerRemoteKeys.GOFKA_REMOTE_REGION)
+                : "",
             config
                 .find(BrokerRemoteKeys.GOFKA_REMOTE_ENDPOINT)
                 .filter(text -> !text.isEmpty())
@@ -73,6 +80,7 @@ public record RemoteConfig(
             config.get(BrokerRemoteKeys.GOFKA_REMOTE_SSL_TRUSTSTORE_LOCATION),
             config.get(BrokerRemoteKeys.GOFKA_REMOTE_PREFIX),
             config.get(BrokerRemoteKeys.GOFKA_REMOTE_CREDENTIALS).equals("aws"),
+            RemoteRequests.of(config),
             config
                 .find(BrokerRemoteKeys.GOFKA_REMOTE_CACHE_BYTES)
                 .orElse(Math.min(DEFAULT_CACHE_BYTES, Runtime.getRuntime().maxMemory() / 4)),
@@ -101,6 +109,7 @@ public record RemoteConfig(
             ConfigError.of(enable, "true", "set together with " + GOFKA_REMOTE_BUCKET.name()));
       }
       RemoteConfig remote = of(config).orElseThrow();
+      errors.addAll(remote.requests.mistakes(remote));
       if (!remote.truststore.isEmpty() && !remote.usesTls()) {
         errors.add(
             ConfigError.of(TRUSTSTORE, remote.truststore, "left out with an http:// endpoint"));

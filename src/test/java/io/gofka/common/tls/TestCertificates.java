@@ -30,6 +30,10 @@ public final class TestCertificates {
     return authority.issue("CN=" + name, List.of("127.0.0.1", "node.example"), from, until);
   }
 
+  public Identity server(String host) {
+    return authority.issue("CN=" + host, List.of(host), from, until);
+  }
+
   public Identity client(String subject) {
     return authority.issue(subject, List.of(), from, until);
   }

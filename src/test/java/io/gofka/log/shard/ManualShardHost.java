@@ -22,6 +22,7 @@ import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
+import io.gofka.platform.config.RemoteRequests;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -246,7 +247,18 @@ public class ManualShardHost implements ShardHost {
   /** With ten reader threads, and half a second of {@code remote.fetch.max.wait.ms}. */
   public void readFrom(Bucket bucket, long cacheBytes) {
     var config =
-        new RemoteConfig("b", "r", Optional.empty(), "", "", false, cacheBytes, 1, 10, 500);
+        new RemoteConfig(
+            "b",
+            "r",
+            Optional.empty(),
+            "",
+            "",
+            false,
+            RemoteRequests.DEFAULT,
+            cacheBytes,
+            1,
+            10,
+            500);
     var host =
         new RemoteReads.Host() {
           @Override

@@ -199,6 +199,17 @@ class TierDecisionsTest {
   }
 
   @Test
+  void resolvedLocationsAreComparedOnceAllBrokersHaveRegisteredThem() {
+    create("t", ON);
+    register(1, BrokerBucket.addedTo(Features.supported(), "archive", "s3/archive"));
+    assertEquals(List.of(), errors(commit(1, 10)));
+    register(2, BrokerBucket.addedTo(Features.supported(), "archive", "other/archive"));
+    assertEquals(List.of(INVALID_CONFIG), errors(commit(2, 20)));
+    register(2, BrokerBucket.addedTo(Features.supported(), "s3:443/archive", "s3/archive"));
+    assertEquals(List.of(), errors(commit(2, 20)));
+  }
+
+  @Test
   void noUploadIsCommittedWhileBrokersHaveDifferentBuckets() {
     create("t", ON);
     register(2, BrokerBucket.addedTo(Features.supported(), "other"));

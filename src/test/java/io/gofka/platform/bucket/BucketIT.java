@@ -50,7 +50,7 @@ class BucketIT {
                 try (Bucket wrong = server.open(Map.of(name, "wrong"))) {
                   String message =
                       assertThrows(BucketException.class, () -> wrong.check("c")).getMessage();
-                  assertTrue(message.endsWith(remedy + "."), message);
+                  assertTrue(message.contains(remedy + ". The server says: "), message);
                 }
               });
       server.pause();

@@ -7,25 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.TestCertificates;
+import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.system.process.S3Server;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -123,14 +119,7 @@ class S3BucketTest {
   }
 
   private void listenWithTls(Identity identity) throws Exception {
-    KeyStore store = KeyStore.getInstance("JKS");
-    store.load(null, null);
-    store.setKeyEntry(
-        "server", identity.key(), new char[0], identity.chain().toArray(new Certificate[0]));
-    KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
-    keys.init(store, new char[0]);
-    SSLContext tls = SSLContext.getInstance("TLS");
-    tls.init(keys.getKeyManagers(), null, null);
+    SSLContext tls = MockServer.tls(identity);
     server.close();
     server =
         tls.getServerSocketFactory().createServerSocket(0, 9, InetAddress.getLoopbackAddress());
@@ -192,11 +181,19 @@ class S3BucketTest {
   private Bucket open(String answer, Duration timeout) {
     new Thread(() -> serve(answer)).start();
     S3Server.keepSdkOnThisMachine();
-    Optional<URI> endpoint =
-        Optional.of(URI.create(scheme + "://127.0.0.1:" + server.getLocalPort()));
-    var config =
-        new RemoteConfig(
-            "archive", "us-east-1", endpoint, truststore, "", awsCredentials, 1, 1, 1, 1);
+    var settings =
+        Map.of(
+            "remote.log.storage.system.enable",
+            "true",
+            "gofka.remote.bucket",
+            "archive",
+            "gofka.remote.endpoint",
+            scheme + "://127.0.0.1:" + server.getLocalPort(),
+            "gofka.remote.ssl.truststore.location",
+            truststore,
+            "gofka.remote.credentials",
+            awsCredentials ? "aws" : "environment");
+    RemoteConfig config = RemoteConfig.of(BrokerConfig.of(settings)).orElseThrow();
     Bucket bucket =
         new S3Bucket(
             config, environment, () -> () -> AwsBasicCredentials.create("of-chain", "s"), timeout);

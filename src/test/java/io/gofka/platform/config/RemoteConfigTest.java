@@ -26,11 +26,12 @@ class RemoteConfigTest {
     assertEquals(
         new RemoteConfig(
             "archive",
-            "us-east-1",
+            "",
             Optional.empty(),
             "",
             "",
             false,
+            RemoteRequests.DEFAULT,
             cacheBytes,
             Long.MAX_VALUE,
             10,
@@ -58,6 +59,7 @@ class RemoteConfigTest {
             "ca.pem",
             "a+b/.größe/",
             true,
+            RemoteRequests.DEFAULT,
             32 << 20,
             1000,
             3,
@@ -88,6 +90,9 @@ class RemoteConfigTest {
     "gofka.remote.prefix,a//b",
     "gofka.remote.prefix,a/..",
     "gofka.remote.prefix,./a",
+    "gofka.remote.addressing,host",
+    "gofka.remote.encryption,true",
+    "gofka.remote.kms.key.id,my key",
     "gofka.remote.credentials,profile",
     "remote.log.reader.threads,0",
     "remote.log.storage.manager.class.name,some.Storage",
@@ -95,6 +100,20 @@ class RemoteConfigTest {
   })
   void whatCannotWorkIsRefusedByName(String name, String value) {
     settings.put(name, value);
+    assertEquals(List.of(name), refused());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "gofka.remote.addressing,virtual,gofka.remote.endpoint,http://127.0.0.1",
+    "gofka.remote.addressing,virtual,gofka.remote.bucket,with.dot",
+    "gofka.remote.encryption,AES256,gofka.remote.kms.key.id,alias/k"
+  })
+  void settingThatAnotherContradictsIsRefused(
+      String name, String value, String other, String otherValue) {
+    settings.put(name, value);
+    assertEquals(List.of(), refused());
+    settings.put(other, otherValue);
     assertEquals(List.of(name), refused());
   }
 

@@ -1,11 +1,14 @@
 package io.gofka.dashboard.area.topic;
 
+import static io.gofka.platform.bucket.BucketException.withoutRequestId;
+
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
 import io.gofka.dashboard.cluster.NodeState;
 import io.gofka.dashboard.report.ReportedBucket;
 import io.gofka.dashboard.report.ReportedTier;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.security.Operation;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -89,9 +92,11 @@ public record TieredTopic(
   public static List<String> partitionNotes(List<TieredTopic> topics) {
     Map<String, String> notes = new LinkedHashMap<>();
     for (TieredTopic topic : topics) {
+      var ofBrokers =
+          topic.brokers.values().stream().map(BucketException::withoutRequestId).toList();
       for (int i = 0; i < topic.partitions; i++) {
         String note = topic.led.containsKey(i) ? topic.led.get(i).problem() : NO_LEADER;
-        notes.put(topic.name + "-" + i, topic.brokers.containsValue(note) ? "" : note);
+        notes.put(topic.name + "-" + i, ofBrokers.contains(withoutRequestId(note)) ? "" : note);
       }
     }
     return once(notes, "", "other partition");
@@ -99,7 +104,9 @@ public record TieredTopic(
 
   private static List<String> once(Map<String, String> byName, String kind, String other) {
     Map<String, List<String>> names = new LinkedHashMap<>();
-    byName.forEach((name, it) -> names.computeIfAbsent(it, first -> new ArrayList<>()).add(name));
+    byName.forEach(
+        (name, it) ->
+            names.computeIfAbsent(withoutRequestId(it), first -> new ArrayList<>()).add(name));
     names.remove("");
     List<String> notes = new ArrayList<>();
     names.forEach(
@@ -107,7 +114,7 @@ public record TieredTopic(
           int more = all.size() - 1;
           String others = String.format(Locale.ROOT, " and %,d %s", more, other);
           String who = all.get(0) + (more == 0 ? "" : more == 1 ? others : others + "s");
-          notes.add(kind + who + ": " + sentence);
+          notes.add(kind + who + ": " + byName.get(all.get(0)));
         });
     return notes;
   }

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.pcollections.TreePMap;
@@ -143,5 +144,13 @@ class TieredTopicTest {
     new TierSources(null, new TestCluster())
         .all()
         .forEach(source -> assertTrue(source.read(new JsonObject()).failed()));
+  }
+
+  @Test
+  void problemsThatDifferOnlyInTheirRequestIdAreShownOnce() {
+    var problems = Map.of("a", "Denied. (Request ID: 1)", "b", "Denied. (Request ID: 2)");
+    assertEquals(
+        List.of("Broker a and 1 other broker: Denied. (Request ID: 1)"),
+        TieredTopic.brokerNotes(new TreeMap<>(problems)));
   }
 }

@@ -1,0 +1,73 @@
+package io.gofka.platform.bucket;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+
+/** Finds the keys for each request, and keeps them out of messages. For any number of threads. */
+final class S3Credentials implements AwsCredentialsProvider {
+  private final Variables variables;
+  private final Optional<AwsCredentialsProvider> chain;
+  private final BucketFailures failures;
+  private volatile List<String> latest = List.of();
+
+  /**
+   * @param chain empty if the keys are only in the environment
+   */
+  S3Credentials(
+      Variables variables, Optional<AwsCredentialsProvider> chain, BucketFailures failures) {
+    this.variables = variables;
+    this.chain = chain;
+    this.failures = failures;
+  }
+
+  @Override
+  public AwsCredentials resolveCredentials() {
+    AwsCredentials keys = chain.map(this::ofChain).orElseGet(this::ofEnvironment);
+    String token = keys instanceof AwsSessionCredentials session ? session.sessionToken() : "";
+    latest =
+        Stream.of(token, keys.secretAccessKey(), keys.accessKeyId())
+            .filter(text -> !text.isEmpty())
+            .toList();
+    return keys;
+  }
+
+  /** See {@link Refusal#shown}. */
+  String shown(String foreignText) {
+    return Refusal.shown(foreignText, latest);
+  }
+
+  private AwsCredentials ofEnvironment() {
+    String id = variables.text("AWS_ACCESS_KEY_ID");
+    String secret = variables.text("AWS_SECRET_ACCESS_KEY");
+    String token = variables.text("AWS_SESSION_TOKEN");
+    if (id.isEmpty() || secret.isEmpty()) {
+      throw failures.noKeys();
+    }
+    return token.isEmpty()
+        ? AwsBasicCredentials.create(id, secret)
+        : AwsSessionCredentials.create(id, secret, token);
+  }
+
+  private AwsCredentials ofChain(AwsCredentialsProvider providers) {
+    try {
+      return providers.resolveCredentials();
+    } catch (RuntimeException failed) {
+      throw failures.noKeysInChain(shown(causesIn(String.valueOf(failed.getMessage()))));
+    }
+  }
+
+  /** The chain's message without its list of providers, unset keys and the profiles' content. */
+  private static String causesIn(String message) {
+    return message
+        .replaceFirst("(?s)^Unable to load credentials from any .*? : \\[(.*)]$", "$1")
+        .replaceAll(
+            "(SystemProperty|EnvironmentVariable)CredentialsProvider\\(\\): .*?\\)\\., ", "")
+        .replaceAll("CredentialsProvider\\(.*?\\): ", ": ")
+        .replaceAll(": ProfileFile\\(.*?\\)(?=, \\w+: |$)", "");
+  }
+}

@@ -1,0 +1,31 @@
+package io.gofka.platform.bucket;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.stream.Stream;
+
+/** The environment variables and system properties of a process. */
+record Variables(Map<String, String> environment, Properties properties) {
+  record Variable(String name, String value) {}
+
+  Variables(Map<String, String> environment) {
+    this(environment, System.getProperties());
+  }
+
+  /** The first that isn't blank. A name with a dot is a system property. */
+  Optional<Variable> first(String... names) {
+    return Stream.of(names)
+        .map(name -> new Variable(name, text(name)))
+        .filter(variable -> !variable.value().isEmpty())
+        .findFirst();
+  }
+
+  /** Stripped, because secrets from files often end with a line break; empty if it isn't set. */
+  String text(String name) {
+    return (name.contains(".")
+            ? properties.getProperty(name, "")
+            : environment.getOrDefault(name, ""))
+        .strip();
+  }
+}

@@ -1,11 +1,13 @@
 package io.gofka.log.tier;
 
 import io.gofka.common.ApiException;
+import io.gofka.log.tier.format.Envelope;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 
@@ -34,6 +36,12 @@ public final class TierObjects {
     ByteBuffer bytes = ByteBuffer.allocate(piece.metaBytes());
     bucket.get(piece.metaKey().toString(), 0, bytes);
     return checked(bucket, () -> PieceMeta.decode(piece, bytes.flip()));
+  }
+
+  /** Whether the failure shows that an object is missing or damaged, and not only out of reach. */
+  public static boolean isLost(Throwable failure) {
+    return Envelope.isDamage(failure)
+        || (failure instanceof BucketException refused && refused.isMissingObject());
   }
 
   private static <T> T checked(Bucket bucket, Supplier<T> decode) {

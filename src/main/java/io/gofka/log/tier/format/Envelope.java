@@ -10,8 +10,10 @@ import java.util.function.Function;
 import java.util.zip.CRC32C;
 
 /** Kind, version and checksum around a body. The checksum also reveals another object's bytes. */
-final class Envelope {
+public final class Envelope {
   static final int BYTES = 2 * Integer.BYTES;
+
+  private static final String DAMAGED = " is damaged: ";
 
   private Envelope() {}
 
@@ -20,8 +22,15 @@ final class Envelope {
     return out.putInt(crc(key, out.slice(0, out.position()))).array();
   }
 
-  /** Leaves the position of {@code object} as it is. */
-  static <T> T read(ObjectKey key, int magic, ByteBuffer object, Function<ByteBuffer, T> body) {
+  /**
+   * Leaves the position of {@code object} as it is.
+   *
+   * @param magic of version 1
+   * @param bodies a reader for each version
+   */
+  @SafeVarargs
+  static <T> T read(
+      ObjectKey key, int magic, ByteBuffer object, Function<ByteBuffer, T>... bodies) {
     try {
       ByteBuffer in = object.slice();
       int end = in.limit() - Integer.BYTES;
@@ -29,12 +38,12 @@ final class Envelope {
       require(in.getInt(end) == crc(key, in.slice(0, end)), "its checksum is wrong");
       int found = in.limit(end).getInt();
       require(found >>> 8 == magic >>> 8, "it is of another kind");
-      if (found != magic) {
+      if (found < magic || found - magic >= bodies.length) {
         throw new ApiException(
             ErrorCode.KAFKA_STORAGE_ERROR,
             "The object " + key + " has the format of a later release. Upgrade this broker.");
       }
-      T read = body.apply(in);
+      T read = bodies[found - magic].apply(in);
       require(!in.hasRemaining(), "it has bytes after its end");
       return read;
     } catch (BufferUnderflowException | ArithmeticException impossible) {
@@ -47,7 +56,12 @@ final class Envelope {
   static ApiException damaged(ObjectKey key, String why) {
     return new ApiException(
         ErrorCode.KAFKA_STORAGE_ERROR,
-        "The object " + key + " is damaged: " + why + ". Put it back from a backup of the bucket.");
+        "The object " + key + DAMAGED + why + ". Put it back from a backup of the bucket.");
+  }
+
+  /** False for the format of a later release: such an object must not be replaced. */
+  public static boolean isDamage(Throwable failure) {
+    return failure instanceof ApiException && failure.getMessage().contains(DAMAGED);
   }
 
   /** A count from the object, checked before anything is allocated for it. */

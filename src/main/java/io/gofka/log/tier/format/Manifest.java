@@ -2,12 +2,17 @@ package io.gofka.log.tier.format;
 
 import io.gofka.common.ApiException;
 import io.gofka.log.tier.format.ObjectKey.Kind;
+import io.gofka.metadata.image.Mark;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * All that one partition has in the bucket, and what a restore needs to create its topic. The
@@ -16,10 +21,16 @@ import java.util.function.Predicate;
  * @param startOffset the log's start when it was written; the pointer's may be higher
  * @param endOffset after the last batch that was uploaded, also if retention has removed it
  * @param lastEpoch the leader epoch of that batch, -1 if that is unknown
- * @param pieces without a hole from the start to the end; borrowed ones come first
+ * @param pieces without a hole from the start to the end
+ * @param mark the writer's latest; without a mark, the object has the format of release 0.2.0
  */
 public record Manifest(
-    Topic topic, long startOffset, long endOffset, int lastEpoch, List<Piece> pieces) {
+    Topic topic,
+    long startOffset,
+    long endOffset,
+    int lastEpoch,
+    List<Piece> pieces,
+    Optional<Mark> mark) {
   public static final int MAX_PIECES = 100_000;
 
   /** No manifest is larger; one with the most pieces has about 2 MB. */
@@ -48,6 +59,11 @@ public record Manifest(
     Envelope.require(covered <= startOffset, "its pieces begin after its start");
   }
 
+  public Manifest(
+      Topic topic, long startOffset, long endOffset, int lastEpoch, List<Piece> pieces) {
+    this(topic, startOffset, endOffset, lastEpoch, pieces, Optional.empty());
+  }
+
   /** Of a partition that has uploaded nothing. */
   public static Manifest empty(Topic topic) {
     return new Manifest(topic, 0, 0, -1, List.of());
@@ -63,23 +79,20 @@ public record Manifest(
     List<Piece> kept = pieces.subList(0, first(piece -> piece.endOffset() > offset));
     return kept.size() == pieces.size() || kept.isEmpty()
         ? this
-        : new Manifest(topic, startOffset, kept.get(kept.size() - 1).endOffset(), -1, kept);
+        : new Manifest(topic, startOffset, kept.get(kept.size() - 1).endOffset(), -1, kept, mark);
   }
 
-  /**
-   * Whether the object is one of its pieces or their metas.
-   *
-   * @param key in the folder that the partition writes to
-   */
+  /** Whether the object is one of its pieces or their metas. For many keys, use {@link #keys}. */
   public boolean names(ObjectKey key) {
-    int index =
-        first(
-            piece ->
-                piece.key().folder().equals(key.folder())
-                    && piece.key().generation() >= key.generation());
-    return key.kind() != Kind.MANIFEST
-        && index < pieces.size()
-        && pieces.get(index).key().equals(key.as(Kind.LOG));
+    ObjectKey batches = key.as(Kind.LOG);
+    return key.kind() != Kind.MANIFEST && pieces.stream().map(Piece::key).anyMatch(batches::equals);
+  }
+
+  /** Of all pieces and metas. A piece that was uploaded again is newer than the pieces after it. */
+  public Set<ObjectKey> keys() {
+    return pieces.stream()
+        .flatMap(piece -> Stream.of(piece.key(), piece.metaKey()))
+        .collect(Collectors.toSet());
   }
 
   /** Index of the first piece that passes a test which all later ones pass, too. */

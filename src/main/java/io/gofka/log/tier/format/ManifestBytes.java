@@ -4,16 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.gofka.log.tier.format.Manifest.Topic;
 import io.gofka.log.tier.format.ObjectKey.Kind;
+import io.gofka.metadata.image.Mark;
 import io.gofka.protocol.record.Varints;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Writes and reads a {@link Manifest}; the package's documentation has the layout. */
 final class ManifestBytes {
@@ -24,6 +24,7 @@ final class ManifestBytes {
 
   static byte[] encode(ObjectKey key, Manifest manifest) {
     ByteBuf out = Unpooled.buffer();
+    manifest.mark().ifPresent(mark -> out.writeLong(mark.round()).writeLong(mark.run()));
     Topic topic = manifest.topic();
     write(out, topic.name());
     write(out, topic.partitionCount(), topic.replicationFactor(), topic.settings().size());
@@ -33,18 +34,15 @@ final class ManifestBytes {
     }
     List<Piece> pieces = manifest.pieces();
     long baseOffset = pieces.isEmpty() ? 0 : pieces.get(0).baseOffset();
-    Map<String, List<Piece>> folders =
-        pieces.stream()
-            .collect(
-                Collectors.groupingBy(
-                    piece -> piece.key().folder(), LinkedHashMap::new, Collectors.toList()));
+    List<List<Piece>> folders = splitAtFolderChanges(pieces);
     write(out, manifest.startOffset(), manifest.endOffset(), manifest.lastEpoch());
     write(out, baseOffset, folders.size());
     Before before = new Before();
-    for (var folder : folders.entrySet()) {
-      write(out, folder.getKey().equals(key.folder()) ? "" : folder.getKey());
-      write(out, folder.getValue().size());
-      for (Piece piece : folder.getValue()) {
+    for (List<Piece> inFolder : folders) {
+      String folder = inFolder.get(0).key().folder();
+      write(out, folder.equals(key.folder()) ? "" : folder);
+      write(out, inFolder.size());
+      for (Piece piece : inFolder) {
         ObjectKey its = piece.key();
         write(out, its.generation() - before.generation, its.leaderEpoch() - before.leaderEpoch);
         out.writeInt(its.random());
@@ -53,16 +51,35 @@ final class ManifestBytes {
         before = new Before(piece);
       }
     }
-    byte[] object = Envelope.wrap(key, MAGIC, out.nioBuffer());
+    byte[] object =
+        Envelope.wrap(key, manifest.mark().isEmpty() ? MAGIC : MAGIC + 1, out.nioBuffer());
     out.release();
     return object;
   }
 
-  static Manifest decode(ObjectKey key, ByteBuffer object) {
-    return Envelope.read(key, MAGIC, object, in -> read(key, in));
+  private static List<List<Piece>> splitAtFolderChanges(List<Piece> pieces) {
+    List<List<Piece>> parts = new ArrayList<>();
+    int from = 0;
+    for (int to = 1; to <= pieces.size(); to++) {
+      if (to == pieces.size()
+          || !pieces.get(to).key().folder().equals(pieces.get(from).key().folder())) {
+        parts.add(pieces.subList(from, to));
+        from = to;
+      }
+    }
+    return parts;
   }
 
-  private static Manifest read(ObjectKey key, ByteBuffer in) {
+  static Manifest decode(ObjectKey key, ByteBuffer object) {
+    return Envelope.read(
+        key,
+        MAGIC,
+        object,
+        in -> read(key, Optional.empty(), in),
+        in -> read(key, Optional.of(new Mark(in.getLong(), in.getLong())), in));
+  }
+
+  private static Manifest read(ObjectKey key, Optional<Mark> mark, ByteBuffer in) {
     String name = text(in);
     int partitionCount = smallNumber(in);
     int replicationFactor = smallNumber(in);
@@ -71,7 +88,7 @@ final class ManifestBytes {
       settings.put(text(in), text(in));
     }
     Topic topic = new Topic(name, partitionCount, replicationFactor, settings);
-    return new Manifest(topic, number(in), number(in), smallNumber(in), pieces(key, in));
+    return new Manifest(topic, number(in), number(in), smallNumber(in), pieces(key, in), mark);
   }
 
   private static List<Piece> pieces(ObjectKey manifest, ByteBuffer in) {

@@ -32,6 +32,11 @@ public record Piece(
     return key.as(Kind.META);
   }
 
+  /** The same piece, after a gap that begins at this offset. */
+  public Piece withBaseOffset(long offset) {
+    return new Piece(key, offset, endOffset, sizeBytes, metaBytes, maxTimestampMs, uploadedMs);
+  }
+
   /** The time from which retention counts. */
   public long newestMs() {
     return maxTimestampMs < 0 ? uploadedMs : maxTimestampMs;

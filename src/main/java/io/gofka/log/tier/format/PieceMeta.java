@@ -7,6 +7,7 @@ import io.gofka.log.segment.AbortedTransaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What readers of a piece need beside its batches, and what a replica needs to begin at its end.
@@ -15,9 +16,14 @@ import java.util.List;
  * @param aborted the transactions with a record or their marker in the piece, also if the marker
  *     comes later, in the order of their markers. All its other transactions were committed.
  * @param producers a snapshot of {@link ProducerState} at the piece's end; never changed
+ * @param origin without it, the object has the format of release 0.2.0
  */
 @SuppressWarnings("ArrayRecordComponent")
-public record PieceMeta(List<Chunk> chunks, List<AbortedTransaction> aborted, byte[] producers) {
+public record PieceMeta(
+    List<Chunk> chunks,
+    List<AbortedTransaction> aborted,
+    byte[] producers,
+    Optional<PieceOrigin> origin) {
   /** Enough for a piece of nothing but aborted transactions, with the most producers of a log. */
   public static final int MAX_BYTES = 64 << 20;
 
@@ -37,6 +43,14 @@ public record PieceMeta(List<Chunk> chunks, List<AbortedTransaction> aborted, by
     chunks = List.copyOf(chunks);
     aborted = List.copyOf(aborted);
     Envelope.require(!chunks.isEmpty(), "it has no chunk");
+  }
+
+  public PieceMeta(List<Chunk> chunks, List<AbortedTransaction> aborted, byte[] producers) {
+    this(chunks, aborted, producers, Optional.empty());
+  }
+
+  public PieceMeta with(PieceOrigin known) {
+    return new PieceMeta(chunks, aborted, producers, Optional.of(known));
   }
 
   /** The manifest's entry for the piece that this describes. */
@@ -70,31 +84,51 @@ public record PieceMeta(List<Chunk> chunks, List<AbortedTransaction> aborted, by
   }
 
   public byte[] encode(ObjectKey key) {
-    ByteBuffer out = ByteBuffer.allocate(bodyBytes()).putInt(chunks.size());
+    ByteBuffer out = ByteBuffer.allocate(bodyBytes());
+    origin.ifPresent(known -> out.put(known.encode()));
+    out.putInt(chunks.size());
     for (Chunk chunk : chunks) {
       out.putLong(chunk.endOffset()).putInt(chunk.sizeBytes());
       out.putLong(chunk.maxTimestampMs()).putInt(chunk.crc());
     }
     out.putInt(aborted.size());
     aborted.forEach(transaction -> transaction.write(out));
-    return Envelope.wrap(key, MAGIC, out.put(producers).flip());
+    return Envelope.wrap(key, origin.isEmpty() ? MAGIC : MAGIC + 1, out.put(producers).flip());
   }
 
   private int bodyBytes() {
     int tables = chunks.size() * CHUNK_BYTES + aborted.size() * AbortedTransaction.BYTES;
-    return 2 * Integer.BYTES + tables + producers.length;
+    return 2 * Integer.BYTES
+        + tables
+        + producers.length
+        + origin.map(known -> known.encode().length).orElse(0);
   }
 
   /**
    * @throws ApiException KAFKA_STORAGE_ERROR, with a sentence that names the object
    */
   public static PieceMeta decode(Piece piece, ByteBuffer object) {
-    return Envelope.read(piece.metaKey(), MAGIC, object, in -> read(piece, in));
+    PieceMeta meta = decode(piece.metaKey(), object);
+    if (meta.chunks.get(0).endOffset() <= piece.baseOffset()
+        || !meta.piece(piece.key(), piece.baseOffset(), piece.uploadedMs()).equals(piece)) {
+      throw Envelope.damaged(piece.metaKey(), "it doesn't match the manifest");
+    }
+    return meta;
   }
 
-  private static PieceMeta read(Piece piece, ByteBuffer in) {
+  /** The same without a manifest to compare with. */
+  public static PieceMeta decode(ObjectKey key, ByteBuffer object) {
+    return Envelope.read(
+        key,
+        MAGIC,
+        object,
+        in -> read(Optional.empty(), in),
+        in -> read(Optional.of(PieceOrigin.read(in)), in));
+  }
+
+  private static PieceMeta read(Optional<PieceOrigin> origin, ByteBuffer in) {
     List<Chunk> chunks = new ArrayList<>();
-    long offset = piece.baseOffset();
+    long offset = origin.map(PieceOrigin::baseOffset).orElse(0L);
     int position = 0;
     for (int i = Envelope.count(in.getInt(), in.remaining() / CHUNK_BYTES); i > 0; i--) {
       Chunk chunk = new Chunk(in.getLong(), position, in.getInt(), in.getLong(), in.getInt());
@@ -109,10 +143,6 @@ public record PieceMeta(List<Chunk> chunks, List<AbortedTransaction> aborted, by
     }
     byte[] producers = new byte[in.remaining()];
     in.get(producers);
-    PieceMeta meta = new PieceMeta(chunks, aborted, producers);
-    Envelope.require(
-        meta.piece(piece.key(), piece.baseOffset(), piece.uploadedMs()).equals(piece),
-        "it doesn't match the manifest");
-    return meta;
+    return new PieceMeta(chunks, aborted, producers, origin);
   }
 }

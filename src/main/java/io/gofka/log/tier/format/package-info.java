@@ -27,9 +27,19 @@
  *   folders        count; each: string folder (empty: the manifest's own), count of pieces
  *     each piece   generation*, leaderEpoch*, int32 random, endOffset*, sizeBytes, metaBytes,
  *                  maxTimestampMs*, uploadedMs*
+ *
+ * "GTP2", a meta with its {@link PieceOrigin}
+ *   int64 round and run of the mark, int64 baseOffset, int32 lastEpoch, int64 uploadedMs
+ *   previous       int32 length (0: none) and UTF-8 of its key; without the folder if that is the same
+ *   the body of "GTP1"
+ *
+ * "GTM2", a manifest with a mark
+ *   int64 round and run of the mark
+ *   the body of "GTM1"; a folder may occur more than once, and generations may fall
  * </pre>
  *
  * <p>A field with * is the difference to the piece before. Before the first piece, the end offset
- * is {@code baseOffset}, and the others are 0.
+ * is {@code baseOffset}, and the others are 0. Version 2 is written only when no node is older than
+ * 0.3.0.
  */
 package io.gofka.log.tier.format;

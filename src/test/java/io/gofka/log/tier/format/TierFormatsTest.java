@@ -143,7 +143,7 @@ class TierFormatsTest {
         "The object f/4-7-000000ab.manifest has the format of a later release. Upgrade this broker.",
         refusal(
             bytes -> Manifest.decode(other, bytes),
-            Envelope.wrap(other, 0x47544d32, ByteBuffer.allocate(0))));
+            Envelope.wrap(other, 0x47544d33, ByteBuffer.allocate(0))));
     assertThrows(ApiException.class, () -> META.producerState(KEY, 0, new ProducerMemory(10)));
   }
 

@@ -204,3 +204,9 @@ groups:
         annotations:
           summary: "Calls from {{ $labels.instance }} to the bucket keep failing."
           description: "Consumers of old records wait, and the disks fill. `gofka tiered` and the broker's log have cause and remedy."
+      - alert: GofkaBucketConflict
+        expr: max by (job) (gofka_remote_conflict) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "Another cluster with the same id has used the bucket, so deletions are paused."
+          description: "The bucket grows. Stop the cluster that is not needed, and run `gofka tiered claim` in the cluster that stays."

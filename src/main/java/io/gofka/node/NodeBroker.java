@@ -52,6 +52,7 @@ import io.gofka.platform.config.RemoteConfig;
 import io.gofka.schema.Registry;
 import io.gofka.schema.language.Languages;
 import io.vertx.core.Future;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -176,7 +177,10 @@ final class NodeBroker {
     return bus.listen(
             LogAddresses.LOG_DIRECTORIES_BROKEN, all -> node.broken().tryComplete(all.why()))
         .compose(
-            next -> bucket.isEmpty() ? Future.succeededFuture() : startTier(brokerId, bucket.get()))
+            next ->
+                bucket.isEmpty()
+                    ? Future.succeededFuture()
+                    : startTier(brokerId, brokerEpoch, bucket.get()))
         .compose(next -> startShards(brokerId, brokerEpoch, dirs, bucket))
         .compose(next -> others.followLeaders(brokerId))
         .compose(next -> stages.control(new LogCleanerVerticle(bus, shards, brokerId, kafka)))
@@ -278,11 +282,19 @@ final class NodeBroker {
   }
 
   /** Before the shards, which use the bucket until they have stopped. */
-  private Future<Void> startTier(int brokerId, LazyBucket bucket) {
+  private Future<Void> startTier(int brokerId, long brokerEpoch, LazyBucket bucket) {
     Bus bus = node.bus();
     Stages stages = node.stages();
     return stages
-        .control(new TierVerticle(bus, brokerId, node.shards(), bucket, node.clock()))
+        .control(
+            new TierVerticle(
+                bus,
+                brokerId,
+                brokerEpoch,
+                node.shards(),
+                bucket,
+                node.clock(),
+                new SecureRandom()))
         .compose(
             next ->
                 stages.control(

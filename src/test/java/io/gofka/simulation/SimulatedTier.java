@@ -13,6 +13,7 @@ import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.TierVerticle;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.log.tier.read.RemoteReads;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.config.RemoteRequests;
@@ -33,10 +34,14 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
   /** Of the verticle's clock, so that a deleted folder is forgotten after five minutes. */
   private static final int CLOCK_SPEED = 12;
 
+  /** Half a minute of the simulation. */
+  static final DeleteDelay DELETE_DELAY = new DeleteDelay(CLOCK_SPEED * 30_000);
+
   private final TierWorkload workload;
   private final SimulatedBroker broker;
   private final SimulatedBucket bucket;
   private final int life;
+  private final LazyBucket lazy;
   private final long cacheBytes;
   private final RemoteReads reads;
   private final List<ByteBuf> served = new ArrayList<>();
@@ -75,12 +80,19 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
           }
         };
     MetadataServices services = broker.services();
-    var lazy = new LazyBucket(() -> bucket);
+    lazy = new LazyBucket(() -> bucket);
     services.loop().runPoolsBy(work -> bucket.work(broker, work));
     services
         .loop()
         .start(
-            new TierVerticle(services.bus(), workload.idOf(broker), new LogShards(1), lazy, fast));
+            new TierVerticle(
+                services.bus(),
+                workload.idOf(broker),
+                0,
+                new LogShards(1),
+                lazy,
+                fast,
+                broker.world().random().split()));
   }
 
   /** In a later turn of this life. */
@@ -115,6 +127,11 @@ final class SimulatedTier implements SimulatedShard.Tier, RemoteReads.Host {
         .bus()
         .request(LogAddresses.TIER_UPDATE, update)
         .onComplete(done::accept, later(0, failed)::accept);
+  }
+
+  @Override
+  public Optional<String> whyUploadsWait() {
+    return lazy.whyUploadsWait();
   }
 
   @Override

@@ -160,6 +160,7 @@ public final class TierSimulation {
   private Optional<String> orphan() {
     List<String> keys = new ArrayList<>(workload.bucket().objects().keys());
     keys.removeIf(key -> key.contains("/check-")); // One for each broker at most.
+    keys.removeIf(key -> key.contains("/marks/"));
     for (int i = 0; i < PARTITIONS; i++) {
       keys.removeAll(workload.history(i).named());
     }

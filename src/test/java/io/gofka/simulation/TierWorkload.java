@@ -191,7 +191,7 @@ final class TierWorkload extends ReplicationWorkload {
 
   @Override
   Map<String, VersionRange> features() {
-    return BrokerBucket.addedTo(super.features(), "simulated");
+    return SimulatedTier.DELETE_DELAY.addedTo(BrokerBucket.addedTo(super.features(), "simulated"));
   }
 
   /** Commits go once a second. */

@@ -3,6 +3,7 @@ package io.gofka.system;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.WireWriter;
 import io.gofka.protocol.message.AlterMirrorRequest;
+import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
@@ -133,6 +134,7 @@ final class HostileFrames {
         List.of(
             Map.entry(
                 ApiKey.ALTER_MIRROR, new AlterMirrorRequest().name(name).action(step).topics(name)),
+            Map.entry(ApiKey.CLAIM_BUCKET, new ClaimBucketRequest().timeoutMs(step)),
             Map.entry(ApiKey.DESCRIBE_TIERS, new DescribeTiersRequest().topic(name)),
             Map.entry(ApiKey.RESTORE_TOPIC, new RestoreTopicRequest().source(name).timeoutMs(step)),
             Map.entry(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsRequest().name(name)),

@@ -142,12 +142,15 @@ class PrometheusIT {
               - {series: 'gofka_remote_upload_overdue_seconds{topic="t",instance="2"}', values: 0+50x30}
               - {series: 'gofka_remote_errors_total{instance="1"}', values: 0+1x30}
               - {series: 'gofka_remote_errors_total{instance="2"}', values: 3x16 90x13}
+              - {series: 'gofka_remote_conflict{instance="1"}', values: 0x15 1x15}
+              - {series: 'gofka_remote_conflict{instance="2"}', values: 0x15 1x15}
             promql_expr_test:
               - expr: count by (alertname, topic, instance) (ALERTS{alertstate="firing"})
                 eval_time: 20m
                 exp_samples:
                   - {labels: '{alertname="GofkaUploadsBehind",topic="t"}', value: 1}
                   - {labels: '{alertname="GofkaBucketFailing",instance="1"}', value: 1}
+                  - {labels: '{alertname="GofkaBucketConflict"}', value: 1}
         """);
   }
 

@@ -41,6 +41,7 @@ import org.junit.jupiter.api.TestInstance;
 class TieredStorageIT {
   private static final BrokerSettings SETTINGS =
       BrokerSettings.named("tiered")
+          .with("gofka.remote.delete.delay.ms", "3000")
           .with("log.retention.check.interval.ms", "200")
           .with("group.share.min.heartbeat.interval.ms", "100")
           .with("group.share.heartbeat.interval.ms", "100")

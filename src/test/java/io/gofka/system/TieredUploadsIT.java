@@ -60,6 +60,7 @@ class TieredUploadsIT {
   private static final String PADDING = "x".repeat(10_000);
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("tiered-uploads", "256m")
+          .with("gofka.remote.delete.delay.ms", "30000")
           .with("log.retention.check.interval.ms", "500")
           .with("auto.leader.rebalance.enable", "false")
           .with("gofka.remote.cache.bytes", "" + (4 << 20))

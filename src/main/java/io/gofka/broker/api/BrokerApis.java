@@ -4,6 +4,7 @@ import static io.gofka.platform.config.BrokerNetworkKeys.FETCH_MAX_BYTES;
 import static io.gofka.platform.config.BrokerNetworkKeys.MAX_INCREMENTAL_FETCH_SESSION_CACHE_SLOTS;
 
 import io.gofka.broker.api.cluster.AlterMirrorHandler;
+import io.gofka.broker.api.cluster.ClaimBucketHandler;
 import io.gofka.broker.api.cluster.DescribeMirrorsHandler;
 import io.gofka.broker.api.cluster.DescribeTiersHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
@@ -120,6 +121,7 @@ public final class BrokerApis {
     apis.register(ApiKey.ALTER_MIRROR, new AlterMirrorHandler(broker));
     apis.register(ApiKey.DESCRIBE_MIRRORS, new DescribeMirrorsHandler(broker));
     apis.register(ApiKey.PROMOTE_MIRROR, new PromoteMirrorHandler(broker));
+    apis.register(ApiKey.CLAIM_BUCKET, new ClaimBucketHandler(broker));
     apis.register(ApiKey.DESCRIBE_TIERS, new DescribeTiersHandler(broker));
     apis.register(ApiKey.RESTORE_TOPIC, new RestoreTopicHandler(broker));
     ControllerApis.register(apis, broker, ControllerApis.loggers());

@@ -19,8 +19,10 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -35,6 +37,8 @@ final class TierReport {
 
   /** By broker; empty for one that reaches the bucket. */
   private final Map<String, String> problems = new LinkedHashMap<>();
+
+  private final Set<String> upkeepProblems = new LinkedHashSet<>();
 
   /** By folder and index. Of two leaders, the one with the later metadata counts. */
   private final Map<String, Map<Integer, DescribedTierPartition>> partitions = new HashMap<>();
@@ -57,6 +61,11 @@ final class TierReport {
     latest.brokers().forEach(id -> problems.put(id, "No answer: see `gofka cluster`."));
     for (DescribeTiersResponse answer : good) {
       problems.replace(answer.broker(), answer.problem());
+      if (answer.problem().isEmpty()
+          && !answer.upkeepProblem().isEmpty()
+          && answer.conflict() == latest.conflict()) {
+        upkeepProblems.add(answer.upkeepProblem());
+      }
       for (DescribedTierTopic topic : answer.topics()) {
         topic.partitions().forEach(it -> led(topic).put(it.index(), it));
       }
@@ -84,6 +93,13 @@ final class TierReport {
                 ? "Bucket " + bucket + ": " + who + (reach <= 1 ? " reaches it." : " reach it.")
                 : "The brokers have no common bucket: " + latest.notShared() + "."));
     TieredTopic.brokerNotes(problems).forEach(note -> out.println(Printable.of(note)));
+    upkeepProblems.forEach(note -> out.println(Printable.of(note)));
+    for (String folder : latest.lentFolders()) {
+      out.println(
+          "Nothing is deleted in "
+              + Printable.of(folder)
+              + ": another cluster has restored a topic from it. If that cluster is gone, run `gofka tiered claim`.");
+    }
     out.println();
     if (latest.topics().isEmpty()) {
       out.println("No topic has remote.storage.enable=true.");
@@ -174,6 +190,9 @@ final class TierReport {
     return new JsonObject()
         .put("bucket", orNull(bucket))
         .put("problem", orNull(latest.notShared()))
+        .put("conflict", latest.conflict())
+        .put("upkeepProblems", List.copyOf(upkeepProblems))
+        .put("lentFolders", latest.lentFolders())
         .put("brokers", brokers)
         .put("topics", latest.topics().stream().map(this::json).toList());
   }

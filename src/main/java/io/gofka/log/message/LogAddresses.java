@@ -7,6 +7,7 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
+import io.gofka.protocol.message.ClaimBucketResponse;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import java.util.List;
 import java.util.Map;
@@ -277,6 +278,13 @@ public final class LogAddresses {
    * of {@code Commands.UPDATE_TIERS}.
    */
   public static final Address<TierUpdate, Void> TIER_UPDATE = new Address<>("tier.update");
+
+  /**
+   * Answered by TierVerticle. Errors: those of {@code Commands.BEGIN_ROUND}; KAFKA_STORAGE_ERROR;
+   * POLICY_VIOLATION during another claim.
+   */
+  public static final Address<ClaimBucket, ClaimBucketResponse> TIER_CLAIM =
+      new Address<>("tier.claim");
 
   private LogAddresses() {}
 }

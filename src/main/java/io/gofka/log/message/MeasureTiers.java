@@ -20,8 +20,15 @@ public record MeasureTiers(long maxCheckAgeMs) {
    * @param bucketProblem a sentence; empty if the last check reached the bucket
    * @param failedCalls of the bucket, and of the controllers for commits, since the start
    * @param partitions the tiered ones that this broker leads, in order
+   * @param upkeepProblem why deletions, marks or loans stand still; empty if they don't
+   * @param hasConflict whether a copy of the cluster has used the bucket
    */
-  public record Status(String bucketProblem, long failedCalls, List<Partition> partitions) {}
+  public record Status(
+      String bucketProblem,
+      long failedCalls,
+      List<Partition> partitions,
+      String upkeepProblem,
+      boolean hasConflict) {}
 
   /**
    * @param startOffset as clients see it

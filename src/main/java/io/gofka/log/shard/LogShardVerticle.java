@@ -37,6 +37,7 @@ import io.gofka.log.replica.ToFollower;
 import io.gofka.log.replica.ToLeader;
 import io.gofka.log.replication.CopyThrottles;
 import io.gofka.log.replication.ReplicaSettings;
+import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.UploadHost;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.ClusterImage;
@@ -44,7 +45,6 @@ import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.PlatformAddresses;
-import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
@@ -111,7 +111,7 @@ public final class LogShardVerticle extends VerticleBase {
   private final LogDirs directories;
   private final BrokerConfig config;
   private final CopyThrottles throttles;
-  private final Optional<? extends Bucket> bucket;
+  private final Optional<LazyBucket> bucket;
   private final Clock clock;
   private final List<ImageChange> beforeStart = new ArrayList<>();
   // For tasks that must run in order; most of them wait for syncs.
@@ -166,7 +166,7 @@ public final class LogShardVerticle extends VerticleBase {
       LogDirs directories,
       BrokerConfig config,
       CopyThrottles throttles,
-      Optional<? extends Bucket> bucket,
+      Optional<LazyBucket> bucket,
       Clock clock) {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
@@ -655,6 +655,11 @@ public final class LogShardVerticle extends VerticleBase {
       @Override
       public void update(TierUpdate update, Runnable accepted, Consumer<Throwable> failed) {
         run(bus.request(LogAddresses.TIER_UPDATE, update), done -> accepted.run(), failed);
+      }
+
+      @Override
+      public Optional<String> whyUploadsWait() {
+        return bucket.orElseThrow().whyUploadsWait();
       }
 
       @Override

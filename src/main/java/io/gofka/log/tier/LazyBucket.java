@@ -1,12 +1,16 @@
 package io.gofka.log.tier;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.gofka.log.message.ReadRecords.Source;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.Bucket.Depth;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.config.RemoteConfig;
+import io.gofka.streams.query.Page;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
@@ -23,6 +27,7 @@ public final class LazyBucket implements Bucket {
   private final AtomicLong failedCalls = new AtomicLong();
   private Bucket bucket;
   private boolean isClosed;
+  private volatile Optional<String> whyUploadsWait = Optional.of("");
 
   public LazyBucket(Supplier<Bucket> opener) {
     this.opener = opener;
@@ -56,6 +61,15 @@ public final class LazyBucket implements Bucket {
   @Override
   public void onDamaged() {
     failedCalls.incrementAndGet();
+  }
+
+  /** See {@link UploadHost#whyUploadsWait}. */
+  public Optional<String> whyUploadsWait() {
+    return whyUploadsWait;
+  }
+
+  void whyUploadsWait(Optional<String> reason) {
+    whyUploadsWait = reason;
   }
 
   /** Including those that have returned damaged bytes. */

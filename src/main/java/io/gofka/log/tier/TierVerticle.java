@@ -12,11 +12,15 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.MeasureTiers.Partition;
 import io.gofka.log.message.MeasureTiers.Status;
+import io.gofka.log.tier.owner.BucketOwner;
+import io.gofka.log.tier.owner.OwnerHost;
+import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.node.ForwardingVerticle;
+import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bus.Bus;
 import io.gofka.platform.bus.BusHandlers;
@@ -36,12 +40,15 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 
 /**
  * What a broker with a bucket does once for all shards: it checks the bucket, sends their commits
- * together, runs {@link DeletedFolders}, and gives the status. Its stop closes the bucket.
+ * together, runs the {@link BucketOwner}, and gives the status. Its stop closes the bucket.
  */
 public final class TierVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(TierVerticle.class);
@@ -61,10 +68,9 @@ public final class TierVerticle extends VerticleBase {
   private static final long CHECK_INTERVAL_MS = 30_000;
 
   private static final long CHECK_WAIT_MS = 3_000;
-  private static final long FAILURE_LOG_INTERVAL_MS = 60_000;
 
-  /** One for the check, and one for deleted folders. */
-  private static final int THREADS = 2;
+  /** One is for the check. */
+  private static final int THREADS = 1 + BucketOwner.THREADS;
 
   /** Above the bucket's deadlines, so that Vert.x doesn't warn. */
   private static final long MAX_WORK_MINUTES = 60;
@@ -79,7 +85,8 @@ public final class TierVerticle extends VerticleBase {
   private final LogShards shards;
   private final LazyBucket bucket;
   private final Clock clock;
-  private final DeletedFolders folders;
+  private final RandomGenerator random;
+  private final BucketOwner owner;
   private final List<Asked> waiting = new ArrayList<>();
   private WorkerExecutor workers;
   private ClusterImage image = ClusterImage.EMPTY;
@@ -90,16 +97,23 @@ public final class TierVerticle extends VerticleBase {
   private long checkedAtMs;
   private long failedUpdates;
   private String problem = "";
-  private long logFailuresFromMs = Long.MIN_VALUE;
 
-  public TierVerticle(Bus bus, int brokerId, LogShards shards, LazyBucket bucket, Clock clock) {
+  public TierVerticle(
+      Bus bus,
+      int brokerId,
+      long brokerEpoch,
+      LogShards shards,
+      LazyBucket bucket,
+      Clock clock,
+      RandomGenerator random) {
     this.bus = bus;
     this.handlers = new BusHandlers(bus);
     this.brokerId = brokerId;
     this.shards = shards;
     this.bucket = bucket;
     this.clock = clock;
-    this.folders = new DeletedFolders(brokerId);
+    this.random = random;
+    this.owner = new BucketOwner(new Host(), brokerId, brokerEpoch);
   }
 
   @Override
@@ -110,10 +124,12 @@ public final class TierVerticle extends VerticleBase {
         .onSuccess(this::onImage)
         .compose(v -> handlers.serve(LogAddresses.TIER_UPDATE, this::update))
         .compose(v -> handlers.serve(LogAddresses.TIER_STATUS, this::status))
+        .compose(v -> handlers.serve(LogAddresses.TIER_CLAIM, owner::claim))
         .onSuccess(
             v -> {
               check();
               vertx.setPeriodic(TICK_MS, id -> tick());
+              tickOwner();
             });
   }
 
@@ -129,6 +145,7 @@ public final class TierVerticle extends VerticleBase {
   private void onImage(ClusterImage next) {
     if (next.metadataOffset() >= image.metadataOffset()) {
       image = next;
+      runOwner();
     }
   }
 
@@ -138,8 +155,7 @@ public final class TierVerticle extends VerticleBase {
     }
     hasAskedInTick = false;
     maybeAsk();
-    folders.onImage(image, clock.nowMs());
-    emptyFolders();
+
     if (!problem.isEmpty() && clock.nowMs() - checkedAtMs >= CHECK_INTERVAL_MS) {
       check();
     }
@@ -164,7 +180,7 @@ public final class TierVerticle extends VerticleBase {
     List<Asked> first = waiting.subList(0, Math.min(waiting.size(), MAX_CHANGES));
     List<Asked> sent = List.copyOf(first);
     first.clear();
-    List<String> emptied = folders.emptied(MAX_CHANGES);
+    List<String> emptied = owner.emptiedFolders(MAX_CHANGES);
     if (sent.isEmpty() && emptied.isEmpty()) {
       return;
     }
@@ -174,13 +190,15 @@ public final class TierVerticle extends VerticleBase {
         new UpdateTiersCommand()
             .partitions(sent.stream().map(Asked::update).toList())
             .emptiedFolders(emptied);
-    ForwardingVerticle.ask(
-            bus,
-            new CommandRequest<>(
-                Commands.UPDATE_TIERS, command, Principal.ANONYMOUS, COMMAND_TIMEOUT_MS))
+    askController(Commands.UPDATE_TIERS, command)
         .andThen(done -> isAsking = false)
         .onComplete(
             reply -> answer(sent, reply), cause -> sent.forEach(it -> it.answer().fail(cause)));
+  }
+
+  private <Q, R> Future<R> askController(Command<Q, R> command, Q asked) {
+    return ForwardingVerticle.ask(
+        bus, new CommandRequest<>(command, asked, Principal.ANONYMOUS, COMMAND_TIMEOUT_MS));
   }
 
   private static void answer(List<Asked> sent, UpdateTiersReply reply) {
@@ -196,28 +214,63 @@ public final class TierVerticle extends VerticleBase {
     }
   }
 
-  // ---- deleted folders
+  // ---- marks and deletions
 
-  private void emptyFolders() {
-    folders.next(clock.nowMs()).filter(step -> !isStopped).ifPresent(this::empty);
+  private void tickOwner() {
+    if (!isStopped) {
+      vertx.setTimer(owner.tickMs(), id -> tickOwner());
+      runOwner();
+    }
   }
 
-  private void empty(DeletedFolders.EmptyPage step) {
-    workers
-        .executeBlocking(() -> step.run(bucket), false)
-        .onSuccess(
-            token -> {
-              folders.onDone(step, token, clock.nowMs());
-              emptyFolders();
-            })
-        .onFailure(
-            cause -> {
-              folders.onFailed(step, clock.nowMs());
-              if (!isStopped && clock.nowMs() >= logFailuresFromMs) {
-                logFailuresFromMs = clock.nowMs() + FAILURE_LOG_INTERVAL_MS;
-                LOG.warn("Folder {} can't be emptied yet: {}", step.folder(), cause.getMessage());
-              }
-            });
+  private void runOwner() {
+    if (!isStopped) {
+      owner.proceed();
+      bucket.whyUploadsWait(owner.whyUploadsWait());
+    }
+  }
+
+  private final class Host implements OwnerHost {
+    @Override
+    public ClusterImage image() {
+      return image;
+    }
+
+    @Override
+    public long nowMs() {
+      return clock.nowMs();
+    }
+
+    @Override
+    public long randomLong() {
+      return random.nextLong();
+    }
+
+    @Override
+    public <T> Future<T> call(Function<Bucket, T> work) {
+      return unlessStopped(() -> workers.executeBlocking(() -> work.apply(bucket), false));
+    }
+
+    @Override
+    public <Q, R> Future<R> ask(Command<Q, R> command, Q asked) {
+      return unlessStopped(() -> askController(command, asked));
+    }
+
+    /** After the stop, the future never completes, so that the owner's work just ends. */
+    private <T> Future<T> unlessStopped(Supplier<Future<T>> work) {
+      Promise<T> answer = Promise.promise();
+      if (!isStopped) {
+        work.get()
+            .onComplete(
+                done -> {
+                  if (!isStopped) {
+                    answer.handle(done);
+                    bucket.whyUploadsWait(owner.whyUploadsWait());
+                  }
+                });
+      }
+      return answer.future();
+    }
   }
 
   // ---- the status
@@ -260,7 +313,14 @@ public final class TierVerticle extends VerticleBase {
         done -> {
           String sentence = done.failed() && problem.isEmpty() ? silent : problem;
           return partitions(query)
-              .map(led -> new Status(sentence, bucket.failedCalls() + failedUpdates, led));
+              .map(
+                  led ->
+                      new Status(
+                          sentence,
+                          bucket.failedCalls() + failedUpdates,
+                          led,
+                          owner.problem(),
+                          image.tiers().ownership().hasConflict()));
         });
   }
 

@@ -7,11 +7,12 @@
  * PieceScan} reads a piece before its upload.
  *
  * <p>Shards carry out the steps through an {@link UploadHost}, a piece as a {@link PieceUpload}.
- * {@link TierVerticle} has the broker's {@link LazyBucket}, sends the commits, and empties {@link
- * DeletedFolders}.
+ * {@link TierVerticle} has the broker's {@link LazyBucket}, sends the commits, and runs the marks
+ * and deletions.
  *
  * <ul>
  *   <li>{@code format}: the objects' keys and bytes.
+ *   <li>{@code owner}: deletes objects, once marks show that no other cluster needs them.
  *   <li>{@code read}: what consumers and new replicas read from the bucket, through a cache.
  *   <li>{@code restore}: finds the manifests from which a topic is restored.
  * </ul>

@@ -135,9 +135,11 @@ final class RoundDecisions {
 
   /** Once no topic is tiered, there may be brokers without a bucket. */
   private static void checkLocation(ClusterImage image, String location) {
-    if (!image.brokers().values().stream()
-        .flatMap(broker -> BrokerBucket.in(broker.features()).stream())
-        .allMatch(location::equals)) {
+    boolean isRegistered =
+        image.brokers().values().stream()
+            .flatMap(broker -> BrokerBucket.in(broker.features()).stream())
+            .anyMatch(location::equals);
+    if (!isRegistered || BrokerBucket.locationCount(image) != 1) {
       throw new ApiException(
           ErrorCode.INVALID_CONFIG,
           BrokerBucket.whyNotShared(image).orElse("no broker is registered with " + location));

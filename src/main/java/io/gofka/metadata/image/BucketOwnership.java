@@ -44,6 +44,18 @@ public record BucketOwnership(
     return !foreignSigns.isEmpty();
   }
 
+  /** The conflict and its remedy, for users. */
+  public Optional<String> conflict() {
+    return foreignSigns.stream()
+        .findFirst()
+        .map(
+            sign ->
+                "Deletions in the bucket are paused: another cluster with the same id has used it ("
+                    + sign
+                    + "), as after a start from copied disks or a backup. Stop the cluster that is"
+                    + " not needed, and run `gofka tiered claim` in the cluster that stays.");
+  }
+
   /** 0 before the first finished round. */
   public long lastRound() {
     return lastMark.map(Mark::round).orElse(0L);

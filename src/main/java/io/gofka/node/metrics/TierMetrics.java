@@ -45,6 +45,10 @@ final class TierMetrics {
     kept.forEach(lag -> text.sample("topic", lag.topic, lag.overdueMs / 1e3));
     text.gauge("gofka_metrics_omitted_remote_lags", "Tiered topics that were left out by a limit.");
     text.sample(all.size() - kept.size());
+    text.gauge(
+        "gofka_remote_conflict",
+        "1 while deletions in the bucket are paused because a copy of the cluster has used it.");
+    text.sample(status.hasConflict() ? 1 : 0);
     text.counter(
         "gofka_remote_errors_total",
         "Calls of the bucket that have failed or returned damaged bytes, and failed commits.");

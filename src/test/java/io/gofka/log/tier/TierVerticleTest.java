@@ -26,6 +26,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
@@ -54,7 +55,7 @@ class TierVerticleTest {
 
   @BeforeEach
   void start() {
-    ClusterImage image = DeletedFoldersTest.image(DeletedFoldersTest.broker(1, true, false));
+    ClusterImage image = ClusterImage.EMPTY;
     vertx
         .deployVerticle(
             context ->
@@ -71,7 +72,9 @@ class TierVerticleTest {
                         })))
         .await();
     var bucket = new LazyBucket(this::open);
-    vertx.deployVerticle(new TierVerticle(bus, 1, new LogShards(1), bucket, clock)).await();
+    vertx
+        .deployVerticle(new TierVerticle(bus, 1, 0, new LogShards(1), bucket, clock, new Random(1)))
+        .await();
   }
 
   @AfterEach
@@ -85,12 +88,12 @@ class TierVerticleTest {
 
   @Test
   void statusChecksTheBucketAgainForUsersButNotForMetrics() {
-    var failed = new Status("Set the keys.", 1, List.of());
+    var failed = new Status("Set the keys.", 1, List.of(), "", false);
     assertEquals(failed, status(MeasureTiers.CHECKED));
     hasKeys = true;
     clock.advance(10_000);
     assertEquals(failed, status(MeasureTiers.UNCHECKED));
-    assertEquals(new Status("", 1, List.of()), status(MeasureTiers.CHECKED));
+    assertEquals(new Status("", 1, List.of(), "", false), status(MeasureTiers.CHECKED));
   }
 
   @Test
@@ -113,6 +116,7 @@ class TierVerticleTest {
     var refused = assertThrows(ApiException.class, answers.get(1)::await);
     assertEquals(ErrorCode.FENCED_LEADER_EPOCH, refused.errorCode());
     assertEquals(List.of(1, 2), commands.stream().map(it -> it.partitions().size()).toList());
-    assertEquals(new Status("Set the keys.", 2, List.of()), status(MeasureTiers.CHECKED));
+    assertEquals(
+        new Status("Set the keys.", 2, List.of(), "", false), status(MeasureTiers.CHECKED));
   }
 }

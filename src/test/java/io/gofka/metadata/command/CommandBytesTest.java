@@ -17,6 +17,11 @@ import io.gofka.protocol.message.AlterPartitionReply;
 import io.gofka.protocol.message.AlterPartitionReply.AlterPartitionReplyPartition;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
+import io.gofka.protocol.message.BeginRoundCommand;
+import io.gofka.protocol.message.BeginRoundReply;
+import io.gofka.protocol.message.FinishRoundCommand;
+import io.gofka.protocol.message.FinishRoundCommand.ListedMark;
+import io.gofka.protocol.message.FinishRoundReply;
 import io.gofka.protocol.message.ReplicasFailedCommand;
 import io.gofka.protocol.message.ReplicasFailedCommand.ReplicasFailedCommandPartition;
 import io.gofka.protocol.message.RestoreTopicCommand;
@@ -171,6 +176,21 @@ class CommandBytesTest {
                             .lastEpoch(6)))
                 .emptiedFolders(List.of("e"))),
         arguments(
+            "begin-round", Commands.BEGIN_ROUND, new BeginRoundCommand().location("l").run(1)),
+        arguments(
+            "finish-round",
+            Commands.FINISH_ROUND,
+            new FinishRoundCommand()
+                .location("l")
+                .round(1)
+                .run(2)
+                .marks(List.of(new ListedMark().round(3).run(4)))
+                .lentFolders(List.of("f"))
+                .returnedFolders(List.of("b"))
+                .previousRound(5)
+                .elapsedMs(6)
+                .claim(true)),
+        arguments(
             "restore-topic",
             Commands.RESTORE_TOPIC,
             new RestoreTopicCommand()
@@ -279,6 +299,11 @@ class CommandBytesTest {
                             .partition(2)
                             .errorCode(ErrorCode.FENCED_LEADER_EPOCH.code())
                             .errorMessage("e")))),
+        arguments("begin-round", Commands.BEGIN_ROUND, new BeginRoundReply().round(1)),
+        arguments(
+            "finish-round",
+            Commands.FINISH_ROUND,
+            new FinishRoundReply().conflict(true).claimRound(2)),
         arguments("none", Commands.RESTORE_TOPIC, null),
         arguments("none", Commands.REPLICAS_FAILED, null),
         arguments("none", Commands.FIRST_USERS, null),
@@ -313,7 +338,9 @@ class CommandBytesTest {
     "1007, TokenExpiry",
     "1008, UpdateMirror",
     "1009, UpdateTiers",
-    "1010, RestoreTopic"
+    "1010, RestoreTopic",
+    "1011, BeginRound",
+    "1012, FinishRound"
   })
   void commandHasItsReleasedNumberAndVersion(int id, String name) {
     Command<?, ?> command = Commands.of(id).orElseThrow();

@@ -11,10 +11,14 @@ import io.gofka.metadata.ReleasedBytes;
 import io.gofka.metadata.image.AclImage;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
+import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ControllerImage;
 import io.gofka.metadata.image.DelegationTokenImage;
+import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.LeaderRecoveryState;
+import io.gofka.metadata.image.ManifestHistory;
+import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
@@ -26,10 +30,12 @@ import io.gofka.platform.config.ConfigResource;
 import io.gofka.protocol.message.AclRemovalRecord;
 import io.gofka.protocol.message.BrokerChangeRecord;
 import io.gofka.protocol.message.BrokerRemovalRecord;
+import io.gofka.protocol.message.BucketMarkRecord;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.DelegationTokenRemovalRecord;
 import io.gofka.protocol.message.DeletedFolderRecord;
 import io.gofka.protocol.message.FeatureLevelRecord;
+import io.gofka.protocol.message.FolderLoanRecord;
 import io.gofka.protocol.message.MetadataRecord;
 import io.gofka.protocol.message.MirrorRemovalRecord;
 import io.gofka.protocol.message.NodeIdRecord;
@@ -186,6 +192,39 @@ class RecordBytesTest {
         arguments("mirror.removed", new MirrorRemovalRecord().name("m")),
         arguments("tier.topic", new TieredTopicRecord().topicId(TOPIC).folder("f").restored(true)),
         arguments("tier.pointer", ToRecord.pointer(TOPIC, 2, new TierPointer(3, "m", 4, 5, 6))),
+        arguments(
+            "tier.history",
+            TierRecords.pointer(
+                TOPIC,
+                2,
+                new TierPointer(3, "m", 4, 5, 6),
+                new ManifestHistory(List.of(new ManifestHistory.Commit("m", 7)), List.of("b")))),
+        arguments(
+            "tier.restorable",
+            TierRecords.deletedFolder(
+                "f",
+                new DeletedFolder(
+                    "t",
+                    1,
+                    2,
+                    Map.of("k", "v"),
+                    List.of(new TierPointer(3, "m", 4, 5, 6)),
+                    List.of("b"),
+                    7,
+                    true))),
+        arguments("tier.mark", new BucketMarkRecord().round(1).run(2)),
+        arguments(
+            "tier.ownership",
+            TierRecords.ownership(
+                new BucketOwnership(
+                    "l",
+                    Optional.of(new Mark(1, 2)),
+                    3,
+                    new BucketOwnership.Claim(4, 5),
+                    List.of("s"),
+                    List.of("f")))),
+        arguments(
+            "tier.loan", new FolderLoanRecord().folder("f").unusedSinceQuietMs(1).returned(true)),
         arguments("tier.folder", new DeletedFolderRecord().folder("f").emptied(true)));
   }
 

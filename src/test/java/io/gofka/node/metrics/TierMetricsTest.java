@@ -19,7 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TierMetricsTest {
   static final String EXAMPLE =
-      TierMetrics.text(new Status("", 4, List.of(waiting(0, 100, 1_500), waiting(1, 20, 300))));
+      TierMetrics.text(
+          new Status("", 4, List.of(waiting(0, 100, 1_500), waiting(1, 20, 300)), "", true));
 
   private static Partition waiting(int partition, long bytes, long ms) {
     var id = new TopicIdPartition(new UUID(1, 1), "clicks", partition);
@@ -44,6 +45,7 @@ class TierMetricsTest {
             "gofka_remote_upload_lag_seconds{topic=\"clicks\"} 1.5",
             "gofka_remote_upload_overdue_seconds{topic=\"clicks\"} 0.5",
             "gofka_metrics_omitted_remote_lags 0",
+            "gofka_remote_conflict 1",
             "gofka_remote_errors_total 4"),
         EXAMPLE.lines().filter(line -> !line.startsWith("#")).toList());
   }

@@ -572,6 +572,11 @@ PromoteMirror:
   asks: [ALTER CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+ClaimBucket:
+  request: {}
+  asks: [ALTER CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 DescribeTiers:
   request: {}
   asks: [DESCRIBE CLUSTER kafka-cluster]

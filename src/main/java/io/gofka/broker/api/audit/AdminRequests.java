@@ -20,6 +20,7 @@ import io.gofka.protocol.message.AlterPartitionReassignmentsRequest;
 import io.gofka.protocol.message.AlterReplicaLogDirsRequest;
 import io.gofka.protocol.message.AlterShareGroupOffsetsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
+import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.CreateAclsRequest;
 import io.gofka.protocol.message.CreateDelegationTokenRequest;
 import io.gofka.protocol.message.CreatePartitionsRequest;
@@ -102,6 +103,7 @@ final class AdminRequests {
           case ALTER_CLIENT_QUOTAS -> quotas((AlterClientQuotasRequest) request);
           case ALTER_MIRROR -> mirror((AlterMirrorRequest) request);
           case PROMOTE_MIRROR -> promotion((PromoteMirrorRequest) request);
+          case CLAIM_BUCKET -> "";
           case RESTORE_TOPIC -> restore((RestoreTopicRequest) request);
           default -> null;
         });
@@ -110,6 +112,7 @@ final class AdminRequests {
   /** Whether an administrative request only asks if it would succeed. */
   static boolean onlyValidates(ApiKey key, ApiMessage request) {
     return switch (key) {
+      case CLAIM_BUCKET -> ((ClaimBucketRequest) request).validateOnly();
       case CREATE_TOPICS -> ((CreateTopicsRequest) request).validateOnly();
       case CREATE_PARTITIONS -> ((CreatePartitionsRequest) request).validateOnly();
       case ALTER_CONFIGS -> ((AlterConfigsRequest) request).validateOnly();

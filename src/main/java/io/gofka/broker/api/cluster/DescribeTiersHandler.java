@@ -9,9 +9,11 @@ import io.gofka.common.ClientName;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.MeasureTiers;
+import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
@@ -63,6 +65,10 @@ public final class DescribeTiersHandler implements ApiHandler<DescribeTiersReque
             .notShared(BrokerBucket.whyNotShared(image).orElse(""))
             .broker(image.broker(broker.brokerId()).map(BrokerImage::nodeId).orElse(""))
             .bucket(RemoteConfig.of(broker.config().get()).map(RemoteConfig::bucket).orElse(""))
+            .deleteDelayMs(
+                Features.nodesWithoutMarks(image).isEmpty() ? DeleteDelay.of(image).ms() : -1)
+            .conflict(image.tiers().ownership().hasConflict())
+            .lentFolders(image.tiers().ownership().lentFolders())
             .topics(List.copyOf(topics.values()));
     if (response.bucket().isEmpty()) {
       return Future.succeededFuture(Reply.of(response.problem(RestoreTopicHandler.NO_BUCKET)));
@@ -75,7 +81,8 @@ public final class DescribeTiersHandler implements ApiHandler<DescribeTiersReque
               status.partitions().stream()
                   .filter(it -> topics.containsKey(it.id().topicId()))
                   .forEach(it -> topics.get(it.id().topicId()).partitions().add(described(it)));
-              return Reply.of(response.problem(status.bucketProblem()));
+              return Reply.of(
+                  response.problem(status.bucketProblem()).upkeepProblem(status.upkeepProblem()));
             });
   }
 

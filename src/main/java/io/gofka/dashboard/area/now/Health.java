@@ -6,6 +6,7 @@ import io.gofka.dashboard.area.node.NodeTrouble;
 import io.gofka.dashboard.area.node.Placement;
 import io.gofka.dashboard.area.topic.MirroredTopic;
 import io.gofka.dashboard.area.topic.TieredTopic;
+import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.PartitionCount;
 import java.util.List;
 import java.util.Locale;
@@ -160,6 +161,18 @@ record Health(Level level, String said, String rest, Optional<String> group) {
     return level == Level.OK
         ? new Health(Level.WARN, first, "Its page says why. " + said)
         : new Health(level, said, rest + " " + first, group);
+  }
+
+  /** The same for a copy of the cluster that has used the bucket. */
+  Health withBucket(BucketOwnership ownership) {
+    if (!ownership.hasConflict()) {
+      return this;
+    }
+    String first = "A copy of this cluster has used the bucket.";
+    String remedy = "Deletions there are paused until you run gofka tiered claim.";
+    return level == Level.OK
+        ? new Health(Level.WARN, first, remedy + " " + said)
+        : new Health(level, said, rest + " " + first + " " + remedy, group);
   }
 
   private Health(Level level, String said, String rest) {

@@ -185,7 +185,7 @@ final class NowView implements View {
             .flatMap(id -> image.topic(id).flatMap(it -> TieredTopic.of(cluster, it)).stream())
             .filter(TieredTopic::fails)
             .toList();
-    Health own = ofNodes.withTiered(failing);
+    Health own = ofNodes.withTiered(failing).withBucket(image.tiers().ownership());
     List<MirroredTopic> needy =
         image.mirrors().topics().keySet().stream()
             .flatMap(id -> image.topic(id).flatMap(it -> MirroredTopic.of(cluster, it)).stream())

@@ -1,0 +1,236 @@
+package io.gofka.log.tier.owner;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Loggers;
+import io.gofka.log.message.ClaimBucket;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.BucketOwnership;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeleteDelay;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.protocol.message.ClaimBucketResponse;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+
+/**
+ * Runs one broker's {@link Rounds}, {@link Loans} and {@link Sweeper}. Confined to one thread. Each
+ * broker runs a round before its first upload. Later rounds are run by the first active broker, and
+ * by the other brokers when they are overdue.
+ */
+public final class BucketOwner {
+  private static final Logger LOG = Loggers.of(BucketOwner.class);
+
+  /** Also one each for rounds, loans and a claim's preview. */
+  public static final int THREADS = Sweeper.PARALLEL_DELETES + 3;
+
+  private static final long LONGEST_TICK_MS = 1_000;
+  private static final long LONGEST_RETRY_MS = 5_000;
+  private static final int MOST_ROUNDS_OVERDUE = 3;
+  private static final long PROBLEM_LOG_INTERVAL_MS = 60_000;
+
+  /** Work that is repeated, never twice at a time. */
+  private final class Job {
+    private boolean isRunning;
+    private long nextAtMs = Long.MIN_VALUE;
+    private long logFromMs = Long.MIN_VALUE;
+    private String problem = "";
+
+    void maybeRun(long pauseMs, Supplier<Future<?>> work) {
+      if (isRunning || host.nowMs() < nextAtMs) {
+        return;
+      }
+      Future<?> begun = work.get();
+      isRunning = true;
+      nextAtMs = host.nowMs() + pauseMs;
+      begun.onComplete(
+          done -> {
+            isRunning = false;
+            problem = done.failed() ? sentence(done.cause()) : "";
+            if (done.failed() && host.nowMs() >= logFromMs) {
+              logFromMs = host.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+              LOG.warn("The upkeep of the bucket fails: {}", problem);
+            }
+          });
+    }
+  }
+
+  private final OwnerHost host;
+  private final int brokerId;
+  private final long brokerEpoch;
+  private final Loans loans;
+  private final Rounds rounds;
+  private final SweepSchedule schedule;
+  private final Job marking = new Job();
+  private final Job borrowing = new Job();
+  private final Job sweeping = new Job();
+  private boolean hadConflict;
+  private boolean isClaiming;
+
+  /**
+   * @param brokerEpoch of this process; an earlier registration may have another bucket
+   */
+  public BucketOwner(OwnerHost host, int brokerId, long brokerEpoch) {
+    this.host = host;
+    this.brokerId = brokerId;
+    this.brokerEpoch = brokerEpoch;
+    this.loans = new Loans(host);
+    this.rounds = new Rounds(host, brokerId, loans);
+    this.schedule = new SweepSchedule(brokerId);
+  }
+
+  /** The time until the next call of {@link #proceed}. */
+  public long tickMs() {
+    return Math.min(LONGEST_TICK_MS, DeleteDelay.of(host.image()).roundIntervalMs() / 2);
+  }
+
+  /** Begins what is due. Also to be called after each change of the image. */
+  public void proceed() {
+    ClusterImage image = host.image();
+    rounds.onImage();
+    if (!image.tiers().usesBucket() || !isRegistered()) {
+      return;
+    }
+    logConflict(image.tiers().ownership());
+    long intervalMs = DeleteDelay.of(image).roundIntervalMs();
+    long rank = Math.min(brokersBefore(image, brokerId), MOST_ROUNDS_OVERDUE);
+    if (rank == 0) {
+      borrowing.maybeRun(intervalMs, loans::renew);
+    } else {
+      borrowing.problem = "";
+    }
+    if (!Features.nodesWithoutMarks(image).isEmpty()) {
+      return;
+    }
+    boolean isDue =
+        !rounds.hasMarked()
+            || !marking.problem.isEmpty()
+            || rounds.idleMs() >= (1 + rank) * intervalMs;
+    if (isDue && !rounds.isRunning()) {
+      marking.maybeRun(Math.min(intervalMs, LONGEST_RETRY_MS), rounds::check);
+    }
+    if (rounds.hasMarked() && !hadConflict) {
+      sweeping.maybeRun(intervalMs, () -> new Sweeper(host, rounds, schedule).run());
+    }
+  }
+
+  private boolean isRegistered() {
+    return host.image()
+        .broker(brokerId)
+        .filter(broker -> broker.epoch() >= brokerEpoch)
+        .isPresent();
+  }
+
+  /** The number of active brokers with a bucket and a lower id. */
+  static long brokersBefore(ClusterImage image, int brokerId) {
+    return image.brokers().values().stream()
+        .filter(broker -> broker.id() < brokerId && broker.isActive())
+        .filter(broker -> BrokerBucket.in(broker.features()).isPresent())
+        .count();
+  }
+
+  private void logConflict(BucketOwnership ownership) {
+    if (ownership.hasConflict() && !hadConflict) {
+      LOG.warn("{}", ownership.conflict().orElseThrow());
+    } else if (hadConflict && !ownership.hasConflict()) {
+      LOG.info("The bucket is claimed: deletions go on after the delete delay");
+    }
+    hadConflict = ownership.hasConflict();
+  }
+
+  private static String sentence(Throwable cause) {
+    if (cause instanceof BucketException
+        || (cause instanceof ApiException refused
+            && refused.errorCode() == ErrorCode.KAFKA_STORAGE_ERROR)) {
+      return cause.getMessage();
+    }
+    if (cause instanceof ApiException) {
+      return "The controllers have not accepted a mark for the bucket yet: " + cause.getMessage();
+    }
+    LOG.error("The upkeep of the bucket has failed because of a bug", cause);
+    return cause.toString();
+  }
+
+  /**
+   * See {@link io.gofka.log.tier.UploadHost#whyUploadsWait}. During an upgrade, there are no marks
+   * to wait for.
+   */
+  public Optional<String> whyUploadsWait() {
+    boolean mayUpload =
+        rounds.hasMarked()
+            || (isRegistered() && !Features.nodesWithoutMarks(host.image()).isEmpty());
+    return mayUpload ? Optional.empty() : Optional.of(marking.problem);
+  }
+
+  /** Why this broker deletes nothing, or what else fails; empty if all is well. */
+  public String problem() {
+    ClusterImage image = host.image();
+    if (!image.tiers().usesBucket()) {
+      return "";
+    }
+    Set<String> older = Features.nodesWithoutMarks(image);
+    if (!older.isEmpty()) {
+      return "Upgraded brokers delete nothing in the bucket until these nodes are upgraded or removed: "
+          + String.join(", ", older)
+          + ".";
+    }
+    return Stream.of(
+            image.tiers().ownership().conflict().orElse(""),
+            marking.problem,
+            borrowing.problem,
+            sweeping.problem)
+        .filter(sentence -> !sentence.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
+  /** The deleted folders that the controllers can forget, until the image shows that. */
+  public List<String> emptiedFolders(int most) {
+    return schedule.emptied(host.image()).limit(most).toList();
+  }
+
+  /** See {@link io.gofka.log.message.LogAddresses#TIER_CLAIM}. */
+  public Future<ClaimBucketResponse> claim(ClaimBucket asked) {
+    String location = rounds.location();
+    if (isClaiming) {
+      throw new ApiException(
+          ErrorCode.POLICY_VIOLATION, "Another claim is running. Try again after it.");
+    }
+    isClaiming = true;
+    Future<ClaimBucketResponse> answer =
+        asked.isPreview()
+            ? preview(location, host.nowMs() + asked.maxWaitMs() / 2)
+            : rounds
+                .claim()
+                .map(new ClaimBucketResponse().location(location))
+                .onSuccess(done -> marking.problem = "");
+    return answer
+        .andThen(done -> isClaiming = false)
+        .map(it -> it.deleteDelayMs(DeleteDelay.of(host.image()).ms()))
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    cause instanceof BucketException
+                        ? new ApiException(ErrorCode.KAFKA_STORAGE_ERROR, cause.getMessage())
+                        : cause));
+  }
+
+  private Future<ClaimBucketResponse> preview(String location, long deadlineMs) {
+    String clusterId = host.image().clusterId();
+    return host.call(bucket -> MarkListing.read(bucket, clusterId))
+        .compose(
+            listing -> {
+              ClusterImage image = host.image();
+              return host.call(
+                  bucket ->
+                      ClaimPreview.read(
+                          bucket, listing, image, location, () -> host.nowMs() < deadlineMs));
+            });
+  }
+}

@@ -1,0 +1,89 @@
+package io.gofka.log.tier.owner;
+
+import io.gofka.log.tier.format.LoanKey;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeleteDelay;
+import io.gofka.metadata.image.TiersImage;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * Keeps a {@link LoanKey} for each folder that this cluster borrows. An owner's claim removes the
+ * keys, so they are checked again and again.
+ */
+final class Loans {
+  private final OwnerHost host;
+  private List<String> returned = List.of();
+
+  Loans(OwnerHost host) {
+    this.host = host;
+  }
+
+  /** Puts the keys that are missing, and removes the keys that were unused for the delete delay. */
+  Future<Void> renew() {
+    ClusterImage image = host.image();
+    TiersImage tiers = image.tiers();
+    DeleteDelay delay = DeleteDelay.of(image);
+    Set<String> held = tiers.borrowedFolders();
+    List<String> ended = new ArrayList<>();
+    tiers
+        .loans()
+        .minusAll(held)
+        .forEach(
+            (folder, unusedSince) -> {
+              boolean hasEnded =
+                  unusedSince != TiersImage.IN_USE
+                      && tiers.ownership().hasWaited(unusedSince, delay);
+              (hasEnded ? ended : held).add(folder);
+            });
+    if (held.isEmpty() && ended.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return host.change(
+            bucket -> {
+              putMissing(bucket, held, image.clusterId());
+              ended.forEach(
+                  folder -> bucket.delete(new LoanKey(folder, image.clusterId()).toString()));
+            })
+        .onSuccess(done -> returned = ended);
+  }
+
+  /** An owner whose folder can't be written must not cost the other owners their keys. */
+  private static void putMissing(Bucket bucket, Set<String> folders, String clusterId) {
+    Map<String, List<LoanKey>> byOwner =
+        folders.stream()
+            .map(folder -> new LoanKey(folder, clusterId))
+            .collect(Collectors.groupingBy(LoanKey::owner, TreeMap::new, Collectors.toList()));
+    List<String> problems = new ArrayList<>();
+    byOwner.forEach(
+        (owner, keys) -> {
+          try {
+            Set<LoanKey> present = MarkListing.read(bucket, owner).loans();
+            keys.stream().filter(key -> !present.contains(key)).forEach(key -> key.putInto(bucket));
+          } catch (BucketException failed) {
+            problems.add(
+                "Cluster "
+                    + owner
+                    + " can't be told that restored topics read its folders. "
+                    + failed.getMessage());
+          }
+        });
+    if (!problems.isEmpty()) {
+      throw new BucketException(problems.get(0));
+    }
+  }
+
+  /** The folders whose keys were removed since the last call, for the controllers to forget. */
+  List<String> takeReturned() {
+    List<String> taken = returned;
+    returned = List.of();
+    return taken;
+  }
+}

@@ -1,0 +1,18 @@
+/**
+ * All deletion in the bucket, and the proof that no other cluster needs the objects.
+ *
+ * <p>A cluster that is started from a copy of the disks has the same id, and its start looks like a
+ * restart. So neither side wins: both upload, and each pauses the other's deletions.
+ *
+ * <ul>
+ *   <li>{@link Rounds} puts this cluster's marks, and has the controllers judge all marks.
+ *   <li>{@link Loans} blocks deletions in the other clusters' folders that restored topics read.
+ *   <li>{@link SweepSchedule} says which folders may have objects that have waited for the delete
+ *       delay, a {@link Sweep} finds their keys, and the {@link Sweeper} deletes them after one
+ *       more round.
+ *   <li>{@link ClaimPreview} shows what an operator's claim would give up.
+ * </ul>
+ *
+ * <p>{@link BucketOwner} runs them for one broker.
+ */
+package io.gofka.log.tier.owner;

@@ -1,0 +1,277 @@
+package io.gofka.log.tier.owner;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.log.message.ClaimBucket;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.decision.MetadataDecisions;
+import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeleteDelay;
+import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TopicImage;
+import io.gofka.metadata.image.VersionRange;
+import io.gofka.metadata.record.ImageUpdate;
+import io.gofka.metadata.record.Images;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.BeginRoundCommand;
+import io.gofka.protocol.message.ClaimBucketResponse;
+import io.gofka.protocol.message.ClusterRecord;
+import io.gofka.protocol.message.CreateTopicsRequest;
+import io.gofka.protocol.message.DeleteTopicsRequest;
+import io.gofka.protocol.message.FinishRoundCommand;
+import io.gofka.protocol.message.RestoreTopicCommand;
+import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
+import io.gofka.protocol.message.UpdateTiersCommand;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
+import io.gofka.protocol.message.UpdateTiersReply;
+import io.gofka.simulation.World;
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A simulated cluster with the controllers' real decisions and two {@link OwnerProcess}es. Its
+ * topics have one partition, and an upload has one record. It keeps its own account of the objects
+ * that it needs.
+ */
+final class BucketCluster {
+  static final DeleteDelay DELAY = new DeleteDelay(1_200_000);
+  static final long DELAY_MICROS = DELAY.ms() * World.MILLIS;
+
+  /** What a folder's last committed manifest has. */
+  private record Content(ObjectKey manifest, List<Piece> pieces) {
+    Stream<String> keys() {
+      return Stream.concat(
+              Stream.of(manifest), pieces.stream().flatMap(it -> Stream.of(it.key(), it.metaKey())))
+          .map(ObjectKey::toString);
+    }
+  }
+
+  SharedBucket bucket;
+  ClusterImage image;
+  private final World world;
+  private final MetadataDecisions decisions;
+  private final Map<Integer, OwnerProcess> brokers = new TreeMap<>();
+  private final Map<String, Content> byFolder = new HashMap<>();
+  private final Map<String, Long> lastNeededMicros = new HashMap<>();
+
+  BucketCluster(SharedBucket bucket, String id) {
+    this(bucket, Images.apply(ClusterImage.EMPTY, new ClusterRecord().clusterId(id)));
+    moveTo(bucket, "archive/");
+  }
+
+  private BucketCluster(SharedBucket bucket, ClusterImage image) {
+    this.bucket = bucket;
+    this.image = image;
+    this.world = bucket.world;
+    this.decisions =
+        new MetadataDecisions(
+            BrokerConfig.of(Map.of()),
+            world.random(),
+            () -> new UUID(1, world.random().nextLong()));
+    bucket.clusters.add(this);
+  }
+
+  // ---- what operators do
+
+  /** A cluster with a copy of the disks; not started. */
+  BucketCluster copy() {
+    BucketCluster copy = new BucketCluster(bucket, image);
+    copy.byFolder.putAll(byFolder);
+    return copy;
+  }
+
+  void moveTo(SharedBucket next, String location) {
+    bucket = next;
+    register(1, location, Features.supported());
+    register(2, location, Features.supported());
+  }
+
+  /** Restarts a broker with this location and release. */
+  void register(int id, String location, Map<String, VersionRange> features) {
+    commit(
+        Images.apply(
+            image, Images.broker(id, DELAY.addedTo(BrokerBucket.addedTo(features, location)))));
+    restart(id);
+  }
+
+  void restart(int id) {
+    kill(id);
+    brokers.put(id, new OwnerProcess(this, id));
+  }
+
+  void kill(int id) {
+    Optional.ofNullable(brokers.remove(id)).ifPresent(OwnerProcess::kill);
+  }
+
+  void start() {
+    List.of(1, 2).forEach(this::restart);
+  }
+
+  void stop() {
+    List.of(1, 2).forEach(this::kill);
+  }
+
+  /** Nobody needs its records any more. */
+  void abandon() {
+    stop();
+    bucket.clusters.remove(this);
+  }
+
+  Future<ClaimBucketResponse> claim() {
+    return owner(2).claim(new ClaimBucket(false, 60_000));
+  }
+
+  // ---- what users do
+
+  void create(String topic) {
+    var tiered =
+        new CreateTopicsRequest.CreatableTopicConfig().name("remote.storage.enable").value("true");
+    var wanted =
+        new CreateTopicsRequest.CreatableTopic()
+            .name(topic)
+            .numPartitions(1)
+            .replicationFactor((short) 2)
+            .configs(List.of(tiered));
+    decide(new CreateTopicsRequest().topics(List.of(wanted)));
+  }
+
+  void delete(String topic) {
+    decide(
+        new DeleteTopicsRequest()
+            .topics(List.of(new DeleteTopicsRequest.DeleteTopicState().name(topic))));
+  }
+
+  /** From a deleted folder of this cluster, or from another cluster's folder. */
+  void restore(String topic, BucketCluster from, String folder) {
+    Content content = from.byFolder.get(folder);
+    List<Piece> pieces = content.pieces();
+    var partition =
+        new RestoredPartition()
+            .manifest(content.manifest().toString())
+            .generation(content.manifest().generation())
+            .startOffset(pieces.get(0).baseOffset())
+            .endOffset(pieces.get(pieces.size() - 1).endOffset());
+    decide(new RestoreTopicCommand().name(topic).folder(folder).partitions(List.of(partition)));
+    byFolder.put(folder(topic), content);
+  }
+
+  /**
+   * Uploads a piece unless the leader has to wait, and lets retention keep only the last pieces.
+   */
+  void upload(String topic, int keptPieces) {
+    TopicImage it = image.topic(topic).orElseThrow();
+    PartitionImage state = it.partitions().get(0);
+    if (owner(state.leader()).whyUploadsWait().isPresent()) {
+      return;
+    }
+    String folder = folder(topic);
+    TierPointer pointer = image.tiers().pointer(it.partition(0)).orElseThrow();
+    var key =
+        new ObjectKey(
+            folder + "/0",
+            pointer.generation() + 1,
+            state.leaderEpoch(),
+            world.random().nextInt(),
+            ObjectKey.Kind.LOG);
+    long end = pointer.endOffset() + 1;
+    List<Piece> pieces =
+        new ArrayList<>(hasUploads(folder) ? byFolder.get(folder).pieces() : List.of());
+    pieces.add(new Piece(key, end - 1, end, 1, 1, 0, 0));
+    pieces.subList(0, Math.max(0, pieces.size() - keptPieces)).clear();
+    var content = new Content(key.as(ObjectKey.Kind.MANIFEST), pieces);
+    var manifest =
+        new Manifest(
+            new Manifest.Topic(topic, 1, 2, Map.of()), end - pieces.size(), end, 0, pieces);
+    bucket.put(key.toString(), new byte[1]);
+    bucket.put(key.as(ObjectKey.Kind.META).toString(), new byte[1]);
+    bucket.put(content.manifest().toString(), manifest.encode(content.manifest()));
+    boolean isAllOwn = pieces.get(0).key().folder().equals(key.folder());
+    report(
+        topic,
+        new TierUpdate()
+            .manifest(content.manifest().toString())
+            .generation(key.generation())
+            .startOffset(manifest.startOffset())
+            .endOffset(end)
+            .borrowedFolders(isAllOwn ? List.of() : null));
+    byFolder.put(folder, content);
+  }
+
+  /** As the topic's leader. */
+  void report(String topic, TierUpdate update) {
+    TopicImage it = image.topic(topic).orElseThrow();
+    update.topicId(it.id()).folder(folder(topic)).leaderEpoch(it.partitions().get(0).leaderEpoch());
+    assertEquals(
+        new UpdateTiersReply(), decide(new UpdateTiersCommand().partitions(List.of(update))));
+  }
+
+  Object decide(Object command) {
+    if (!(command instanceof BeginRoundCommand || command instanceof FinishRoundCommand)) {
+      needed().forEach(key -> lastNeededMicros.put(key, world.nowMicros()));
+    }
+    long index = image.metadataOffset() + 1;
+    var step = decisions.steps(command).next(image, index);
+    commit(ImageUpdate.apply(image, index, step.records()).image());
+    return step.reply();
+  }
+
+  private void commit(ClusterImage next) {
+    image = next;
+    brokers.values().forEach(broker -> broker.onCommitted(next));
+  }
+
+  // ---- what tests ask
+
+  BucketOwner owner(int brokerId) {
+    return brokers.get(brokerId).owner;
+  }
+
+  boolean isRunning() {
+    return !brokers.isEmpty();
+  }
+
+  boolean hasConflict() {
+    return image.tiers().ownership().hasConflict();
+  }
+
+  boolean hasUploads(String folder) {
+    return byFolder.containsKey(folder);
+  }
+
+  String folder(String topic) {
+    return image.tiers().topic(image.topic(topic).orElseThrow().id()).orElseThrow().folder();
+  }
+
+  /** The objects of all topics. */
+  Set<String> needed() {
+    return image.tiers().topics().values().stream()
+        .flatMap(topic -> Stream.ofNullable(byFolder.get(topic.folder())))
+        .flatMap(Content::keys)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  void assertNotNeeded(String key) {
+    if (!key.contains("/marks/")) {
+      assertFalse(needed().contains(key), key + " is deleted while a cluster needs it");
+      long unusedMicros = world.nowMicros() - lastNeededMicros.getOrDefault(key, -DELAY_MICROS);
+      assertTrue(unusedMicros >= DELAY_MICROS, key + " is deleted after " + unusedMicros + " µs");
+    }
+  }
+}

@@ -1,0 +1,297 @@
+package io.gofka.log.tier.owner;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.log.message.ClaimBucket;
+import io.gofka.log.tier.format.MarkObject;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.Lineage;
+import io.gofka.metadata.image.Mark;
+import io.gofka.metadata.image.VersionRange;
+import io.gofka.protocol.message.ClaimBucketResponse.UnusedUploads;
+import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
+import io.gofka.simulation.World;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Single situations. In each, the {@link SharedBucket} also refuses every early deletion. */
+class BucketOwnerTest {
+  private final World world = new World(1, false, 5_000_000);
+  private final SharedBucket bucket = new SharedBucket(world);
+  private final BucketCluster original = new BucketCluster(bucket, "original");
+
+  private void passDelays(double count) {
+    world.runUntil(world.nowMicros() + (long) (count * BucketCluster.DELAY_MICROS));
+  }
+
+  private void fill() {
+    original.create("t");
+    passDelays(0.01);
+    IntStream.range(0, 3).forEach(i -> original.upload("t", 10));
+    assertEquals(9, bucket.uploads().size());
+  }
+
+  private BucketCluster startedCopy() {
+    BucketCluster copy = original.copy();
+    copy.start();
+    passDelays(0.01);
+    return copy;
+  }
+
+  @Test
+  void clusterWithoutTieredTopicsPutsNothingAndKeepsItsVersion() {
+    passDelays(1);
+    assertEquals(List.of(), bucket.keys());
+    assertEquals(Map.of(), original.image.featureLevels());
+  }
+
+  @Test
+  void expiredObjectsGoAfterTheDelayAlsoWhileUploadsAndRestartsGoOn() {
+    fill();
+    Set<String> expired = bucket.uploads();
+    for (int i = 0; i < 15; i++) {
+      original.upload("t", 1);
+      original.restart(1 + i % 2);
+      passDelays(0.11);
+    }
+    expired.retainAll(bucket.uploads());
+    assertEquals(Set.of(), expired);
+  }
+
+  @Test
+  void outageAndDowntimeRaiseNoAlarmAndDoNotCount() {
+    fill();
+    original.delete("t");
+    bucket.isDown = true;
+    passDelays(2);
+    original.stop();
+    bucket.isDown = false;
+    passDelays(2);
+    original.start();
+    passDelays(0.9);
+    assertEquals(0, bucket.deletedObjects);
+    passDelays(0.4);
+    assertEquals(Set.of(), bucket.uploads());
+  }
+
+  @Test
+  void deletedFolderIsTakenBackUntilItsEmptyingBegins() {
+    fill();
+    String folder = original.folder("t");
+    original.delete("t");
+    passDelays(1);
+    original.restore("t", original, folder);
+    passDelays(3);
+    assertEquals(original.needed(), bucket.uploads());
+    original.delete("t");
+    passDelays(1.3);
+    var refused = assertThrows(ApiException.class, () -> original.restore("t", original, folder));
+    assertEquals(ErrorCode.POLICY_VIOLATION, refused.errorCode());
+  }
+
+  @Test
+  void deletedFolderIsEmptiedAgainBeforeItIsForgottenAndOtherFoldersStay() {
+    fill();
+    String folder = original.folder("t");
+    bucket.put(folder + "0/0/unknown", new byte[1]);
+    original.delete("t");
+    passDelays(2);
+    bucket.put(folder + "/0/late", new byte[1]);
+    passDelays(3);
+    assertEquals(Set.of(folder + "0/0/unknown"), bucket.uploads());
+    assertFalse(original.image.tiers().usesBucket());
+  }
+
+  @Test
+  void originalThatReturnsWithinTheDelayBlocksTheCopyForGood() {
+    fill();
+    original.stop();
+    BucketCluster copy = startedCopy();
+    copy.delete("t");
+    passDelays(0.95);
+    assertFalse(copy.hasConflict());
+    original.start();
+    passDelays(0.01);
+    original.upload("t", 10);
+    assertTrue(original.owner(1).problem().contains("`gofka tiered claim`"));
+    original.stop();
+    passDelays(10);
+    assertTrue(copy.hasConflict());
+    assertEquals(12, bucket.uploads().size());
+  }
+
+  @Test
+  void runningOriginalBlocksACopyThatHasClaimed() {
+    fill();
+    BucketCluster copy = startedCopy();
+    copy.upload("t", 1);
+    passDelays(2);
+    var claimed = copy.claim();
+    passDelays(3);
+    assertTrue(claimed.succeeded() && copy.hasConflict() && original.hasConflict());
+    assertEquals(0, bucket.deletedObjects);
+  }
+
+  @Test
+  void claimShowsTheOtherUploadsAndBeginsTheWaitAgain() {
+    fill();
+    BucketCluster backup = original.copy();
+    original.upload("t", 10);
+    passDelays(0.1);
+    original.abandon();
+    backup.start();
+    passDelays(2);
+    backup.upload("t", 10);
+    passDelays(2);
+    var preview = backup.owner(1).claim(new ClaimBucket(true, 60_000));
+    passDelays(0.01);
+    assertEquals(1, preview.result().marks().size());
+    assertEquals(
+        List.of(new UnusedUploads().folder(backup.folder("t")).count(1).sizeBytes(1)),
+        preview.result().unused());
+    backup.claim();
+    passDelays(1);
+    assertEquals(0, bucket.deletedObjects);
+    passDelays(0.3);
+    assertEquals(backup.needed(), bucket.uploads());
+  }
+
+  @Test
+  void uploadOfACopyThatStartsJustBeforeASweepIsNotTakenForGarbage() {
+    fill();
+    passDelays(2);
+    bucket.deletedObjects = 0;
+    original.start(); // Its leader sweeps again as soon as it has marked.
+    bucket.beforeListing(
+        original.folder("t"),
+        () -> {
+          bucket.put(MarkObject.key("original", new Mark(1, 7)), new byte[1]);
+          bucket.put(original.folder("t") + "/0/1-0-00000007.log", new byte[1]);
+        });
+    passDelays(1);
+    assertTrue(original.hasConflict());
+    assertEquals(0, bucket.deletedObjects);
+  }
+
+  @Test
+  void restoredTopicKeepsTheOwnersFolderUntilItsRecordsHaveExpired() {
+    fill();
+    BucketCluster other = new BucketCluster(bucket, "other");
+    String folder = original.folder("t");
+    other.restore("t", original, folder);
+    original.delete("t");
+    passDelays(2);
+    original.claim();
+    passDelays(3);
+    assertEquals(List.of(folder), original.image.tiers().ownership().lentFolders());
+    assertFalse(original.hasConflict());
+    other.upload("t", 1);
+    passDelays(2);
+    assertEquals(other.needed(), bucket.uploads());
+    assertEquals(Map.of(), other.image.tiers().loans());
+  }
+
+  @Test
+  void newPrefixIsUsedOnlyWithTheClustersObjectsOrAfterAClaim() {
+    fill();
+    SharedBucket moved = new SharedBucket(world);
+    original.moveTo(moved, "moved/");
+    passDelays(1);
+    assertTrue(original.owner(1).whyUploadsWait().orElseThrow().contains("were put into archive/"));
+    assertEquals(List.of(), moved.keys());
+    bucket.keys().forEach(key -> moved.put(key, bucket.bytes(key)));
+    passDelays(0.1);
+    assertEquals(Optional.empty(), original.owner(1).whyUploadsWait());
+    assertFalse(original.hasConflict());
+
+    original.moveTo(bucket, "archive/"); // Its objects are outdated by now.
+    passDelays(0.1);
+    assertTrue(original.owner(1).whyUploadsWait().isPresent());
+    original.claim();
+    passDelays(0.1);
+    assertEquals(Optional.empty(), original.owner(1).whyUploadsWait());
+  }
+
+  @Test
+  void brokersWithDifferentBucketsDeleteNothing() {
+    fill();
+    original.delete("t");
+    original.register(2, "other/", Features.supported());
+    passDelays(3);
+    assertEquals(0, bucket.deletedObjects);
+  }
+
+  @Test
+  void marksAndDeletionsBeginWithTheLastUpgradedNode() {
+    fillBeforeTheUpgrade();
+    passDelays(3);
+    assertEquals(9, bucket.keys().size());
+    original.register(2, "archive/", Features.supported());
+    passDelays(1);
+    assertEquals(Map.of(Features.GOFKA_VERSION, (short) 3), original.image.featureLevels());
+    assertEquals(0, bucket.deletedObjects);
+    passDelays(0.3);
+    assertEquals(original.needed(), bucket.uploads());
+  }
+
+  @Test
+  void mistypedPrefixIsNoticedAlsoBeforeTheFirstMark() {
+    fillBeforeTheUpgrade();
+    original.moveTo(new SharedBucket(world), "typo/");
+    passDelays(0.1);
+    assertTrue(original.owner(1).whyUploadsWait().orElseThrow().contains("typo/ lacks"));
+  }
+
+  private void fillBeforeTheUpgrade() {
+    original.register(
+        2, "archive/", Map.of(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2)));
+    fill();
+  }
+
+  @Test
+  void uploadsOfAClusterWithoutMarksAreAConflictUntilAClaim() {
+    fill();
+    original.report("t", new TierUpdate().listedGeneration(4));
+    assertFalse(original.hasConflict());
+    original.report("t", new TierUpdate().listedGeneration(5));
+    passDelays(2);
+    assertTrue(original.hasConflict());
+    original.claim();
+    passDelays(0.1);
+    original.report("t", new TierUpdate().listedGeneration(5));
+    assertFalse(original.hasConflict());
+  }
+
+  @Test
+  void anotherBrokerMarksWhenTheFirstIsSilent() {
+    fill();
+    original.kill(1);
+    long round = original.image.tiers().ownership().lastRound();
+    passDelays(0.5);
+    assertTrue(original.image.tiers().ownership().lastRound() >= round + 4);
+  }
+
+  @Test
+  void thousandsOfRestartsKeepTheMetadataBoundedAndRaiseNoAlarm() {
+    fill();
+    for (int i = 0; i < Lineage.MAX_RUNS; i++) {
+      original.start();
+      passDelays(0.001);
+    }
+    Lineage lineage = original.image.tiers().lineage();
+    assertEquals(Lineage.MAX_RUNS, lineage.lastRounds().size());
+    assertEquals(
+        Optional.of(lineage), MarkObject.decode(ByteBuffer.wrap(MarkObject.encode(lineage))));
+    assertFalse(original.hasConflict());
+  }
+}

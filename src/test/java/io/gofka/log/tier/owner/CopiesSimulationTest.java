@@ -1,0 +1,184 @@
+package io.gofka.log.tier.owner;
+
+import static io.gofka.log.tier.owner.BucketCluster.DELAY_MICROS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ApiException;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.metadata.image.TieredTopicImage;
+import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.simulation.World;
+import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Clusters, their copies and a cluster that restores their topics share a {@link SharedBucket},
+ * which fails the test when a needed object is deleted. No cluster is down for a whole delete
+ * delay, unless it is given up.
+ */
+class CopiesSimulationTest {
+  private static final String ID = "original";
+
+  @Test
+  void noNeededObjectIsDeletedAndAllOthersAreInTheEnd() {
+    Seeds.run(
+        getClass(),
+        Integer.getInteger("gofka.sim.seeds", Amount.of(30, 3_000)),
+        seed -> new Run(seed).all());
+  }
+
+  private static final class Run {
+    private final World world;
+    private final SharedBucket bucket;
+    private final List<BucketCluster> clusters;
+    private final boolean hasCopies;
+    private final Map<BucketCluster, Long> stoppedAtMicros = new HashMap<>();
+
+    Run(long seed) {
+      world = new World(seed, Seeds.isReplay(), 5_000_000);
+      bucket = new SharedBucket(world);
+      clusters = bucket.clusters;
+      hasCopies = seed % 3 != 0;
+      bucket.faultProbability = 0.01 * world.between(0, 3);
+      new BucketCluster(bucket, ID).create("a");
+      new BucketCluster(bucket, "other").create("a");
+    }
+
+    void all() {
+      while (world.nowMicros() < 12 * DELAY_MICROS) {
+        pass(world.about(20 * World.SECONDS));
+        BucketCluster cluster = any(clusters);
+        assertTrue(hasCopies || !cluster.hasConflict(), "a conflict without a copy");
+        if (cluster.isRunning()) {
+          act(cluster);
+        }
+      }
+      comeToRest();
+    }
+
+    private void act(BucketCluster cluster) {
+      try {
+        if (world.chance(0.15)) {
+          operate(cluster);
+        } else {
+          use(cluster, any(List.of("a", "b")));
+        }
+      } catch (BucketException | ApiException failed) {
+        world.trace(failed.getMessage());
+      }
+    }
+
+    private void use(BucketCluster cluster, String topic) {
+      BucketCluster owner = any(clusters);
+      if (cluster.image.topic(topic).isEmpty()) {
+        boolean canBorrow =
+            isOriginal(owner)
+                && !isOriginal(cluster)
+                && owner.image.topic(topic).isPresent()
+                && owner.hasUploads(owner.folder(topic));
+        if (canBorrow) {
+          cluster.restore(topic, owner, owner.folder(topic));
+        } else {
+          cluster.create(topic);
+        }
+      } else if (world.chance(0.96)) {
+        cluster.upload(topic, world.chance(0.1) ? 1 : 30);
+      } else {
+        String folder = cluster.folder(topic);
+        cluster.delete(topic);
+        world.after(world.between(1, DELAY_MICROS / 2), () -> maybeTakeBack(cluster, folder));
+      }
+    }
+
+    private void maybeTakeBack(BucketCluster cluster, String folder) {
+      if (cluster.isRunning() && cluster.hasUploads(folder) && world.chance(0.3)) {
+        cluster.restore("back" + world.nowMicros(), cluster, folder);
+      }
+    }
+
+    private void operate(BucketCluster cluster) {
+      switch ((int) world.between(0, 5)) {
+        case 0 -> cluster.restart((int) world.between(1, 2));
+        case 1 -> stopForAWhile(cluster);
+        case 2 -> {
+          if (hasCopies && clusters.size() < 4 && world.chance(0.3)) {
+            stopForAWhile(cluster.copy());
+          }
+        }
+        case 3 -> {
+          if (clusters.stream().filter(it -> isOriginal(it) == isOriginal(cluster)).count() > 1) {
+            cluster.abandon();
+          }
+        }
+        case 4 -> {
+          if (cluster.hasConflict() || world.chance(0.1)) {
+            cluster.claim();
+          }
+        }
+        default -> {
+          bucket.isDown = true;
+          world.after(world.between(1, DELAY_MICROS / 10), () -> bucket.isDown = false);
+        }
+      }
+    }
+
+    private void stopForAWhile(BucketCluster cluster) {
+      if (world.nowMicros() - stoppedAtMicros.getOrDefault(cluster, -DELAY_MICROS)
+          >= DELAY_MICROS) {
+        stoppedAtMicros.put(cluster, world.nowMicros());
+        cluster.stop();
+        assertEquals(
+            cluster.image,
+            MetadataSnapshot.decode(
+                cluster.image.metadataOffset(), MetadataSnapshot.encode(cluster.image)));
+        world.after(world.between(1, DELAY_MICROS / 3), cluster::start);
+      }
+    }
+
+    private void comeToRest() {
+      bucket.faultProbability = 0;
+      pass(3 * DELAY_MICROS);
+      clusters.forEach(cluster -> assertTrue(bucket.uploads().containsAll(cluster.needed())));
+      BucketCluster last = any(clusters.stream().filter(Run::isOriginal).toList());
+      clusters.stream().filter(it -> it != last).toList().forEach(BucketCluster::abandon);
+      last.claim();
+      pass(6 * DELAY_MICROS);
+      assertEquals("", last.owner(1).problem() + last.owner(2).problem());
+      assertEquals(Map.of(), last.image.tiers().deletedFolders());
+      assertTrue(bucket.keys().stream().filter(key -> key.startsWith(ID + "/marks/")).count() <= 2);
+      Set<String> garbage = bucket.uploads();
+      garbage.removeAll(last.needed());
+      for (TieredTopicImage topic : last.image.tiers().topics().values()) {
+        assertTrue(topic.history(0).commits().size() <= 7, topic::toString);
+        assertEquals(
+            List.of(),
+            garbage.stream()
+                .filter(key -> key.startsWith(topic.folder()))
+                .filter(
+                    key ->
+                        ObjectKey.parse(key).orElseThrow().generation()
+                            <= topic.pointer(0).generation())
+                .toList());
+      }
+    }
+
+    private static boolean isOriginal(BucketCluster cluster) {
+      return cluster.image.clusterId().equals(ID);
+    }
+
+    private void pass(long micros) {
+      world.runUntil(world.nowMicros() + micros);
+    }
+
+    private <T> T any(List<T> choices) {
+      return choices.get(world.random().nextInt(choices.size()));
+    }
+  }
+}

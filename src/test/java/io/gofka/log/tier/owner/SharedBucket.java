@@ -1,0 +1,91 @@
+package io.gofka.log.tier.owner;
+
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bucket.MemoryBucket;
+import io.gofka.simulation.World;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * A bucket of several simulated clusters, with outages, lost answers and late calls. It fails the
+ * test when an object is deleted that any of its clusters has needed within the delete delay.
+ */
+final class SharedBucket extends MemoryBucket {
+  private static final long MAX_LATE_MICROS = 3 * BucketCluster.DELAY_MICROS;
+
+  final World world;
+  final List<BucketCluster> clusters = new ArrayList<>();
+  double faultProbability;
+  boolean isDown;
+  int deletedObjects;
+  private final Map<String, Runnable> beforeListing = new HashMap<>();
+
+  SharedBucket(World world) {
+    this.world = world;
+  }
+
+  /** Once, when the first partition of that topic's folder is listed. */
+  void beforeListing(String folder, Runnable action) {
+    beforeListing.put(folder + "/0/", action);
+  }
+
+  private void reach() {
+    if (isDown || world.chance(faultProbability)) {
+      throw new BucketException("The bucket can't be reached.");
+    }
+  }
+
+  private void change(Runnable land) {
+    reach();
+    if (world.chance(faultProbability)) {
+      world.after(world.between(1, MAX_LATE_MICROS), land);
+      throw new BucketException("The request is held up.");
+    }
+    land.run();
+    reach();
+  }
+
+  @Override
+  public void put(String key, byte[] bytes) {
+    change(
+        () -> {
+          world.trace("put " + key);
+          super.put(key, bytes);
+        });
+  }
+
+  @Override
+  public synchronized void delete(String key) {
+    change(
+        () -> {
+          world.trace("delete " + key);
+          clusters.forEach(cluster -> cluster.assertNotNeeded(key));
+          deletedObjects += key.contains("/marks/") ? 0 : 1;
+          super.delete(key);
+        });
+  }
+
+  @Override
+  public synchronized Page list(String prefix, Depth depth, String token) {
+    reach();
+    Optional.ofNullable(beforeListing.remove(prefix)).ifPresent(Runnable::run);
+    List<Entry> all = super.list(prefix, depth, token).objects();
+    int size = 20;
+    return all.size() > size
+        ? new Page(all.subList(0, size), List.of(), all.get(size).key())
+        : new Page(all, List.of(), NO_TOKEN);
+  }
+
+  /** Without marks and loans. */
+  Set<String> uploads() {
+    return keys().stream()
+        .filter(key -> !key.contains("/marks/"))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+}

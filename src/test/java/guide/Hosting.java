@@ -6,9 +6,7 @@ import io.gofka.client.RunningConsumer;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 
-/**
- * The examples of docs/client.md for a client inside a framework. {@code ExecutorTest} runs them.
- */
+/** A client inside a framework, as docs/client.md describes it. {@code ExecutorTest} runs it. */
 public final class Hosting {
   private Hosting() {}
 

@@ -26,7 +26,8 @@ class JavaExamplesTest {
     assertCompiled(
         "src/test/java/guide",
         "docs/client.md",
-        "docs/deploy.md",
+        "docs/getting-started.md",
+        "docs/test-clusters.md",
         "docs/frameworks.md",
         "docs/schemas.md");
   }

@@ -47,13 +47,14 @@ final class ConnectionProperties {
           "retry.backoff.ms",
           0,
           DEFAULTS.retries().shortestMs(),
-          "Pause before a failed request is sent again; twice as long each time.");
+          "Pause before a failed lookup, such as a request for metadata, is repeated; twice as long each"
+              + " time. It doesn't apply to sends, fetches, commits, transactions and most admin calls.");
   private static final Property<Integer> LONGEST_RETRY_PAUSE =
       duration(
           "retry.backoff.max.ms",
           0,
           DEFAULTS.retries().longestMs(),
-          "The longest pause between the attempts of a request.");
+          "The longest pause between the attempts of such a lookup.");
   private static final Property<Integer> RECONNECT_PAUSE =
       duration(
           "reconnect.backoff.ms",

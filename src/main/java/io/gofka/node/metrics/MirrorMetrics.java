@@ -42,7 +42,8 @@ final class MirrorMetrics {
           it -> text.sample("mirror", lag.mirror, "topic", lag.topic, (double) it));
     }
     text.gauge(
-        "gofka_mirror_lag_seconds", "These partitions have all that the source had this long ago.");
+        "gofka_mirror_lag_seconds",
+        "Seconds that the mirrored partitions led by this broker are behind the source.");
     kept.forEach(lag -> text.sample("mirror", lag.mirror, "topic", lag.topic, lag.ms / 1e3));
     text.gauge("gofka_mirror_stopped_topics", "Topics that the mirror has stopped copying.");
     for (DescribedMirror mirror : mirrors) {

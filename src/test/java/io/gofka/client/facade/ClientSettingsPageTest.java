@@ -19,12 +19,12 @@ class ClientSettingsPageTest {
       # Settings of the client
 
       What `properties` accepts, by the names of Kafka's own clients; made from the code. Values are numbers or texts, times
-      are in ms. The defaults are Kafka's, except those of `client.id`, `isolation.level`, `sasl.mechanism` and
+      are in ms. The defaults are Kafka's, except for `client.id`, `group.protocol`, `isolation.level`, `sasl.mechanism` and
       `security.protocol`; most programs need no others.
 
       It also takes `ssl.*` for [TLS](client.md#tls) and `sasl.*` for the [login](client.md#login).
 
-      Kafka's clients have more settings. Those have [another place here](client.md#configuration), or none: the error of
+      Other settings of Kafka's clients are [replaced](client.md#configuration) or not supported. The error of
       `connect()` says what to do instead.
       """;
 

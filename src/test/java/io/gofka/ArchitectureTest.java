@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameEndingWith;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.simpleNameStartingWith;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -185,7 +186,7 @@ class ArchitectureTest {
           .ignoreDependency(alwaysTrue(), resideInAnyPackage("io.gofka.platform.bus"))
           .ignoreDependency(
               resideInAnyPackage("io.gofka.platform.bucket"),
-              JavaClass.Predicates.simpleName("RemoteConfig"));
+              nameMatching(".*\\.config\\.Remote(Config|Requests.*)"));
 
   @ArchTest
   static final ArchRule METADATA_FOLDERS =

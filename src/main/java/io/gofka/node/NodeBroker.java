@@ -34,6 +34,7 @@ import io.gofka.log.tier.LazyBucket;
 import io.gofka.log.tier.TierVerticle;
 import io.gofka.log.tier.read.RemoteReadsVerticle;
 import io.gofka.log.tier.restore.RestoreVerticle;
+import io.gofka.log.tier.verify.VerifyVerticle;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.TopicImage;
@@ -299,6 +300,7 @@ final class NodeBroker {
             next ->
                 stages.control(
                     new RemoteReadsVerticle(bus, brokerId, config.kafka(), bucket, node.clock())))
+        .compose(next -> stages.control(new VerifyVerticle(bus, bucket, node.clock())))
         .compose(next -> stages.control(new RestoreVerticle(bus, bucket, node.clock())));
   }
 

@@ -8,6 +8,7 @@ import io.gofka.protocol.message.DescribeMirrorsRequest;
 import io.gofka.protocol.message.DescribeTiersRequest;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.RestoreTopicRequest;
+import io.gofka.protocol.message.VerifyTierRequest;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -134,6 +135,7 @@ final class HostileFrames {
         List.of(
             Map.entry(
                 ApiKey.ALTER_MIRROR, new AlterMirrorRequest().name(name).action(step).topics(name)),
+            Map.entry(ApiKey.VERIFY_TIER, new VerifyTierRequest().topic(name).partition(step)),
             Map.entry(ApiKey.CLAIM_BUCKET, new ClaimBucketRequest().timeoutMs(step)),
             Map.entry(ApiKey.DESCRIBE_TIERS, new DescribeTiersRequest().topic(name)),
             Map.entry(ApiKey.RESTORE_TOPIC, new RestoreTopicRequest().source(name).timeoutMs(step)),

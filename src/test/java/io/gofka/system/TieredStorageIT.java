@@ -9,6 +9,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.log.tier.TierObjects;
+import io.gofka.log.tier.format.Piece;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.system.browser.Browser;
 import io.gofka.system.process.Await;
@@ -31,6 +34,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +108,34 @@ class TieredStorageIT {
     Await.until(() -> "an empty folder: " + topic.keys(), LIMIT, () -> topic.keys().size() <= 1);
     assertEquals(Set.of(foreign), topic.keys());
     assertFalse(node.log().contains("Tiered storage fails"));
+  }
+
+  @Test
+  void verifyNamesADamagedObjectAndItsRemedyWorks() throws Exception {
+    KafkaClients.createTopic(admin, "verify", 2, ONLY_IN_THE_BUCKET);
+    var topic = new TieredTopic("verify", admin, bucket);
+    var other = new TopicPartition("verify", 1);
+    KafkaClients.send(node.bootstrap(), topic.partition(), List.of("lost"));
+    topic.awaitOffset(OffsetSpec.earliestLocal(), 1);
+    assertPrints(node, 0, "tiered verify verify --content", "3 objects .* no problem");
+    assertEquals(
+        0, new CommandLineCalls().run(List.of("tiered", "-b", node.bootstrap(), "--", "verify")));
+
+    Piece piece = TierObjects.manifest(bucket, topic.newestManifest()).pieces().get(0);
+    bucket.put(piece.key().toString(), new byte[piece.sizeBytes()]);
+    KafkaClients.send(node.bootstrap(), other, List.of("kept"));
+    String remedy = "records delete verify --partition 0 --before 1";
+    assertPrints(
+        node,
+        1,
+        "tiered verify verify --content",
+        "offsets 0 to 0: " + piece.key() + " is damaged.*" + remedy);
+
+    assertPrints(node, 0, remedy + " --yes", "");
+    assertPrints(node, 0, "tiered verify verify --content --json", "problemCount. : 0");
+    var earliest = admin.listOffsets(Map.of(other, OffsetSpec.earliest()));
+    assertEquals(0, get(earliest.partitionResult(other)).offset());
+    get(admin.deleteTopics(List.of("verify")).all());
   }
 
   private void awaitOnPage(String path, String pattern) {

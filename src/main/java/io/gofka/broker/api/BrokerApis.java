@@ -10,6 +10,7 @@ import io.gofka.broker.api.cluster.DescribeTiersHandler;
 import io.gofka.broker.api.cluster.ListConfigResourcesHandler;
 import io.gofka.broker.api.cluster.PromoteMirrorHandler;
 import io.gofka.broker.api.cluster.RestoreTopicHandler;
+import io.gofka.broker.api.cluster.VerifyTierHandler;
 import io.gofka.broker.api.data.DeleteRecordsHandler;
 import io.gofka.broker.api.data.DescribeProducersHandler;
 import io.gofka.broker.api.data.FetchHandler;
@@ -124,6 +125,7 @@ public final class BrokerApis {
     apis.register(ApiKey.CLAIM_BUCKET, new ClaimBucketHandler(broker));
     apis.register(ApiKey.DESCRIBE_TIERS, new DescribeTiersHandler(broker));
     apis.register(ApiKey.RESTORE_TOPIC, new RestoreTopicHandler(broker));
+    apis.register(ApiKey.VERIFY_TIER, new VerifyTierHandler(broker));
     ControllerApis.register(apis, broker, ControllerApis.loggers());
     registerGroups(apis, broker);
     return apis;

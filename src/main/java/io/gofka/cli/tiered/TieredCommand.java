@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n",
     commandListHeading = "%nCommands:%n",
-    subcommands = {RestoreTopic.class, ClaimCommand.class, HelpCommand.class},
+    subcommands = {VerifyTopic.class, RestoreTopic.class, ClaimCommand.class, HelpCommand.class},
     footer = {"", "Examples:", "  gofka tiered clicks", "  gofka tiered restore clicks"})
 public final class TieredCommand implements Callable<Integer> {
   public static final String SUMMARY = "Show what topics have in the bucket, and restore them.";

@@ -5,7 +5,9 @@ import io.gofka.cli.HelpCommand;
 import io.gofka.cli.PlanOptions;
 import io.gofka.cli.text.PositionText;
 import io.gofka.client.Position;
+import io.gofka.client.admin.ClientAdmin;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -57,15 +59,25 @@ public final class RecordsCommand implements Callable<Integer> {
         description = "The first record to keep: " + PositionText.FORMS + ".")
     private String before;
 
+    @Option(
+        names = "--partition",
+        paramLabel = "N",
+        split = ",",
+        description = "Only in these partitions.")
+    private List<Integer> partitions = List.of();
+
     @Override
     public Integer call() {
       Position position = connection.position("--before", before);
       return connection.use(
           kafka -> {
-            TopicLookup.find(connection, kafka, topic);
-            return options.carryOut(
-                connection,
-                List.of(connection.await(kafka.admin().planDeleteRecords(topic, position))));
+            int count = TopicLookup.find(connection, kafka, topic).partitions().size();
+            if (partitions.stream().anyMatch(partition -> partition < 0 || partition >= count)) {
+              throw connection.mistake("--partition takes 0 to " + (count - 1) + " for this topic");
+            }
+            var plan =
+                ClientAdmin.of(kafka).planDeleteRecords(topic, Set.copyOf(partitions), position);
+            return options.carryOut(connection, List.of(connection.await(plan)));
           });
     }
   }

@@ -229,7 +229,12 @@ public final class ClientAdmin implements Admin {
 
   @Override
   public Uni<Plan> planDeleteRecords(String topic, Position before) {
-    return loop.uni(() -> recordDeletion.plan(topic, before));
+    return planDeleteRecords(topic, Set.of(), before);
+  }
+
+  /** The same in some partitions; an empty set stands for all. */
+  public Uni<Plan> planDeleteRecords(String topic, Set<Integer> partitions, Position before) {
+    return loop.uni(() -> recordDeletion.plan(topic, partitions, before));
   }
 
   @Override

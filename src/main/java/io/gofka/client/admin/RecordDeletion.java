@@ -19,6 +19,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Deletes the oldest records of topics, by a plan or at once. */
@@ -31,14 +32,20 @@ final class RecordDeletion {
     this.lookup = new OffsetLookup(calls.cluster(), true);
   }
 
-  Future<Plan> plan(String topic, Position before) {
+  /**
+   * @param partitions empty for all
+   */
+  Future<Plan> plan(String topic, Set<Integer> partitions, Position before) {
     Place place = Place.of(before);
     return calls
         .topic(topic)
         .compose(
             layout -> {
               List<TopicPartition> all =
-                  layout.partitions().stream().map(PartitionLayout::partition).toList();
+                  layout.partitions().stream()
+                      .map(PartitionLayout::partition)
+                      .filter(it -> partitions.isEmpty() || partitions.contains(it.partition()))
+                      .toList();
               return Future.all(lookup.earliest(all), lookup.find(all, place))
                   .map(found -> plan(layout, found.resultAt(0), found.resultAt(1)));
             });

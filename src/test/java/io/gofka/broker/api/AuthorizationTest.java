@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.gofka.broker.api.group.GroupBroker;
 import io.gofka.common.ProducerIdAndEpoch;
 import io.gofka.coordinator.transaction.TransactionAddresses;
@@ -21,6 +22,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /** Who may not do something: what each API asks, what it answers, and what it leaves out. */
@@ -54,6 +56,19 @@ class AuthorizationTest extends GroupBroker {
                       assertRefused(key, apis.handler(key).orElseThrow(), row, authorizer);
                       assertEquals(before, broker.image(), "a refused request changes nothing");
                     }));
+  }
+
+  @Test
+  void verifyingTheContentOfATieredTopicNeedsRead() throws Exception {
+    var authorizer = new RefusingAuthorizer("READ TOPIC clicks"::equals);
+    String row =
+        """
+        request: {topic: clicks, content: true}
+        asks: [DESCRIBE CLUSTER kafka-cluster, READ TOPIC clicks]
+        refusal: {errorCode: TOPIC_AUTHORIZATION_FAILED}
+        """;
+    var handler = apis(authorizer).handler(ApiKey.VERIFY_TIER).orElseThrow();
+    assertRefused(ApiKey.VERIFY_TIER, handler, new YAMLMapper().readTree(row), authorizer);
   }
 
   private void listOneTransactionalId() throws Exception {

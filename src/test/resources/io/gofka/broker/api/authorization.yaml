@@ -582,6 +582,11 @@ DescribeTiers:
   asks: [DESCRIBE CLUSTER kafka-cluster]
   refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
 
+VerifyTier:
+  request: {topic: clicks, content: true}
+  asks: [DESCRIBE CLUSTER kafka-cluster]
+  refusal: {errorCode: CLUSTER_AUTHORIZATION_FAILED}
+
 RestoreTopic:
   request: {source: clicks}
   asks: [ALTER CLUSTER kafka-cluster]

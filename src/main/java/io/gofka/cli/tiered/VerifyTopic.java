@@ -1,0 +1,106 @@
+package io.gofka.cli.tiered;
+
+import io.gofka.cli.ClientConnection;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientException;
+import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
+import io.gofka.log.tier.verify.VerifyVerticle;
+import io.gofka.protocol.ApiKey;
+import io.gofka.protocol.message.VerifyTierRequest;
+import io.gofka.protocol.message.VerifyTierResponse;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code gofka tiered verify}. */
+@Command(
+    name = "verify",
+    description = "Check that the bucket has all objects of a topic; ends with 1 if not.",
+    abbreviateSynopsis = true,
+    optionListHeading = "%nOptions:%n")
+final class VerifyTopic implements Callable<Integer> {
+  /** A check can take hours, so a broker's restart or a short outage must not end it. */
+  private static final int MAX_RETRIES = 4;
+
+  private static final Duration FIRST_BACKOFF = Duration.ofSeconds(1);
+
+  @Mixin private ClientConnection connection;
+
+  @Parameters(paramLabel = "TOPIC", description = "A tiered topic.")
+  private String topic;
+
+  @Option(
+      names = "--content",
+      description = "Also download the objects to a broker, and check their checksums and offsets.")
+  private boolean content;
+
+  @Option(
+      names = "--partition",
+      paramLabel = "N",
+      split = ",",
+      description = "Only these partitions.")
+  private List<Integer> partitions = List.of();
+
+  @Override
+  public Integer call() {
+    return connection.administer(
+        admin -> {
+          admin.connect().await().indefinitely();
+          var check = new TopicCheck(topic, content, request -> ask(admin, request));
+          var report = new VerifyReport(topic, content, connection.out(), connection.json());
+          check.run(partitions, report::add);
+          report.finish();
+          return report.hasProblems() ? 1 : 0;
+        });
+  }
+
+  private static VerifyTierResponse ask(ClientAdmin admin, VerifyTierRequest request) {
+    var call =
+        new Call<>(
+            ApiKey.VERIFY_TIER,
+            version -> request,
+            VerifyTierResponse.class,
+            VerifyVerticle.MAX_PAGE_MS);
+    boolean hasBegun = !request.folder().isEmpty();
+    return admin
+        .askOnce(call)
+        .invoke(VerifyTopic::requireNoError)
+        .onFailure(cause -> hasBegun && isTemporary(cause))
+        .retry()
+        .withBackOff(FIRST_BACKOFF)
+        .atMost(MAX_RETRIES)
+        .onFailure()
+        .transform(VerifyTopic::withRemedy)
+        .await()
+        .indefinitely();
+  }
+
+  private static void requireNoError(VerifyTierResponse answer) {
+    if (answer.errorCode() != ErrorCode.NONE.code()) {
+      throw new ApiException(
+          ErrorCode.of(answer.errorCode()), String.valueOf(answer.errorMessage()));
+    }
+  }
+
+  private static boolean isTemporary(Throwable cause) {
+    return cause instanceof ApiException refused
+        ? refused.errorCode().retriable()
+        : cause instanceof ClientException failure && failure.kind().isTemporary();
+  }
+
+  private static Throwable withRemedy(Throwable cause) {
+    return cause instanceof ClientException failure
+            && failure.kind() == ClientException.Kind.UNSUPPORTED
+        ? new ClientException(
+            failure.kind(),
+            failure.getMessage()
+                + ". The command needs brokers of Gofka after 0.2.0: upgrade all brokers.")
+        : cause;
+  }
+}

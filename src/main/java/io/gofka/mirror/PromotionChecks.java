@@ -7,8 +7,8 @@ import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.State;
-import io.gofka.metadata.image.NamePattern;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.mirror.plan.MetricsTopics;
 import io.gofka.mirror.plan.MirrorPlan;
 import io.gofka.mirror.plan.PlannedPromotion;
 import io.gofka.mirror.plan.PlannedPromotion.Ends;
@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -42,10 +43,10 @@ final class PromotionChecks {
   private final MirrorRound round;
 
   /** The topics of the running round. */
-  private NamePattern asked;
+  private Predicate<String> asked;
 
   /** Since when a partition has been quiet holds for all promotions. */
-  private final PlannedPromotion rules = new PlannedPromotion(topic -> asked.matches(topic));
+  private final PlannedPromotion rules = new PlannedPromotion(topic -> asked.test(topic));
 
   private PromoteMirrorRequest running;
   private Future<PromoteMirrorResponse> answer = Future.succeededFuture();
@@ -74,13 +75,13 @@ final class PromotionChecks {
   }
 
   private Future<PromoteMirrorResponse> check(PromoteMirrorRequest request) {
-    asked = new NamePattern(request.topics(), "topics");
+    asked = MetricsTopics.promotedBy(request.topics());
     ClusterImage image = round.broker().image().get();
     List<TopicImage> topics =
         image.mirrors().topicsOf(round.name()).stream()
             .filter(topic -> topic.state() == State.COPYING)
             .map(topic -> image.topicsById().get(topic.topicId()))
-            .filter(topic -> asked.matches(topic.name()))
+            .filter(topic -> asked.test(topic.name()))
             .toList();
     return ends(image, topics)
         .compose(

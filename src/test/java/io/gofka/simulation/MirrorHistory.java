@@ -247,6 +247,12 @@ final class MirrorHistory {
                 .anyMatch(it -> it.baseOffset() >= from && it.nextOffset() <= batch.baseOffset());
         log.require(
             !omits || log.source.hasLostAny(), "nothing is omitted", () -> from + " to " + batch);
+      } else if (batch.recordsCount() == 0) {
+        workload.count(Situation.GAP_AT_THE_END);
+        boolean omits =
+            log.source.batches().stream()
+                .anyMatch(it -> it.nextOffset() > from && it.baseOffset() < batch.nextOffset());
+        log.require(!omits, "nothing is omitted", () -> from + " to " + batch);
       } else if (batch.isControl()) {
         workload.count(Situation.TRANSACTION_ABORTED);
         log.require(

@@ -57,9 +57,14 @@ final class MirrorMutants {
             "tasks.add(flush());",
             ""),
         new Mutant(
-            "no topic becomes unsure",
-            COMPARISON,
-            "steps.add(new Step.MarkUnsure(here.name(), here.id()));",
-            ""));
+            "copied offsets aren't synced",
+            "log/partition/InternalDurability.java",
+            "image.mirrors().hasReadOnlyTopic()",
+            "false"),
+        new Mutant(
+            "no leader reports its topic as unsure",
+            "mirror/copy/MirroredPartition.java",
+            "isUnsure ? new ReportUnsure(append) : append",
+            "append"));
   }
 }

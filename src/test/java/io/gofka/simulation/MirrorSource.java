@@ -29,9 +29,6 @@ final class MirrorSource {
   static final String GROUP = "readers";
   static final String CLUSTER_ID = "source";
 
-  /** The least that a mirror supports. */
-  private static final long DELETE_RETENTION_MS = 240_000;
-
   private static final long BEYOND_A_SEGMENT = 1L << 31;
   private static final int MAX_PARTITIONS = 3;
 
@@ -58,6 +55,7 @@ final class MirrorSource {
   private final Map<TopicPartition, Offset> offsets = new TreeMap<>();
   private final Map<SimulatedBroker, Long> awayUntil = new HashMap<>();
   private final String segmentBytes;
+  private final long deleteRetentionMs;
   private boolean isQuiet;
   private boolean isGone;
   private long changes;
@@ -66,6 +64,7 @@ final class MirrorSource {
     this.workload = workload;
     this.world = workload.cluster().world();
     this.random = new Random(world.random().nextLong());
+    this.deleteRetentionMs = world.chance(0.4) ? 240_000 : world.between(0, 20_000);
     this.segmentBytes = world.chance(0.7) ? "900" : "1000000";
     for (Fault fault : Fault.values()) {
       boolean stops = fault == Fault.TRUNCATION || fault == Fault.RECREATION;
@@ -75,6 +74,9 @@ final class MirrorSource {
     }
     create(EVENTS);
     create(TABLE);
+    if (!faults.contains(Fault.TRUNCATION)) {
+      current(TABLE).get(0).cleanLastBatch();
+    }
   }
 
   private void create(String topic) {
@@ -93,7 +95,7 @@ final class MirrorSource {
     workload.repeat(world.between(500, 3_000) * World.MILLIS, this::strike);
     workload.repeat(
         700 * World.MILLIS,
-        () -> current(TABLE).get(0).compact(workload.mirrorMs(), DELETE_RETENTION_MS));
+        () -> current(TABLE).get(0).compact(workload.mirrorMs(), deleteRetentionMs));
   }
 
   /** The programs end their transactions, and stop. */
@@ -102,6 +104,10 @@ final class MirrorSource {
         topic ->
             ids.keySet().forEach(each -> current(each).forEach(SimulatedSource::endTransactions)));
     isQuiet = true;
+  }
+
+  long deleteRetentionMs() {
+    return deleteRetentionMs;
   }
 
   void vanish() {
@@ -230,7 +236,7 @@ final class MirrorSource {
                   "cleanup.policy",
                   name.equals(TABLE) ? "compact,delete" : "delete",
                   "delete.retention.ms",
-                  String.valueOf(DELETE_RETENTION_MS),
+                  String.valueOf(deleteRetentionMs),
                   "min.cleanable.dirty.ratio",
                   "0",
                   "internal.segment.bytes",

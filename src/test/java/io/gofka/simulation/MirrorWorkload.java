@@ -44,6 +44,7 @@ final class MirrorWorkload extends ReplicationWorkload {
     LOW_ID_REFUSED,
     FILLER,
     GAP_BEYOND_A_SEGMENT,
+    GAP_AT_THE_END,
     FAULT_DURING_A_FILLER,
     FAULT_DURING_THE_END,
     ENDING_DURING_A_WRITE,
@@ -150,9 +151,8 @@ final class MirrorWorkload extends ReplicationWorkload {
 
   @Override
   void startClients() {
-    Map<String, String> configs = new TreeMap<>(topicConfigs());
-    configs.put("gofka.durability", "fsync");
-    dataClients().createTopic(Requests.topic(CONSUMER_OFFSETS, 1, 3, configs));
+
+    dataClients().createTopic(Requests.topic(CONSUMER_OFFSETS, 1, 3, topicConfigs()));
     for (int i = 0; i < 4; i++) {
       producers.add(
           new MirrorProducer(

@@ -110,6 +110,8 @@ final class SimulatedFetcher {
             workload.count(Situation.ENDING_DURING_A_WRITE);
           }
           one.rules.onTopic(mirrored.state(), topic.name().equals(MirrorSource.TABLE));
+          one.rules.onDeleteRetention(
+              workload.source().deleteRetentionMs(), mirrored.accountedUntilMs());
           one.rules.onPaused(
               state.isr().size() < Math.min(workload.minInsyncReplicas(), state.replicas().size()));
           next.put(one.id, one);
@@ -182,7 +184,9 @@ final class SimulatedFetcher {
     SimulatedSource source = partitions.get(one.id.partition());
     if (step instanceof Fetch fetch) {
       int maxBytes =
-          workload.isHealed() || world.chance(0.5) ? 10_000 : (int) world.between(0, 400);
+          fetch.isAlone() || workload.isHealed() || world.chance(0.5)
+              ? 10_000
+              : (int) world.between(0, 400);
       Answer got = source.fetch(fetch.leader(), fetch.offset(), maxBytes);
       if (got.error() == ErrorCode.OFFSET_OUT_OF_RANGE) {
         return rules::onOutOfRange;
@@ -238,7 +242,9 @@ final class SimulatedFetcher {
           .onSuccess(ended -> workload.invariants().onSynced(one.id, one.epoch));
     }
     UpdateMirrorCommand command = command();
-    if (step instanceof Stop stop) {
+    if (step instanceof CopyStep.ReportUnsure) {
+      command.unsure(List.of(one.id.topicId())).unsureAtMs(workload.mirrorMs());
+    } else if (step instanceof Stop stop) {
       var found = new MirroredStop().topicId(one.id.topicId()).reason(stop.reason().code());
       command
           .stops()

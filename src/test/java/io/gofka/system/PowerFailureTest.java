@@ -3,6 +3,7 @@ package io.gofka.system;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.common.MovableClock;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.Machine;
@@ -52,6 +53,10 @@ class PowerFailureTest {
 
   @BeforeEach
   void start() throws Exception {
+    bootstrap = start(machine);
+  }
+
+  private static String start(Machine machine) throws Exception {
     Map<String, String> settings = new HashMap<>();
     settings.put("server.data_dir", "/in/memory");
     settings.put("http.port", "-1");
@@ -62,10 +67,9 @@ class PowerFailureTest {
     settings.put("kafka.group.share.min.heartbeat.interval.ms", "100");
     settings.put("kafka.group.share.heartbeat.interval.ms", "100");
     settings.put("kafka.group.share.assignment.interval.ms", "0");
-    bootstrap =
-        await(GofkaNode.start(NodeConfigReader.read(settings), machine))
-            .bootstrapAddresses()
-            .get(0);
+    return await(GofkaNode.start(NodeConfigReader.read(settings), machine))
+        .bootstrapAddresses()
+        .get(0);
   }
 
   @AfterEach
@@ -104,6 +108,42 @@ class PowerFailureTest {
     }
     commit(producer("billing"), "third", 3);
     assertEquals(List.of("first", "second", "third"), committedUpTo("third"));
+  }
+
+  @Test
+  void groupOffsetsThatAMirrorHasCopiedOutlastItsPromotion() throws Exception {
+    var offsets = Map.of(ORDERS, new OffsetAndMetadata(1));
+    Machine other = Machine.inMemory(new MovableClock(), 2, 64 << 20);
+    String source = start(other);
+    try (Admin admin = KafkaClients.admin(source);
+        var producer = KafkaClients.producer(source, Map.of())) {
+      KafkaClients.createTopic(admin, ORDERS.topic(), 1, Map.of());
+      producer.send(new ProducerRecord<>(ORDERS.topic(), "first")).get();
+      get(admin.alterConsumerGroupOffsets("billing", offsets).all());
+      mirror("create old --source " + source);
+      Await.until("the offset is copied", LIMIT, () -> offsets.equals(offsetsOf("billing")));
+      mirror("promote old --force --yes");
+    } finally {
+      await(other.kill());
+      other.close();
+    }
+
+    failPower();
+
+    assertEquals(offsets, offsetsOf("billing"));
+    assertEquals(List.of("first"), committedUpTo("first"));
+  }
+
+  private void mirror(String line) {
+    var calls = new CommandLineCalls();
+    int exitCode = calls.run(List.of(("mirror " + line + " -b " + bootstrap).split(" ")));
+    assertEquals(0, exitCode, calls.err::toString);
+  }
+
+  private Map<TopicPartition, OffsetAndMetadata> offsetsOf(String group) throws Exception {
+    try (Admin admin = KafkaClients.admin(bootstrap)) {
+      return get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
+    }
   }
 
   @Test

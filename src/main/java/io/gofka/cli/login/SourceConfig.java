@@ -18,6 +18,9 @@ import java.util.TreeMap;
  * @param unused names of the file's other properties
  */
 public record SourceConfig(Map<String, String> properties, List<String> unused) {
+  /** Also raises the client's limit for one answer, and so for one batch. */
+  private static final String FETCH_MAX_BYTES = "fetch.max.bytes";
+
   /**
    * Also reads the files that it names.
    *
@@ -46,10 +49,12 @@ public record SourceConfig(Map<String, String> properties, List<String> unused) 
           CommandConfig.PROTOCOL,
           (login.isPresent() ? "SASL_" : "") + (tls.isPresent() ? "SSL" : "PLAINTEXT"));
     }
+    Optional.ofNullable(config.values().get(FETCH_MAX_BYTES))
+        .ifPresent(it -> properties.put(FETCH_MAX_BYTES, it));
     return new SourceConfig(
         properties,
         config.values().keySet().stream()
-            .filter(it -> !CommandConfig.isAboutSecurity(it))
+            .filter(it -> !CommandConfig.isAboutSecurity(it) && !it.equals(FETCH_MAX_BYTES))
             .toList());
   }
 

@@ -36,7 +36,8 @@ abstract class ChangeMirror implements Callable<Integer> {
   @Option(
       names = "--topics",
       paramLabel = "REGEX",
-      description = "Topics to copy. Default: all whose names don't begin with __.")
+      description =
+          "Topics to copy. Default: all whose names don't begin with __, except the source's metrics.")
   private String topics;
 
   @Option(

@@ -10,8 +10,11 @@ import io.gofka.client.admin.ClientAdmin;
 import io.gofka.common.Clock;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.NamePattern;
+import io.gofka.mirror.plan.MetricsTopics;
+import io.gofka.mirror.plan.MirrorPlan;
 import io.gofka.mirror.plan.PlannedPromotion;
 import io.gofka.protocol.PromotionStep;
+import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirror;
 import io.gofka.protocol.message.DescribeMirrorsResponse.DescribedMirrorTopic;
 import io.gofka.protocol.message.PromoteMirrorRequest;
 import io.gofka.protocol.message.PromoteMirrorResponse;
@@ -30,6 +33,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -82,9 +87,10 @@ final class PromoteMirror implements Callable<Integer> {
 
   private int promote(ClientAdmin client) throws InterruptedException {
     admin = client;
-    NamePattern asked = new NamePattern(pattern, "topics");
+    Predicate<String> asked =
+        force ? new NamePattern(pattern, "topics")::matches : MetricsTopics.promotedBy(pattern);
     List<DescribedMirrorTopic> topics =
-        topics().stream().filter(it -> asked.matches(it.name())).toList();
+        topics().stream().filter(it -> asked.test(it.name())).toList();
     if (topics.isEmpty()) {
       String which = connection.option("--topics").isEmpty() ? "" : " that match '" + pattern + "'";
       return connection.fail(
@@ -98,6 +104,7 @@ final class PromoteMirror implements Callable<Integer> {
     if (!force) {
       return promoteWithoutLoss(ending);
     }
+    printLeftOut();
     if (!options.confirms(connection, out -> printLoss(open, out))) {
       return unchanged();
     }
@@ -118,12 +125,37 @@ final class PromoteMirror implements Callable<Integer> {
         "The source has been quiet for %s s. All records are here, and the offsets of %s."
             .formatted(PlannedPromotion.QUIET_MS / 1_000, Counts.of(ready.groupCount(), "group")));
     printDifferences(ready.differentOffsets());
+    printLeftOut();
     if (options.isDryRun()) {
       return unchanged();
     }
     ready.topics().forEach(topic -> ending.put(topic.topicId(), topic.name()));
     take(PromotionStep.END, about(ending.keySet()));
     return finish(ending, ready.topics());
+  }
+
+  /** Names the topics that the mirror doesn't copy, or this command doesn't promote, by default. */
+  private void printLeftOut() {
+    DescribedMirror mirror = mirror();
+    List<String> notes = new ArrayList<>();
+    Stream.ofNullable(mirror.lastRound())
+        .flatMap(round -> round.problems().stream())
+        .filter(it -> it.kind().equals(MirrorPlan.Kind.TOPICS_LEFT_OUT.name()))
+        .forEach(it -> notes.add(it.message()));
+    List<String> metrics =
+        mirror.topics().stream()
+            .filter(it -> !force && !hasEnded(it))
+            .map(it -> it.name())
+            .filter(new NamePattern(pattern, "topics")::matches)
+            .filter(MetricsTopics.promotedBy(pattern).negate())
+            .toList();
+    if (!metrics.isEmpty()) {
+      notes.add(
+          "The source's metrics stay read-only: %s. Keep them with `promote --force`, or delete them with `remove --delete-topics`."
+              .formatted(String.join(", ", metrics)));
+    }
+    json.put("notes", new JsonArray(notes));
+    notes.forEach(note -> say(Printable.of(note)));
   }
 
   /** The text has one line for each group. */
@@ -176,7 +208,11 @@ final class PromoteMirror implements Callable<Integer> {
   }
 
   private List<DescribedMirrorTopic> topics() {
-    return admin.connect().chain(() -> admin.mirrorProgress(name)).await().indefinitely().topics();
+    return mirror().topics();
+  }
+
+  private DescribedMirror mirror() {
+    return admin.connect().chain(() -> admin.mirrorProgress(name)).await().indefinitely();
   }
 
   static boolean hasEnded(DescribedMirrorTopic topic) {

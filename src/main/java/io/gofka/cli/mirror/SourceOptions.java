@@ -55,7 +55,7 @@ final class SourceOptions {
             .orElseThrow(() -> connection.mistake("Give the source's address with --source"));
     if (file == null && mirror.filter(it -> it.hasClientProperties()).isPresent()) {
       throw connection.mistake(
-          "The source needs TLS or a login, which brokers never give out: add --source-config");
+          "The source needs TLS, a login or other properties, which brokers never give out: add --source-config");
     }
     return new Source(
         at,
@@ -103,7 +103,7 @@ final class SourceOptions {
       connection
           .err()
           .printf(
-              "Only TLS and login are taken from %s, not %s.%n",
+              "Only TLS, login and fetch.max.bytes are taken from %s, not %s.%n",
               file, String.join(", ", config.unused()));
     }
     return config;

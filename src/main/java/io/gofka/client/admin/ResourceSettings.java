@@ -4,6 +4,7 @@ import io.gofka.client.ConfigResource;
 import io.gofka.client.Setting;
 import io.gofka.client.Setting.Source;
 import io.gofka.client.connection.Call;
+import io.gofka.client.connection.ClientException;
 import io.gofka.client.value.NamedResource;
 import io.gofka.client.value.NamedResource.Kind;
 import io.gofka.common.ErrorCode;
@@ -93,7 +94,18 @@ final class ResourceSettings {
     return calls
         .cluster()
         .ask(new Call<>(ApiKey.DESCRIBE_CONFIGS, version -> request, DescribeConfigsResponse.class))
-        .map(response -> response.results().stream().map(ResourceSettings::ofTopic).toList());
+        .map(response -> response.results().stream().map(ResourceSettings::ofTopic).toList())
+        .recover(
+            cause ->
+                cause instanceof ClientException failure
+                        && failure.kind() == ClientException.Kind.UNSUPPORTED
+                    ? Future.succeededFuture(
+                        names.stream().map(ResourceSettings::unsupported).toList())
+                    : Future.failedFuture(cause));
+  }
+
+  private static TopicSettings unsupported(String topic) {
+    return new TopicSettings(topic, ErrorCode.UNSUPPORTED_VERSION, Map.of());
   }
 
   private static TopicSettings ofTopic(DescribeConfigsResult answer) {

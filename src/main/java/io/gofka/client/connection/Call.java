@@ -49,4 +49,9 @@ public record Call<R extends ApiMessage>(
         ? new Call<>(key, request, response, waitMs, firstWithIds - 1)
         : this;
   }
+
+  /** The same request in no version above this. */
+  public Call<R> upTo(int version) {
+    return new Call<>(key, request, response, waitMs, Math.min(version, highestVersion));
+  }
 }

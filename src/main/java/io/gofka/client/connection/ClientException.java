@@ -43,13 +43,24 @@ public final class ClientException extends RuntimeException {
   }
 
   private final Kind kind;
+  private final boolean isAnswerTooLarge;
 
   public ClientException(Kind kind, String message) {
+    this(kind, message, false);
+  }
+
+  ClientException(Kind kind, String message, boolean isAnswerTooLarge) {
     super(message, null, false, false);
+    this.isAnswerTooLarge = isAnswerTooLarge;
     this.kind = Objects.requireNonNull(kind, "kind");
   }
 
   public Kind kind() {
     return kind;
+  }
+
+  /** Whether the client has closed the connection, because an answer exceeded its limit. */
+  public boolean isAnswerTooLarge() {
+    return isAnswerTooLarge;
   }
 }

@@ -13,6 +13,7 @@ import io.gofka.protocol.WireException;
 import io.gofka.protocol.message.ApiVersionsRequest;
 import io.gofka.protocol.message.ApiVersionsResponse;
 import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.TooLongFrameException;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -48,7 +49,8 @@ public final class KafkaConnection {
   private long idleTimer;
   private int nextCorrelationId;
   private final Promise<Void> served = Promise.promise();
-  private volatile boolean closed; // A gauge reads it.
+  private volatile boolean closed;
+  private boolean isAnswerTooLarge; // A gauge reads it.
 
   private KafkaConnection(
       Vertx vertx,
@@ -96,6 +98,7 @@ public final class KafkaConnection {
 
   /** In TLS 1.3, a node refuses the client's certificate only after the handshake. */
   private void onBroken(Throwable cause) {
+    isAnswerTooLarge = cause instanceof TooLongFrameException;
     Optional<String> refusal = apis == NodeApis.NONE ? TlsFailure.refusal(cause) : Optional.empty();
     close(
         refusal.isPresent() ? Kind.TLS_REFUSED : Kind.DISCONNECTED,
@@ -440,7 +443,7 @@ public final class KafkaConnection {
   }
 
   private ClientException failure(Kind kind, String reason) {
-    return new ClientException(kind, address + ": " + reason);
+    return new ClientException(kind, address + ": " + reason, isAnswerTooLarge);
   }
 
   private static long nowMs() {

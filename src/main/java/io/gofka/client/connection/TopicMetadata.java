@@ -26,6 +26,9 @@ import java.util.function.Function;
 final class TopicMetadata {
   private static final long NO_TIMER = -1;
 
+  /** Brokers before Kafka 2.4 tell stale leader epochs during a reassignment (KAFKA-9212). */
+  private static final int FIRST_VERSION_WITH_RELIABLE_EPOCHS = 9;
+
   private final ClientLoop loop;
   private final ClientSettings settings;
   private final Function<Call<MetadataResponse>, Future<MetadataResponse>> cluster;
@@ -34,6 +37,7 @@ final class TopicMetadata {
   private Map<String, Promise<TopicLayout>> waiting = new HashMap<>();
   private Promise<Void> waitingForNodes = Promise.promise();
   private boolean isAsking;
+  private int askedVersion;
   private boolean isClosed;
   private long nextRequest = NO_TIMER;
   private long nextRequestMs;
@@ -111,7 +115,7 @@ final class TopicMetadata {
     waitingForNodes = Promise.promise();
     isAsking = true;
     cluster
-        .apply(request(batch.topics(), batch.create()))
+        .apply(notingVersion(request(batch.topics(), batch.create())))
         .onComplete(
             answer -> {
               isAsking = false;
@@ -126,6 +130,16 @@ final class TopicMetadata {
               asked.values().forEach(promise -> promise.tryFail(missing));
               schedule();
             });
+  }
+
+  private Call<MetadataResponse> notingVersion(Call<MetadataResponse> call) {
+    return new Call<>(
+        call.key(),
+        version -> {
+          askedVersion = version;
+          return call.request().apply(version);
+        },
+        call.response());
   }
 
   private static ClientException missing() {
@@ -147,6 +161,9 @@ final class TopicMetadata {
       }
       promise.tryFail(new ApiException(error, message(answer.name(), error)));
       return;
+    }
+    if (askedVersion < FIRST_VERSION_WITH_RELIABLE_EPOCHS) {
+      answer.partitions().forEach(partition -> partition.leaderEpoch(-1));
     }
     try {
       promise.tryComplete(topics.put(TopicLayout.of(answer), nowMs()));

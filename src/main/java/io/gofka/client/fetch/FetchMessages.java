@@ -22,6 +22,9 @@ import java.util.UUID;
 
 /** Turns what is asked for into Fetch requests, and their responses into answers by partition. */
 final class FetchMessages {
+  /** Up to this version, a leader names no preferred read replica in place of its records. */
+  static final int LAST_VERSION_WITHOUT_READ_REPLICAS = 10;
+
   /** The node compares the epoch of the last record with its log (KIP-595). */
   static final int FIRST_VERSION_WITH_TRUNCATION_CHECK = 12;
 

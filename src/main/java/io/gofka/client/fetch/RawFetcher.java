@@ -30,6 +30,7 @@ public final class RawFetcher {
   private final Cluster cluster;
   private final NodeConnections connections;
   private boolean isClosed;
+  private int highestVersion = ApiKey.FETCH.highestVersion();
 
   /** The connections may be shared with others, and are closed with this. */
   public RawFetcher(Cluster cluster, NodeConnections connections) {
@@ -38,9 +39,10 @@ public final class RawFetcher {
   }
 
   /**
-   * At least one batch, from the one that contains the offset or follows it. An empty answer, as
-   * from a broker that throttles, is never taken for the end: this asks again while it may help,
-   * for the time-out of one request.
+   * At least one batch, from the one that contains the offset or follows it. For {@code
+   * readCommitted} there is none if compaction has left no batch before the last stable offset. The
+   * empty answer of a broker that throttles is never taken for the end: this asks again while it
+   * may help, for the time-out of one request.
    *
    * <p>Fails with an {@link ApiException}, such as OFFSET_OUT_OF_RANGE, with a {@link
    * ClientException}, or as {@link RawBatches#of} does.
@@ -77,16 +79,22 @@ public final class RawFetcher {
               if (!readCommitted) {
                 return Future.failedFuture(empty);
               }
-              // There may be only a gap between the offset and an open transaction.
-              return attempt(topic, partition, offset, false)
+              return ask(topic, partition, offset, false)
                   .compose(
-                      open ->
-                          open.all().get(0).baseOffset() >= answer.lastStableOffset()
-                                  && answer.lastStableOffset() > offset
-                              ? Future.succeededFuture(
-                                  new RawBatches(open.all().subList(0, 1), List.of()))
+                      uncommitted ->
+                          isGap(partition, offset, answer.lastStableOffset(), uncommitted)
+                              ? Future.succeededFuture(batches)
                               : Future.failedFuture(empty));
             });
+  }
+
+  /** Whether the next batch belongs to an open transaction, or the log ends without a batch. */
+  private static boolean isGap(
+      TopicPartition partition, long offset, long lastStableOffset, PartitionData uncommitted) {
+    List<RecordBatch> next = RawBatches.of(partition, offset, uncommitted).all();
+    return lastStableOffset > offset
+        && (next.isEmpty() ? uncommitted.highWatermark() : next.get(0).baseOffset())
+            >= lastStableOffset;
   }
 
   private Future<PartitionData> ask(
@@ -121,7 +129,8 @@ public final class RawFetcher {
     return connections
         .send(
             layout.leaderId(),
-            call.namingTopics(FetchMessages.FIRST_VERSION_WITH_TOPIC_IDS, List.of(topic.id())))
+            call.namingTopics(FetchMessages.FIRST_VERSION_WITH_TOPIC_IDS, List.of(topic.id()))
+                .upTo(highestVersion))
         .map(
             response -> {
               check(partition, response.errorCode());
@@ -131,6 +140,11 @@ public final class RawFetcher {
                       .findFirst()
                       .orElseGet(PartitionData::new); // A throttled answer names no partition.
               check(partition, answer.errorCode());
+              if (answer.preferredReadReplica() >= 0) {
+                highestVersion = FetchMessages.LAST_VERSION_WITHOUT_READ_REPLICAS;
+                throw new ClientException(
+                    Kind.UNREACHABLE, "the leader of " + partition + " names another replica");
+              }
               return answer;
             });
   }

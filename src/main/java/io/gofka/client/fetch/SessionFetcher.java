@@ -20,7 +20,8 @@ import java.util.UUID;
 
 /**
  * Fetches many partitions from one node in a fetch session, with {@code read_uncommitted}. Sends
- * one request at a time, repeats none, and reads no records. Confined to the client's event loop.
+ * one request at a time, repeats none, and reads no records. Reads from the leader even if that
+ * prefers another replica. Confined to the client's event loop.
  */
 public final class SessionFetcher {
   private static final int MAX_BYTES = 8 * 1024 * 1024;
@@ -33,13 +34,15 @@ public final class SessionFetcher {
 
   private final NodeConnections connections;
   private final int nodeId;
-  private final FetchSession session = new FetchSession();
+  private FetchSession session = new FetchSession();
   private final AnswerBytes answerBytes = new AnswerBytes(MAX_BYTES);
   private final FetchMessages messages =
       new FetchMessages(new FetchSettings(1, MAX_BYTES, 0, MAX_BYTES, false, ""));
 
   /** The offsets that the node has told last, without records. */
   private Map<TopicPartition, PartitionData> told = Map.of();
+
+  private int highestVersion = ApiKey.FETCH.highestVersion();
 
   public SessionFetcher(NodeConnections connections, int nodeId) {
     this.connections = connections;
@@ -68,7 +71,7 @@ public final class SessionFetcher {
                 FetchMessages.FIRST_VERSION_WITH_TOPIC_IDS,
                 wanted.stream().map(Wanted::topicId).toList());
     return connections
-        .send(nodeId, call)
+        .send(nodeId, call.upTo(highestVersion))
         .andThen(
             result -> {
               if (result.failed()) {
@@ -99,6 +102,11 @@ public final class SessionFetcher {
     Map<TopicPartition, PartitionData> answers = FetchMessages.answers(wanted, response);
     if (answers.isEmpty() && response.throttleTimeMs() > 0) {
       return answers;
+    }
+    if (answers.values().stream().anyMatch(answer -> answer.preferredReadReplica() >= 0)) {
+      highestVersion = FetchMessages.LAST_VERSION_WITHOUT_READ_REPLICAS;
+      session = new FetchSession(); // A session with topic ids can't go on with names.
+      return Map.of();
     }
     answerBytes.onAnswer(answers.values(), tookMs);
     Map<TopicPartition, PartitionData> before = told;

@@ -17,7 +17,8 @@ import java.util.Optional;
  * _schemas} is always synced: it is rarely written, and an id that is lost would be given again. So
  * is a mirrored topic while it is read-only: its promotion and copied group offsets rely on its
  * records. A topic's own {@code gofka.durability} wins, except while it is ENDING: after that,
- * nothing copies lost records again.
+ * nothing copies lost records again. For the same reason, {@code __consumer_offsets} is synced
+ * while any topic is read-only, whatever its own setting.
  *
  * <p>The rule is not stored, so it holds for internal topics of any age, and ends with the last
  * topic that needs it. A broker's default needs no rule: internal topics inherit it.
@@ -32,14 +33,18 @@ public final class InternalDurability {
     Map<String, String> own = image.overrides(ConfigResource.topic(topic));
     Optional<MirroredTopicImage> mirrored =
         image.topic(topic).flatMap(it -> image.mirrors().topic(it.id()));
+    boolean hasCopiedOffsets =
+        topic.equals(TopicImage.CONSUMER_OFFSETS) && image.mirrors().hasReadOnlyTopic();
     if (mirrored.filter(MirroredTopicImage::isReadOnly).isEmpty()
+        && !hasCopiedOffsets
         && !topic.equals(TopicImage.SCHEMAS)
         && !(TopicImage.isInternal(topic) && hasSyncedTopic(image))) {
       return own;
     }
     boolean isEnding = mirrored.filter(it -> it.state() == State.ENDING).isPresent();
     Map<String, String> synced = new HashMap<>(own);
-    synced.merge(GOFKA_DURABILITY.name(), FSYNC, (set, fsync) -> isEnding ? fsync : set);
+    synced.merge(
+        GOFKA_DURABILITY.name(), FSYNC, (set, fsync) -> isEnding || hasCopiedOffsets ? fsync : set);
     return synced;
   }
 

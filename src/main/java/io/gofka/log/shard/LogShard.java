@@ -357,7 +357,9 @@ public final class LogShard {
       }
       image.topic(resource.name()).ifPresent(this::updateConfigs);
     }
-    if (!change.changedConfigs().isEmpty() || !change.deletedTopics().isEmpty()) {
+    if (!change.changedConfigs().isEmpty()
+        || !change.deletedTopics().isEmpty()
+        || !change.changedMirroredTopics().isEmpty()) {
       // Their durability depends on the other topics.
       TopicImage.INTERNAL.stream()
           .sorted()

@@ -232,7 +232,7 @@ final class MirrorUpdate {
 
   private void becomeUnsure(MirroredTopicImage topic) {
     requireState(topic, State.COPYING);
-    put(topic.withCompleteness(topic.completeAtMs(), true));
+    put(topic.unsureAt(command.unsureAtMs()));
   }
 
   /**
@@ -241,6 +241,11 @@ final class MirrorUpdate {
    */
   private void complete(MirroredTopicImage topic, MirroredCompletion completion) {
     requireState(topic, State.COPYING);
+    if (completion.verified() && topic.unsure() && completion.timestampMs() <= topic.unsureAtMs()) {
+      throw new ApiException(
+          ErrorCode.POLICY_VIOLATION,
+          "the copy fell behind the source's cleaner during the comparison. Try again, at best after the producers have stopped");
+    }
     if (completion.timestampMs() > topic.completeAtMs()
         && (completion.verified() || !topic.unsure())) {
       put(topic.withCompleteness(completion.timestampMs(), false));

@@ -32,7 +32,10 @@ public record MirrorImage(
     long version) {
   public static final long NO_THROTTLE = 0;
 
-  /** All topics whose names don't begin with two underscores. */
+  /**
+   * All topics whose names don't begin with two underscores; the manager also leaves out the
+   * source's metrics.
+   */
   public static final String DEFAULT_TOPICS = "_?([^_].*)?";
 
   public static final String DEFAULT_GROUPS = ".*";

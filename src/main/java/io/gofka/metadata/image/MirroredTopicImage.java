@@ -20,6 +20,7 @@ import org.pcollections.TreePSet;
  * @param detail what was found when the topic was stopped, for users; otherwise empty
  * @param completeAtMs wall clock: when the copy began, or last had all that the source had
  * @param unsure whether a compacted topic may have missed deletions
+ * @param unsureAtMs wall clock: when a leader last reported that; 0 for never
  * @param skips by partition: what the source deleted before it was copied
  * @param endedPartitions while ENDING: those whose leaders have reported their end
  */
@@ -32,6 +33,7 @@ public record MirroredTopicImage(
     String detail,
     long completeAtMs,
     boolean unsure,
+    long unsureAtMs,
     Map<Integer, Skip> skips,
     Set<Integer> endedPartitions) {
   public static final String NO_MIRROR = "";
@@ -113,6 +115,7 @@ public record MirroredTopicImage(
         "",
         timestampMs,
         false,
+        0,
         Map.of(),
         Set.of());
   }
@@ -124,7 +127,17 @@ public record MirroredTopicImage(
 
   public MirroredTopicImage with(State next, Set<Integer> ended) {
     return new MirroredTopicImage(
-        topicId, mirror, sourceTopicId, next, reason, detail, completeAtMs, unsure, skips, ended);
+        topicId,
+        mirror,
+        sourceTopicId,
+        next,
+        reason,
+        detail,
+        completeAtMs,
+        unsure,
+        unsureAtMs,
+        skips,
+        ended);
   }
 
   public MirroredTopicImage stopped(StopReason why, String found) {
@@ -137,6 +150,7 @@ public record MirroredTopicImage(
         found,
         completeAtMs,
         unsure,
+        unsureAtMs,
         skips,
         endedPartitions);
   }
@@ -151,8 +165,29 @@ public record MirroredTopicImage(
         detail,
         timestampMs,
         isUnsure,
+        unsureAtMs,
         skips,
         endedPartitions);
+  }
+
+  public MirroredTopicImage unsureAt(long timestampMs) {
+    return new MirroredTopicImage(
+        topicId,
+        mirror,
+        sourceTopicId,
+        state,
+        reason,
+        detail,
+        completeAtMs,
+        true,
+        Math.max(unsureAtMs, timestampMs),
+        skips,
+        endedPartitions);
+  }
+
+  /** Wall clock: the source's earlier deletions are here, or the next comparison checks them. */
+  public long accountedUntilMs() {
+    return Math.max(completeAtMs, unsureAtMs);
   }
 
   /** Counts those offsets of the range that aren't counted yet. */
@@ -172,6 +207,7 @@ public record MirroredTopicImage(
         detail,
         completeAtMs,
         unsure,
+        unsureAtMs,
         all,
         endedPartitions);
   }
@@ -186,6 +222,7 @@ public record MirroredTopicImage(
         detail,
         completeAtMs,
         unsure,
+        unsureAtMs,
         skips,
         endedPartitions);
   }

@@ -34,6 +34,10 @@ public record MirrorsImage(
     return topic != null && topic.isReadOnly();
   }
 
+  public boolean hasReadOnlyTopic() {
+    return topics.values().stream().anyMatch(MirroredTopicImage::isReadOnly);
+  }
+
   /**
    * Whether the topic may have batches with the producer ids of another cluster. That stays so
    * after its promotion and the removal of its mirror.

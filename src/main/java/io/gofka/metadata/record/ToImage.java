@@ -185,6 +185,7 @@ public final class ToImage {
         record.detail(),
         record.completeAtMs(),
         record.unsure(),
+        record.unsureAtMs(),
         record.skips().stream()
             .collect(
                 Collectors.toMap(

@@ -236,6 +236,7 @@ public final class ToRecord {
         .detail(topic.detail())
         .completeAtMs(topic.completeAtMs())
         .unsure(topic.unsure())
+        .unsureAtMs(topic.unsureAtMs())
         .skips(
             topic.skips().entrySet().stream()
                 .map(

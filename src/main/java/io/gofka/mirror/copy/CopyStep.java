@@ -12,6 +12,9 @@ public sealed interface CopyStep {
   /** A request to the source. */
   sealed interface AtSource extends CopyStep {}
 
+  /** A request to the active controller. */
+  sealed interface AtController extends CopyStep {}
+
   /**
    * @param epoch -1 if the source doesn't tell it
    * @param topicId at the source; zero if it has no topic ids
@@ -21,8 +24,16 @@ public sealed interface CopyStep {
   /** Asks the source's metadata. Answered by {@code onLeader} or {@code onTopicMissing}. */
   record FindLeader() implements AtSource {}
 
-  /** Answered by {@code onFetched} or {@code onOutOfRange}. */
-  record Fetch(SourceLeader leader, long offset) implements AtSource {}
+  /**
+   * Answered by {@code onFetched} or {@code onOutOfRange}.
+   *
+   * @param isAlone whether the request may name no other partition
+   */
+  record Fetch(SourceLeader leader, long offset, boolean isAlone) implements AtSource {
+    public Fetch(SourceLeader leader, long offset) {
+      this(leader, offset, false);
+    }
+  }
 
   /** Asks for the source's earliest and latest offset. Answered by {@code onRange}. */
   record FindRange(SourceLeader leader) implements AtSource {}
@@ -44,12 +55,19 @@ public sealed interface CopyStep {
    */
   record MoveStart(long logEndOffset, long logStartOffset) implements CopyStep {}
 
+  /**
+   * Tells the controller that the topic may have missed deletions. Answered by {@code onDone}.
+   *
+   * @param next follows only then, because no later leader would see what these batches lack
+   */
+  record ReportUnsure(Append next) implements AtController {}
+
   /** Asks the controller to stop the topic. Answered by {@code onDone}. */
-  record Stop(StopReason reason, String detail) implements CopyStep {}
+  record Stop(StopReason reason, String detail) implements AtController {}
 
   /** Aborts open transactions, waits for the commit, and syncs. Answered by {@code onDone}. */
   record End() implements CopyStep {}
 
   /** Tells the controller that the partition has ended. Answered by {@code onDone}. */
-  record ReportEnd() implements CopyStep {}
+  record ReportEnd() implements AtController {}
 }

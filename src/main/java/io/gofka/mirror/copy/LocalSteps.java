@@ -1,6 +1,7 @@
 package io.gofka.mirror.copy;
 
 import io.gofka.broker.api.BrokerContext;
+import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.common.Principal;
@@ -82,9 +83,7 @@ final class LocalSteps {
         endings -> new EndMirroring(endings, TIMEOUT_MS),
         this::onEnded);
     report(
-        steps.stream()
-            .filter(one -> one.step() instanceof Stop || one.step() instanceof CopyStep.ReportEnd)
-            .toList(),
+        PendingStep.ofKind(CopyStep.AtController.class, steps),
         mirror,
         accepted -> accepted.forEach(pending -> pending.rules().onDone()));
   }
@@ -185,6 +184,8 @@ final class LocalSteps {
         var one = new MirroredStop().topicId(topicId).reason(stop.reason().code());
         one.detail(stop.detail()).partition(index).leaderEpoch(pending.leaderEpoch());
         command.stops().add(one);
+      } else if (pending.step() instanceof CopyStep.ReportUnsure) {
+        command.unsureAtMs(Clock.SYSTEM.timestampMs()).unsure().add(topicId);
       } else if (pending.step() instanceof MoveStart move) {
         var one = new MirroredSkip().topicId(topicId).partition(index);
         one.startOffset(move.logEndOffset()).endOffset(move.logStartOffset());

@@ -80,6 +80,8 @@ public final class MirrorFetcher {
       Map<TopicIdPartition, Led> next) {
     TopicConfig config =
         TopicConfig.of(broker.config().get(), image.overrides(ConfigResource.topic(topic.name())));
+    long accountedUntilMs =
+        Clock.SYSTEM.nowMs() - (Clock.SYSTEM.timestampMs() - mirrored.accountedUntilMs());
     int minIsr = config.get(TopicConfigs.MIN_INSYNC_REPLICAS);
     for (int index = 0; index < topic.partitions().size(); index++) {
       PartitionImage partition = topic.partitions().get(index);
@@ -93,6 +95,7 @@ public final class MirrorFetcher {
                 partition.leaderEpoch(), new MirroredPartition(index, mirrored.sourceTopicId()));
       }
       one.rules.onTopic(mirrored.state(), config.compacts());
+      one.rules.onDeleteRetention(config.get(TopicConfigs.DELETE_RETENTION_MS), accountedUntilMs);
       one.rules.onPaused(partition.isr().size() < Math.min(minIsr, partition.replicas().size()));
       next.put(topic.partition(index), one);
     }

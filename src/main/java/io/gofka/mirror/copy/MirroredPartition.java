@@ -13,6 +13,7 @@ import io.gofka.mirror.copy.CopyStep.FindLeader;
 import io.gofka.mirror.copy.CopyStep.FindRange;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.ReportEnd;
+import io.gofka.mirror.copy.CopyStep.ReportUnsure;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.mirror.copy.SourceBatches.Rest;
@@ -67,6 +68,8 @@ public final class MirroredPartition {
   private final int index;
   private final UUID sourceTopicId;
   private final SourceProgress source = new SourceProgress();
+  private final TrailingGap gap = new TrailingGap();
+  private final MissedDeletions missedDeletions = new MissedDeletions();
 
   private State state = State.COPYING;
   private boolean isCompacted;
@@ -99,6 +102,7 @@ public final class MirroredPartition {
   /** Whether the controller has accepted the stop or the end. */
   private boolean isFinished;
 
+  private long askedAtMs;
   private long retryAtMs = Long.MIN_VALUE;
   private String problem = "";
 
@@ -123,6 +127,13 @@ public final class MirroredPartition {
     }
   }
 
+  /**
+   * @param accountedUntilMs the topic's time in the metadata, converted to the monotonic clock
+   */
+  public void onDeleteRetention(long deleteRetentionMs, long accountedUntilMs) {
+    missedDeletions.onTopic(deleteRetentionMs, accountedUntilMs);
+  }
+
   /** Nothing is fetched below {@code min.insync.replicas}, unless followers need it to catch up. */
   public void onPaused(boolean paused) {
     isPaused = paused;
@@ -134,18 +145,19 @@ public final class MirroredPartition {
     if (inFlight != null || isFinished || nowMs < retryAtMs) {
       return Optional.empty();
     }
+    askedAtMs = nowMs;
     if (decided != null) {
       inFlight = decided;
       decided = null;
     } else if (state == State.ENDING) {
       inFlight = new End();
     } else if (state == State.COPYING && (!isPaused || !knowsLog || endsInAGap())) {
-      inFlight = copyStep();
+      inFlight = copyStep(nowMs);
     }
     return Optional.ofNullable(inFlight);
   }
 
-  private CopyStep copyStep() {
+  private CopyStep copyStep(long nowMs) {
     if (!knowsLog) {
       return new FindEnd();
     }
@@ -158,7 +170,19 @@ public final class MirroredPartition {
     }
     return new Fetch(
         leader,
-        mustCompare() ? lastBatch.get().lastOffset() : Math.max(logEndOffset, resumeOffset));
+        mustCompare() ? comparedOffset() : Math.max(logEndOffset, resumeOffset),
+        gap.needsFetchAlone(nowMs));
+  }
+
+  /**
+   * A closed gap is fetched from its start, so that a batch of the source in it stops the topic.
+   */
+  private long comparedOffset() {
+    return endsInAClosedGap() ? lastBatch.get().baseOffset() : lastBatch.get().lastOffset();
+  }
+
+  private boolean endsInAClosedGap() {
+    return lastBatch.filter(TrailingGap::isClosingBatch).isPresent();
   }
 
   /**
@@ -175,7 +199,7 @@ public final class MirroredPartition {
   }
 
   private boolean isConfirmed() {
-    return isAnswering && overlap == Overlap.CHECKED;
+    return isAnswering && (overlap == Overlap.CHECKED || gap.isConfirmed());
   }
 
   /**
@@ -228,10 +252,10 @@ public final class MirroredPartition {
     if (latest < logEndOffset) {
       String there = "Partition " + index + " ends at offset " + latest + " at the source";
       suspect(StopReason.DIVERGED, there + ", and at " + logEndOffset + " here.", nowMs);
-    } else if (earliest > (mustCompare() ? lastBatch.get().lastOffset() : logEndOffset)) {
+    } else if (earliest > (mustCompare() ? comparedOffset() : logEndOffset)) {
       overlap = Overlap.CHECKED; // The source has deleted what could be compared.
       resumeOffset = earliest;
-      source.onAnswer(earliest, latest, nowMs);
+      source.onAnswer(earliest, latest, askedAtMs, nowMs);
     } else {
       retry("The source has refused an offset within its range.", nowMs);
     }
@@ -255,17 +279,28 @@ public final class MirroredPartition {
       retry("The source's start has moved back.", nowMs); // The answer lacks the records before.
       return;
     }
-    source.onAnswer(start, highWatermark, nowMs);
+    source.onAnswer(start, highWatermark, askedAtMs, nowMs);
     isAnswering = true;
     sawFirstOffset |= start == 0;
     problem = "";
+    // Without compaction, an empty answer may be a read from the source's bucket that took too
+    // long.
+    boolean mayEndInAGap =
+        (isCompacted || (mustCompare() && endsInAClosedGap())) && highWatermark >= logEndOffset;
+    if (mayEndInAGap && !records.isReadable() && fetch.offset() < highWatermark) {
+      gap.onEmptyAnswer(fetch, highWatermark, nowMs);
+    } else {
+      gap.forget();
+    }
     if (overlap == Overlap.SOURCE_BEHIND) {
       overlap = Overlap.UNCHECKED;
       suspicion = null;
+    } else if (gap.isConfirmed()) {
+      closeGap(nowMs);
     } else if (!mustCompare()) {
-      copy(batches.whole());
+      copy(batches.whole(), nowMs);
     } else if (!batches.whole().isEmpty()) {
-      compare(lastBatch.get(), batches.whole());
+      compare(lastBatch.get(), batches.whole(), nowMs);
     } else if (highWatermark < logEndOffset) {
       overlap = Overlap.SOURCE_BEHIND;
     }
@@ -280,17 +315,17 @@ public final class MirroredPartition {
     }
   }
 
-  private void compare(BatchHeader local, List<RecordBatch> batches) {
+  private void compare(BatchHeader local, List<RecordBatch> batches, long nowMs) {
     RecordBatch first = batches.get(0);
     if (first.baseOffset() > local.lastOffset()
         || SourceBatches.isSame(local, first, isCompacted)) {
-      copy(batches.stream().dropWhile(batch -> batch.nextOffset() <= logEndOffset).toList());
+      copy(batches.stream().dropWhile(batch -> batch.nextOffset() <= logEndOffset).toList(), nowMs);
     } else {
-      stopAsDiverged(local.lastOffset());
+      stopAsDiverged(comparedOffset());
     }
   }
 
-  private void copy(List<RecordBatch> batches) {
+  private void copy(List<RecordBatch> batches, long nowMs) {
     overlap = Overlap.CHECKED;
     suspicion = null;
     long start = source.logStartOffset();
@@ -312,9 +347,30 @@ public final class MirroredPartition {
     } else if (Math.min(start, baseOffset) > logEndOffset) {
       skipTo(Math.min(start, baseOffset));
     } else {
-      decided = new Append(logEndOffset, SourceBatches.slice(batches));
-      appended = BatchHeader.of(batches.get(batches.size() - 1));
+      append(batches, nowMs);
     }
+  }
+
+  private void closeGap(long nowMs) {
+    suspicion = null;
+    if (source.logStartOffset() > logEndOffset) {
+      skipTo(source.logStartOffset());
+    } else if (source.highWatermark() > logEndOffset) {
+      ByteBuf closing = TrailingGap.closingBatch(logEndOffset, source.highWatermark());
+      append(List.of(new RecordBatch(closing, 0)), nowMs);
+      overlap = Overlap.UNCHECKED;
+    } else {
+      source.onCopied(logEndOffset);
+    }
+  }
+
+  private void append(List<RecordBatch> batches, long nowMs) {
+    var append = new Append(logEndOffset, SourceBatches.slice(batches));
+    appended = BatchHeader.of(batches.get(batches.size() - 1));
+    boolean isEmpty = logStartOffset == logEndOffset;
+    missedDeletions.onComplete(isEmpty ? askedAtMs : source.completeAskedAtMs());
+    boolean isUnsure = !isEmpty && missedDeletions.arePossible(logEndOffset, batches, nowMs);
+    decided = isUnsure ? new ReportUnsure(append) : append;
   }
 
   private void skipTo(long offset) {
@@ -346,6 +402,8 @@ public final class MirroredPartition {
         logEndOffset = logStartOffset;
         lastBatch = Optional.empty();
       }
+    } else if (done instanceof ReportUnsure report) {
+      decided = state == State.COPYING ? report.next() : null;
     } else if (done instanceof End && state == State.ENDING) {
       decided = new ReportEnd();
     } else {
@@ -373,6 +431,12 @@ public final class MirroredPartition {
     }
   }
 
+  /** The step in flight stays unanswered for now; the status shows the cause. */
+  void onHeldBack(String cause) {
+    problem = cause;
+    isAnswering = false;
+  }
+
   /** Returns false for an answer that came after the topic left COPYING. */
   private boolean takeSourceStep() {
     boolean isExpected = inFlight instanceof AtSource;
@@ -386,6 +450,7 @@ public final class MirroredPartition {
     leader = null;
     overlap = Overlap.UNCHECKED;
     resumeOffset = 0;
+    gap.forget();
     isAnswering = false;
   }
 
@@ -417,11 +482,14 @@ public final class MirroredPartition {
   }
 
   boolean isWriting() {
-    return inFlight instanceof Append || inFlight instanceof MoveStart;
+    return inFlight instanceof Append
+        || inFlight instanceof ReportUnsure
+        || inFlight instanceof MoveStart;
   }
 
   int appendingBytes() {
-    return inFlight instanceof Append append ? append.records().readableBytes() : 0;
+    CopyStep step = inFlight instanceof ReportUnsure report ? report.next() : inFlight;
+    return step instanceof Append append ? append.records().readableBytes() : 0;
   }
 
   public CopyLag lag() {

@@ -41,6 +41,7 @@ final class SourceSteps {
   /** One broker of the source. */
   private final class Node {
     private final SessionFetcher fetcher;
+    private final OversizedBatches oversized;
 
     /** Partitions that got records come back last, so a full answer starves no other. */
     private final List<PendingStep> waiting = new ArrayList<>();
@@ -53,12 +54,19 @@ final class SourceSteps {
 
     Node(int nodeId) {
       fetcher = new SessionFetcher(fetchConnections, nodeId);
+      var searcher = new SessionFetcher(searchConnections, nodeId);
+      oversized =
+          new OversizedBatches(
+              steps ->
+                  searcher.fetch(
+                      steps.stream().map(SourceSteps::from).toList(), MirrorFetcher.TICK_MS, 1));
     }
   }
 
   private final Cluster source;
   private final NodeConnections fetchConnections;
   private final NodeConnections otherConnections;
+  private final NodeConnections searchConnections;
   private final Runnable onAnswered;
   private final Map<Integer, Node> nodes = new HashMap<>();
   private long throttleBytesPerSecond = MirrorImage.NO_THROTTLE;
@@ -68,6 +76,7 @@ final class SourceSteps {
     this.source = source;
     this.fetchConnections = source.connections();
     this.otherConnections = source.connections();
+    this.searchConnections = source.connections();
     this.onAnswered = onAnswered;
   }
 
@@ -169,11 +178,17 @@ final class SourceSteps {
       throttledUntilMs = Double.NEGATIVE_INFINITY;
     }
     for (Node node : nodes.values()) {
+      node.oversized.maybeFetch(Clock.SYSTEM.nowMs());
       node.waiting.removeIf(pending -> !pending.rules().awaits(pending.step()));
       if (node.isFetching || node.waiting.isEmpty() || Clock.SYSTEM.nowMs() < throttledUntilMs) {
         continue;
       }
-      if (node.answered.stream().noneMatch(MirroredPartition::isWriting)) {
+      List<PendingStep> alone =
+          node.waiting.stream().filter(it -> ((Fetch) it.step()).isAlone()).limit(1).toList();
+      if (!alone.isEmpty()) {
+        node.waiting.remove(alone.get(0));
+        fetch(node, alone, MirrorFetcher.TICK_MS);
+      } else if (node.answered.stream().noneMatch(MirroredPartition::isWriting)) {
         fetch(node, LONG_WAIT_MS);
       } else if (isTick && Clock.SYSTEM.nowMs() - node.writingSinceMs >= MirrorFetcher.TICK_MS) {
         fetch(node, MirrorFetcher.TICK_MS);
@@ -182,13 +197,18 @@ final class SourceSteps {
   }
 
   private void fetch(Node node, int maxWaitMs) {
+    List<PendingStep> steps = List.copyOf(node.waiting);
+    node.waiting.clear();
+    fetch(node, steps, maxWaitMs);
+  }
+
+  private void fetch(Node node, List<PendingStep> steps, int maxWaitMs) {
     // A larger answer than a second's worth would be followed by a long pause.
     long maxBytes =
         throttleBytesPerSecond == MirrorImage.NO_THROTTLE
             ? MAX_FETCHED_BYTES
             : Math.min(MAX_FETCHED_BYTES, throttleBytesPerSecond);
-    List<PendingStep> steps = List.copyOf(node.waiting);
-    node.waiting.clear();
+
     node.isFetching = true;
     node.fetcher
         .fetch(
@@ -196,7 +216,7 @@ final class SourceSteps {
             maxWaitMs,
             (int) Math.max(1, maxBytes / nodes.size()))
         .onSuccess(answers -> onAnswers(node, steps, answers))
-        .onFailure(cause -> steps.forEach(pending -> pending.fail(cause)))
+        .onFailure(cause -> node.oversized.onFailed(steps, cause, Clock.SYSTEM.nowMs()))
         .onComplete(
             result -> {
               node.isFetching = false;
@@ -224,8 +244,7 @@ final class SourceSteps {
       if (answer == null) {
         node.waiting.add(pending);
       } else if (answer.errorCode() == ErrorCode.NONE.code()) {
-        ByteBuf records =
-            answer.records() == null ? Unpooled.EMPTY_BUFFER : (ByteBuf) answer.records().part();
+        ByteBuf records = records(answer);
         bytes += records.readableBytes();
         pending.rules().onFetched(answer.logStartOffset(), answer.highWatermark(), records, nowMs);
       } else if (answer.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
@@ -242,7 +261,13 @@ final class SourceSteps {
     }
   }
 
+  static ByteBuf records(PartitionData answer) {
+    return answer.records() == null ? Unpooled.EMPTY_BUFFER : (ByteBuf) answer.records().part();
+  }
+
   Future<Void> close() {
-    return Future.join(fetchConnections.close(), otherConnections.close()).mapEmpty();
+    return Future.join(
+            fetchConnections.close(), otherConnections.close(), searchConnections.close())
+        .mapEmpty();
   }
 }

@@ -31,6 +31,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -45,6 +46,9 @@ final class Comparison {
 
   /** The controller adds at most 10,000 at once. The next plans add the others. */
   private static final int MAX_NEW_PARTITIONS = 5_000;
+
+  /** Keeps the note on left-out topics within the length that the status shows. */
+  private static final int MAX_NAMES_CHARS = 750;
 
   private final MirrorImage mirror;
   private final MirrorSelection selection;
@@ -89,6 +93,7 @@ final class Comparison {
             source -> {
               copying.removeIf(topic -> !follow(topic, source));
               new TreeMap<>(source.topics()).forEach(this::maybeCreate);
+              reportLeftOut(source.leftOut());
               copyOffsets(source);
               if (mirror.acls()) {
                 copyAcls(source.acls());
@@ -169,7 +174,11 @@ final class Comparison {
 
   private MirroredSettings settings(String topic, SourceView.Settings source) {
     MirroredSettings settings = MirroredSettings.of(topic, source, local);
-    if (!settings.omitted().isEmpty()) {
+    if (source.effective().isEmpty()) {
+      String sentences =
+          "The source doesn't tell its settings, so all records are kept here. Set cleanup.policy and retention.ms after the promotion.";
+      report(Kind.SETTINGS_OMITTED, topic, sentences);
+    } else if (!settings.omitted().isEmpty()) {
       String message =
           "Topic %s is copied without settings that Gofka doesn't accept: %s."
               .formatted(topic, String.join(", ", settings.omitted()));
@@ -204,6 +213,31 @@ final class Comparison {
     }
   }
 
+  private void reportLeftOut(List<String> topics) {
+    if (topics.isEmpty()) {
+      return;
+    }
+    StringJoiner names = new StringJoiner(", ");
+    int unnamed = 0;
+    for (String topic :
+        topics.stream().sorted(Comparator.comparing(MetricsTopics::contains)).toList()) {
+      if (names.length() + topic.length() <= MAX_NAMES_CHARS) {
+        names.add(topic);
+      } else {
+        unnamed++;
+      }
+    }
+    String sentences =
+        "Not copied by default: %s%s. To copy all topics, run `gofka mirror set %s --topics '.*'`.";
+    report(
+        Kind.TOPICS_LEFT_OUT,
+        "",
+        sentences,
+        names,
+        unnamed == 0 ? "" : " and " + unnamed + " more",
+        mirror.name());
+  }
+
   /** Never without its settings: the default retention could delete what the source keeps. */
   private void create(String name, SourceView.Topic there) {
     int replicas = Math.max(1, Math.min(there.replicas(), image.brokers().size()));
@@ -221,7 +255,8 @@ final class Comparison {
   /**
    * The stored time decides whether a topic is unsure: that it is complete again says nothing about
    * the tombstones that the source has cleaned in between. The time is stored for every topic,
-   * because any can become compacted.
+   * because any can become compacted. It is stored too rarely to judge a retention of less than
+   * four minutes: the partitions' leaders do that.
    */
   private void checkCompleteness(MirroredTopicImage mirrored) {
     TopicImage here = image.topic(mirrored.topicId()).orElseThrow();
@@ -235,11 +270,23 @@ final class Comparison {
             Math.min(
                 before.get(TopicConfigs.DELETE_RETENTION_MS),
                 after.get(TopicConfigs.DELETE_RETENTION_MS)));
+    // Leaders have judged what they copied by the old settings.
+    boolean expiresSooner =
+        after.compacts()
+            && after.get(TopicConfigs.DELETE_RETENTION_MS)
+                < before.get(TopicConfigs.DELETE_RETENTION_MS);
+    long allowedMs = expiresSooner ? after.get(TopicConfigs.DELETE_RETENTION_MS) : retentionMs;
     boolean isEmpty = isEmpty(here);
     long completeAtMs = isEmpty ? timestampMs : reportedCompleteAtMs(here);
     if (!isEmpty
         && (before.compacts() || after.compacts())
-        && timestampMs - mirrored.completeAtMs() > retentionMs) {
+        && timestampMs - mirrored.completeAtMs() > allowedMs) {
+      // If only the new settings were stored, the next plan would have no reason for the mark.
+      steps.removeIf(
+          it ->
+              expiresSooner
+                  && it instanceof Step.SetSettings set
+                  && set.topicId().equals(here.id()));
       steps.add(new Step.MarkUnsure(here.name(), here.id()));
     } else if (completeAtMs - mirrored.completeAtMs() >= retentionMs / STORES_PER_RETENTION) {
       steps.add(new Step.SetCompleteAt(here.name(), here.id(), completeAtMs));
@@ -265,7 +312,9 @@ final class Comparison {
 
   /** The earliest time of all the source's partitions; 0 if one of them has none. */
   private long reportedCompleteAtMs(TopicImage topic) {
-    long earliestMs = withAllPartitions.contains(topic.name()) ? timestampMs : 0;
+    boolean isKnown =
+        withAllPartitions.contains(topic.name()) && sourceSettings.containsKey(topic.name());
+    long earliestMs = isKnown ? timestampMs : 0;
     for (int i = 0; i < topic.partitions().size(); i++) {
       LocalView.Progress progress = local.progress().get(topic.partition(i));
       earliestMs = Math.min(earliestMs, progress == null ? 0 : progress.completeAtMs().orElse(0));

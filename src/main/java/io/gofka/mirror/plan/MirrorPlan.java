@@ -26,6 +26,8 @@ public record MirrorPlan(
     NAME_TAKEN,
     TOPIC_UNREADABLE,
     SETTINGS_OMITTED,
+    /** The default selection leaves out topics that may be needed. */
+    TOPICS_LEFT_OUT,
     GROUPS_UNREADABLE,
     OFFSET_REFUSED,
     /** A group has read on here, and keeps its offset. */

@@ -8,6 +8,8 @@ import io.gofka.platform.security.ResourceType;
 
 /** What a mirror copies. Its patterns are in the syntax of RE2, and match whole names. */
 final class MirrorSelection {
+  private static final String REMOTE_LOG_METADATA = "__remote_log_metadata";
+
   private final MirrorImage mirror;
   private final NamePattern topics;
   private final NamePattern excluded;
@@ -20,12 +22,29 @@ final class MirrorSelection {
     this.groups = new NamePattern(mirror.groups(), "groups");
   }
 
-  /** No pattern selects the state of the source's coordinators. */
   boolean hasTopic(String name) {
+    return isSelectable(name)
+        && topics.matches(name)
+        && !(hasDefaultPattern() && MetricsTopics.contains(name));
+  }
+
+  /** Whether nobody has chosen to leave the topic out, and it isn't Apache Kafka's own. */
+  boolean isLeftOutByDefault(String name) {
+    return hasDefaultPattern()
+        && isSelectable(name)
+        && !hasTopic(name)
+        && !name.equals(REMOTE_LOG_METADATA);
+  }
+
+  private boolean hasDefaultPattern() {
+    return mirror.topics().equals(MirrorImage.DEFAULT_TOPICS);
+  }
+
+  /** No pattern selects the state of the source's coordinators. */
+  private boolean isSelectable(String name) {
     return !TopicImage.isInternal(name)
         && !name.equals(TopicNames.CLUSTER_METADATA)
         && !mirror.exclusions().contains(name)
-        && topics.matches(name)
         && !excluded.matches(name);
   }
 

@@ -32,6 +32,10 @@ public final class PlannedPromotion {
   /** Of each kind of reason, so many are told. */
   private static final int MAX_TOLD = 5;
 
+  /** These problems hold up no promotion. */
+  private static final Set<Kind> NOTES =
+      Set.of(Kind.SETTINGS_OMITTED, Kind.TOPICS_LEFT_OUT, Kind.OFFSET_AHEAD);
+
   /** Where a partition of the source ends. The last stable offset is read after the other. */
   public record End(long highWatermark, long lastStableOffset) {}
 
@@ -193,7 +197,7 @@ public final class PlannedPromotion {
   private void check(MirrorPlan.Problem problem) {
     boolean applies = problem.topic().isEmpty() || isAsked.test(problem.topic());
     boolean stays = problem.kind() == Kind.NAME_TAKEN || problem.kind() == Kind.OFFSET_REFUSED;
-    if (applies && problem.kind() != Kind.SETTINGS_OMITTED && problem.kind() != Kind.OFFSET_AHEAD) {
+    if (applies && !NOTES.contains(problem.kind())) {
       add(stays ? Reason.REFUSAL : Reason.UNREADABLE, "%s", problem.message());
     }
   }

@@ -87,7 +87,19 @@ public final class SourceReader {
                 topics(listed, image)
                     .map(
                         it ->
-                            new SourceView(listed.clusterId(), it, checked(groups, listed), acls)));
+                            new SourceView(
+                                listed.clusterId(),
+                                it,
+                                checked(groups, listed),
+                                acls,
+                                leftOut(listed, image))));
+  }
+
+  private List<String> leftOut(TopicListing listed, ClusterImage image) {
+    return Stream.concat(listed.topics().keySet().stream(), listed.errors().keySet().stream())
+        .filter(name -> selection.isLeftOutByDefault(name) && image.mirrored(name).isEmpty())
+        .sorted()
+        .toList();
   }
 
   /** No broker lists the groups of an offline partition, and none reports an error. */
@@ -292,7 +304,7 @@ public final class SourceReader {
   }
 
   private static Listing<Settings> settings(TopicSettings answer) {
-    if (answer.error() != ErrorCode.NONE) {
+    if (answer.error() != ErrorCode.NONE && answer.error() != ErrorCode.UNSUPPORTED_VERSION) {
       return Listing.failed(cause(answer.error()));
     }
     Settings settings = new Settings(new HashMap<>(), new HashSet<>());

@@ -15,12 +15,22 @@ import java.util.UUID;
  * @param topics by name, at least the selected and the mirrored ones. A mirrored topic that is
  *     missing has been deleted; one that the source hides, or on which its brokers disagree, is
  *     there as a failure.
+ * @param leftOut the topics that only the default selection leaves out, sorted
  */
 public record SourceView(
     String clusterId,
     Map<String, Listing<Topic>> topics,
     Listing<Map<String, GroupView>> groups,
-    Listing<List<Acl>> acls) {
+    Listing<List<Acl>> acls,
+    List<String> leftOut) {
+  public SourceView(
+      String clusterId,
+      Map<String, Listing<Topic>> topics,
+      Listing<Map<String, GroupView>> groups,
+      Listing<List<Acl>> acls) {
+    this(clusterId, topics, groups, acls, List.of());
+  }
+
   /**
    * @param id zero if the source has no topic ids
    */
@@ -40,7 +50,7 @@ public record SourceView(
   }
 
   /**
-   * @param effective all values, wherever they come from
+   * @param effective all values, wherever they come from; none if the source has no DescribeConfigs
    * @param overridden the names of those that are set for the topic itself
    */
   public record Settings(Map<String, String> effective, Set<String> overridden) {}

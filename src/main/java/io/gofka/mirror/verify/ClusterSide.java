@@ -3,6 +3,8 @@ package io.gofka.mirror.verify;
 import io.gofka.client.ConfigResource;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
+import io.gofka.client.admin.ClientAdmin;
+import io.gofka.client.admin.TopicSettings;
 import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.facade.ClientParts;
@@ -10,6 +12,7 @@ import io.gofka.client.fetch.OffsetLookup;
 import io.gofka.client.fetch.RawBatches;
 import io.gofka.client.fetch.RawFetcher;
 import io.gofka.common.ApiException;
+import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.verify.Verification.Side;
 import io.gofka.protocol.record.LogRecord;
@@ -60,7 +63,12 @@ final class ClusterSide implements AutoCloseable {
     return await(ask(() -> cluster.refreshNow(topic))).partitions().size();
   }
 
+  /** False if the cluster has no DescribeConfigs. */
   boolean isCompacted(String topic) {
+    List<TopicSettings> told = await(ClientAdmin.of(client).topicSettings(List.of(topic)));
+    if (told.stream().anyMatch(it -> it.error() == ErrorCode.UNSUPPORTED_VERSION)) {
+      return false;
+    }
     return Optional.ofNullable(
             await(client.admin().settings(ConfigResource.topic(topic))).get("cleanup.policy"))
         .flatMap(policy -> policy.value().filter(value -> value.contains("compact")))
@@ -102,7 +110,7 @@ final class ClusterSide implements AutoCloseable {
       public boolean hasNext() {
         while (!fetched.hasNext() && ahead != null) {
           RawBatches answer = await(Uni.createFrom().completionStage(ahead));
-          ahead = fetch(answer.nextOffset());
+          ahead = answer.all().isEmpty() ? null : fetch(answer.nextOffset());
           fetched =
               (readCommitted ? answer.committed() : answer.all())
                   .stream()

@@ -14,12 +14,22 @@ public final class Filler {
 
   /** A filler that takes this offset; the caller owns it. */
   public static ByteBuf at(long offset) {
+    return empty(PRODUCER_ID, offset, offset + 1);
+  }
+
+  /** An empty batch as compaction leaves it. Unlike a filler, it changes no producer's state. */
+  public static ByteBuf withoutProducer(long startOffset, long endOffset) {
+    return empty(RecordBatch.NO_PRODUCER_ID, startOffset, endOffset);
+  }
+
+  private static ByteBuf empty(long producerId, long offset, long endOffset) {
     ByteBuf bytes = Unpooled.wrappedBuffer(new byte[RecordBatch.HEADER_BYTES]);
     bytes.setInt(RecordBatch.LENGTH_AT, RecordBatch.HEADER_BYTES - RecordBatch.LOG_OVERHEAD_BYTES);
     bytes.setByte(RecordBatch.MAGIC_AT, RecordBatch.MAGIC);
+    bytes.setInt(RecordBatch.LAST_OFFSET_DELTA_AT, Math.toIntExact(endOffset - 1 - offset));
     bytes.setLong(RecordBatch.BASE_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP);
     bytes.setLong(RecordBatch.MAX_TIMESTAMP_AT, RecordBatch.NO_TIMESTAMP);
-    bytes.setLong(RecordBatch.PRODUCER_ID_AT, PRODUCER_ID);
+    bytes.setLong(RecordBatch.PRODUCER_ID_AT, producerId);
     bytes.setShort(RecordBatch.PRODUCER_EPOCH_AT, RecordBatch.NO_PRODUCER_EPOCH);
     bytes.setInt(RecordBatch.BASE_SEQUENCE_AT, RecordBatch.NO_SEQUENCE);
     RecordBatch batch = new RecordBatch(bytes, 0);

@@ -205,6 +205,16 @@ class MirrorUpdateTest {
   }
 
   @Test
+  void comparisonThatBeganBeforeTheLastReportOfALeaderIsRefused() {
+    controller.done(update().unsure(List.of(id)).unsureAtMs(500));
+    controller.done(update().unsure(List.of(id)).unsureAtMs(300));
+    assertEquals(List.of(POLICY_VIOLATION), controller.errors(complete(400, true)));
+    assertTrue(controller.topic(id).unsure());
+    controller.done(complete(501, true));
+    assertFalse(controller.topic(id).unsure());
+  }
+
+  @Test
   void onlyALaterComparisonEndsUnsure() {
     controller.done(complete(200, false));
     controller.done(complete(150, false));

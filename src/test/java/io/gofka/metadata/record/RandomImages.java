@@ -164,6 +164,7 @@ final class RandomImages {
                     "d",
                     random.nextInt(99),
                     random.nextBoolean(),
+                    random.nextInt(3),
                     Map.of(random.nextInt(3), new MirroredTopicImage.Skip(random.nextInt(9), 9)),
                     Set.copyOf(some(List.of(0, 1, 2))))));
       }

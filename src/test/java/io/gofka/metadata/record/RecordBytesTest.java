@@ -133,6 +133,7 @@ class RecordBytesTest {
           "d",
           7,
           true,
+          0,
           Map.of(2, new MirroredTopicImage.Skip(3, 4)),
           Set.of(1));
 

@@ -18,6 +18,7 @@ import io.gofka.mirror.copy.CopyStep.FindLeader;
 import io.gofka.mirror.copy.CopyStep.FindRange;
 import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.ReportEnd;
+import io.gofka.mirror.copy.CopyStep.ReportUnsure;
 import io.gofka.mirror.copy.CopyStep.SourceLeader;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.protocol.record.Filler;
@@ -296,6 +297,88 @@ class MirroredPartitionTest {
     done();
     assertEquals(OptionalLong.of(lastMs), partition.lag().completeAtMs());
     assertTrue(partition.lag().isCaughtUp());
+  }
+
+  @Test
+  void offsetsThatAreMissingAfterTheDeleteRetentionAreReportedBeforeTheAppend() {
+    partition.onDeleteRetention(2_000, -15_000);
+    beginWith(batch(5, 9));
+    fetched(9, 0, 21, batch(5, 9), batch(20, 20));
+    partition.onFailed(next(), "No controller answers.", nowMs);
+    find(LEADER);
+    fetched(9, 0, 21, batch(5, 9), batch(20, 20));
+    assertEquals(new ReportUnsure(new Append(10, batch(20, 20))), done());
+    assertEquals(new Append(10, batch(20, 20)), next());
+  }
+
+  @Test
+  void outageWithoutMissingOffsetsAndCompactionWithinTheRetentionAreNotReported() {
+    partition.onDeleteRetention(2_000, -15_000);
+    beginWith(batch(5, 9));
+    fetched(9, 0, 11, batch(5, 9), batch(10, 10));
+    assertEquals(new Append(10, batch(10, 10)), done());
+    fetched(11, 0, 21, batch(20, 20));
+    assertEquals(new Append(11, batch(20, 20)), next());
+  }
+
+  @Test
+  void answerThatArrivesLateDoesNotHideAnOutage() {
+    partition.onDeleteRetention(2_000, 0);
+    beginWith(batch(5, 9));
+    next();
+    nowMs += 15_000;
+    partition.onFetched(0, 10, batch(5, 9), nowMs);
+    fetched(10, 0, 21, batch(20, 20));
+    assertInstanceOf(ReportUnsure.class, next());
+  }
+
+  @Test
+  void gapAtTheEndIsClosedAndLaterBatchesFollowIt() {
+    closeGapFrom10To20();
+    assertTrue(partition.lag().isCaughtUp());
+    fetched(10, 0, 21, batch(20, 20));
+    assertEquals(new Append(20, batch(20, 20)), next());
+  }
+
+  @Test
+  void batchOfTheSourceInAClosedGapStopsTheTopic() {
+    closeGapFrom10To20();
+    fetched(10, 0, 21, batch(12, 12), batch(20, 20));
+    assertEquals(StopReason.DIVERGED, assertInstanceOf(Stop.class, next()).reason());
+  }
+
+  @Test
+  void copyWhoseLastBatchTheSourceHasCleanedFromItsEndCatchesUp() {
+    partition.onTopic(State.COPYING, true);
+    beginWith(batch(5, 9));
+    confirmGap(9, 10);
+    assertTrue(partition.lag().isCaughtUp());
+  }
+
+  @Test
+  void emptyAnswersAreNoGapWithoutCompaction() {
+    beginEmpty();
+    fetched(0, 0, 20);
+    nowMs += CONFIRM_MS;
+    fetched(0, 0, 20);
+    assertEquals(new Fetch(LEADER, 0), next());
+  }
+
+  private void closeGapFrom10To20() {
+    partition.onTopic(State.COPYING, true);
+    beginWith(batch(5, 9));
+    fetched(9, 0, 20, batch(5, 9));
+    confirmGap(10, 20);
+    assertEquals(new Append(10, Filler.withoutProducer(10, 20)), done());
+  }
+
+  private void confirmGap(long offset, long highWatermark) {
+    fetched(offset, 0, highWatermark);
+    fetched(offset, 0, highWatermark);
+    assertFalse(partition.lag().isCaughtUp());
+    nowMs += CONFIRM_MS;
+    assertEquals(new Fetch(LEADER, offset, true), next());
+    partition.onFetched(0, highWatermark, Unpooled.EMPTY_BUFFER, nowMs);
   }
 
   private CopyStep next() {

@@ -55,6 +55,7 @@ public final class SimulatedSource {
   private long highWatermark;
   private long end;
   private int serial;
+  private boolean keepsLastBatch = true;
 
   public SimulatedSource(Random random, UUID topicId) {
     this.random = random;
@@ -169,7 +170,7 @@ public final class SimulatedSource {
    * the last batch. Tombstones, and markers without records, stay for {@code retentionMs} more.
    */
   public void compact(long timestampMs, long retentionMs) {
-    long limit = Math.min(lastStableOffset(), end - 1);
+    long limit = Math.min(lastStableOffset(), keepsLastBatch ? end - 1 : end);
     List<RecordBatch> dirty = log.stream().filter(batch -> batch.nextOffset() <= limit).toList();
     Map<Long, EndTxnMarker.Type> outcomes = new HashMap<>();
     Map<ByteBuf, Long> newest = new HashMap<>();
@@ -211,6 +212,11 @@ public final class SimulatedSource {
     }
     log.subList(0, dirty.size()).clear();
     log.addAll(0, kept);
+  }
+
+  /** From now on, the log may end in a gap, as before KAFKA-17076. */
+  public void cleanLastBatch() {
+    keepsLastBatch = false;
   }
 
   private static ByteBuf key(RawRecords records) {

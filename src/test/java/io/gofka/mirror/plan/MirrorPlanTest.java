@@ -266,10 +266,21 @@ class MirrorPlanTest {
   }
 
   @Test
-  void topicIsUnsureAfterFourMinutesAtTheEarliestAndOnlyIfEitherSideCompactsIt() {
+  void shortenedDeleteRetentionCountsAtOnceAndIsStoredOnlyAfterTheMark() {
+    both.mirrored("t", 1, COMPACTED);
+    both.atSource("t", 1, "cleanup.policy=compact", "delete.retention.ms=2000");
+    both.timestampMs += 2_001;
+    assertEquals(List.of(new Step.MarkUnsure("t", both.id("t"))), steps());
+    both.carryOut(both.plan());
+    both.carryOut(both.plan());
+    assertEquals("2000", both.overrides("t").get("delete.retention.ms"));
+  }
+
+  @Test
+  void managerMarksATopicAfterFourMinutesAtTheEarliestAndOnlyIfEitherSideCompactsIt() {
     both.mirrored("short", 1, "cleanup.policy=compact", "delete.retention.ms=100");
     both.mirrored("plain", 1, "delete.retention.ms=100");
-    both.mirrored("changed", 1);
+    both.mirrored("changed", 1, "delete.retention.ms=100");
     both.atSource("changed", 1, "cleanup.policy=compact", "delete.retention.ms=100");
     both.timestampMs += 4 * MINUTE_MS;
     assertEquals(List.of(Step.SetSettings.class), steps().stream().map(Step::getClass).toList());

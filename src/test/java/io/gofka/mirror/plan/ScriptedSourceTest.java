@@ -10,6 +10,7 @@ import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.DescribeConfigsResponse;
 import io.gofka.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
@@ -22,6 +23,7 @@ import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +91,30 @@ class ScriptedSourceTest {
     both.carryOut(both.plan(read()));
 
     assertEquals("-1", both.overrides("orders").get("retention.ms"));
+  }
+
+  @Test
+  void sourceWithoutDescribeConfigsIsCopiedAndNothingExpiresHere() {
+    nodes.offerOnly(EnumSet.complementOf(EnumSet.of(ApiKey.DESCRIBE_CONFIGS)));
+    nodes.create("orders", 1);
+    MirrorPlan plan = both.plan(read());
+    both.carryOut(plan);
+    assertEquals("-1", both.overrides("orders").get("retention.ms"));
+    assertEquals(
+        List.of(MirrorPlan.Kind.SETTINGS_OMITTED),
+        plan.problems().stream().map(MirrorPlan.Problem::kind).toList());
+  }
+
+  @Test
+  void topicsThatOnlyTheDefaultLeavesOutAreNamed() {
+    List.of("__connect-offsets", "__remote_log_metadata", "_confluent-metrics")
+        .forEach(name -> nodes.create(name, 1));
+    assertEquals(
+        List.of(
+            "Not copied by default: __connect-offsets, _confluent-metrics. To copy all topics, run `gofka mirror set old --topics '.*'`."),
+        both.plan(read()).problems().stream().map(MirrorPlan.Problem::message).toList());
+    both.select(both.mirror().topics(), "__connect.*|_confluent.*", ".*", false);
+    assertEquals(List.of(), both.plan(read()).problems());
   }
 
   @Test

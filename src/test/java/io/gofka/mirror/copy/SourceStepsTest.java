@@ -1,0 +1,160 @@
+package io.gofka.mirror.copy;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.client.connection.ClientLoop;
+import io.gofka.client.connection.Cluster;
+import io.gofka.client.connection.ScriptedCluster;
+import io.gofka.client.connection.ScriptedNode.Asked;
+import io.gofka.client.facade.ClientBuilder;
+import io.gofka.client.fetch.RawFetcher;
+import io.gofka.common.Clock;
+import io.gofka.common.ErrorCode;
+import io.gofka.common.Payload;
+import io.gofka.common.TopicIdPartition;
+import io.gofka.common.TopicPartition;
+import io.gofka.metadata.image.MirrorImage;
+import io.gofka.protocol.message.FetchRequest;
+import io.gofka.protocol.message.FetchResponse;
+import io.gofka.protocol.message.FetchResponse.PartitionData;
+import io.gofka.system.process.Await;
+import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Partitions of one record each, on a scripted broker. */
+class SourceStepsTest {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+  private static final int PARTITIONS = 9;
+  private static final MirrorImage MIRROR =
+      new MirrorImage("old", "", "scripted", ".*", "", ".*", Set.of(), Map.of(), false, 0, 1);
+
+  private final Vertx vertx = Vertx.vertx();
+  private final List<MirroredPartition> partitions = new ArrayList<>();
+  private final Set<Integer> copied = ConcurrentHashMap.newKeySet();
+  private final Map<Integer, String> problems = new ConcurrentHashMap<>();
+  private volatile Set<Integer> oversized = Set.of();
+  private volatile boolean prefersReplica;
+  private volatile int leaderEpoch;
+  private ScriptedCluster nodes;
+  private Cluster source;
+
+  @BeforeEach
+  void start() throws Exception {
+    nodes = new ScriptedCluster(vertx, 1, (nodeId, asked) -> answer(asked));
+    nodes.create("t", PARTITIONS);
+    source =
+        new ClientBuilder(nodes.node(1).address().toString())
+            .cluster(new ClientLoop(vertx, vertx.getOrCreateContext()));
+  }
+
+  @AfterEach
+  void stop() {
+    source.loop().uni(source::close).await().atMost(LIMIT);
+    vertx.close().await();
+  }
+
+  @Test
+  void oversizedBatchesPauseOnlyTheirPartitionsAndAreAskedForAgain() {
+    oversized = Set.of(2, 7);
+    copy();
+    Await.until("the others are copied", LIMIT, () -> copied.size() == 7 && problems.size() >= 2);
+    assertEquals(oversized, problems.keySet());
+    assertTrue(
+        problems.get(7).startsWith("The batch at offset 0 of partition 7 is too large"),
+        problems::toString);
+    oversized = Set.of();
+    awaitAll();
+  }
+
+  @Test
+  void leaderThatPrefersAnotherReplicaIsReadAllTheSame() {
+    prefersReplica = true;
+    copy();
+    awaitAll();
+    var verifier = new RawFetcher(source, source.connections());
+    var fetched = source.loop().uni(() -> verifier.fetch(new TopicPartition("t", 0), 0, true));
+    assertEquals(1, fetched.await().atMost(LIMIT).all().size());
+  }
+
+  @Test
+  void staleLeaderEpochsOfAnOldBrokerAreNotUsed() {
+    nodes.offerAsKafka21();
+    leaderEpoch = 1;
+    copy();
+    awaitAll();
+    assertEquals(Map.of(), problems);
+  }
+
+  private void awaitAll() {
+    Await.until(() -> "all are copied: " + problems, LIMIT, () -> copied.size() == PARTITIONS);
+  }
+
+  /** Has room for one batch. */
+  private FetchResponse answer(Asked asked) {
+    var topic = ((FetchRequest) asked.request()).topics().get(0);
+    var answers =
+        new FetchResponse.FetchableTopicResponse().topic(topic.topic()).topicId(topic.topicId());
+    boolean hasRoom = true;
+    for (var wanted : topic.partitions()) {
+      var data =
+          new PartitionData()
+              .partitionIndex(wanted.partition())
+              .highWatermark(1)
+              .lastStableOffset(1)
+              .logStartOffset(0);
+      answers.partitions().add(data);
+      if (wanted.currentLeaderEpoch() >= 0 && wanted.currentLeaderEpoch() < leaderEpoch) {
+        data.errorCode(ErrorCode.FENCED_LEADER_EPOCH.code());
+      } else if (prefersReplica && asked.version() >= 11) {
+        data.preferredReadReplica(2);
+      } else if (hasRoom && wanted.fetchOffset() == 0) {
+        if (oversized.contains(wanted.partition())) {
+          asked.from().write(Buffer.buffer().appendInt(110_000_000));
+          return null;
+        }
+        data.records(Payload.of(MirroredPartitionTest.batch(0, 0)));
+        hasRoom = false;
+      }
+    }
+    return new FetchResponse().responses(List.of(answers));
+  }
+
+  private void copy() {
+    for (int i = 0; i < PARTITIONS; i++) {
+      partitions.add(new MirroredPartition(i, nodes.topicId("t")));
+    }
+    var steps = new SourceSteps(source, () -> {});
+    source.loop().context().runOnContext(v -> vertx.setPeriodic(10, id -> proceed(steps)));
+  }
+
+  private void proceed(SourceSteps steps) {
+    for (int i = 0; i < PARTITIONS; i++) {
+      MirroredPartition rules = partitions.get(i);
+      if (!rules.lag().problem().isEmpty()) {
+        problems.put(i, rules.lag().problem());
+      }
+      CopyStep step = rules.next(Clock.SYSTEM.nowMs()).orElse(null);
+      if (step instanceof CopyStep.FindEnd) {
+        rules.onLocalLog(0, 0, 0, Optional.empty());
+      } else if (step instanceof CopyStep.Append) {
+        copied.add(i);
+        rules.onDone();
+      } else if (step != null) {
+        var id = new TopicIdPartition(nodes.topicId("t"), "t", i);
+        steps.carryOut(List.of(new PendingStep(id, 0, rules, step)), MIRROR);
+      }
+    }
+    steps.maybeFetch(MIRROR, true);
+  }
+}

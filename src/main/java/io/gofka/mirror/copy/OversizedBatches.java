@@ -48,7 +48,7 @@ final class OversizedBatches {
     } else {
       PendingStep found = steps.get(0);
       String sentences =
-          "The batch at offset %s of partition %s is too large (%s). Give `gofka mirror set` a --source-config with this size as fetch.max.bytes; brokers need three times as much free memory.";
+          "The batch at offset %s of partition %s is too large (%s). Add this size as fetch.max.bytes to the file of --source-config, and run `gofka mirror set` with it. Brokers need several times as much heap.";
       found
           .rules()
           .onHeldBack(

@@ -94,7 +94,7 @@ public class Bus {
   public <Q, R> Future<R> request(Address<Q, R> address, Q message) {
     Local<Q, R> owner = localOwner(address);
     if (owner != null && owner.context.nettyEventLoop().inEventLoop()) {
-      return call(owner.handler, message);
+      return call(address.name(), owner.handler, message);
     }
     return eventBus
         .<Reply<R>>request(address.name(), message, optionsFor(message))
@@ -170,17 +170,25 @@ public class Bus {
     return (Local<Q, R>) owners.get(address.name());
   }
 
-  private static <Q, R> Future<R> call(Function<Q, Future<R>> handler, Q message) {
+  /** Logs a bug of the handler here, because a sender may keep only the error code. */
+  private static <Q, R> Future<R> call(String address, Function<Q, Future<R>> handler, Q message) {
     try {
-      return handler.apply(message);
-    } catch (RuntimeException
-        | Error refused) { // The sender of the request must get an answer in any case.
-      return Future.failedFuture(refused);
+      Future<R> reply = handler.apply(message);
+      return reply.succeeded() ? reply : reply.onFailure(cause -> logIfBug(address, cause));
+    } catch (RuntimeException | Error thrown) { // The sender must get an answer in any case.
+      logIfBug(address, thrown);
+      return Future.failedFuture(thrown);
+    }
+  }
+
+  private static void logIfBug(String address, Throwable cause) {
+    if (!(cause instanceof ApiException)) {
+      LOG.error("Request to {} failed because of a bug", address, cause);
     }
   }
 
   private <Q, R> void answer(Message<Q> message, Function<Q, Future<R>> handler) {
-    call(handler, message.body())
+    call(message.address(), handler, message.body())
         .onComplete(
             value -> message.reply(new Reply<>(value), options), cause -> fail(message, cause));
   }
@@ -190,7 +198,6 @@ public class Bus {
       message.fail(refused.errorCode().code(), refused.getMessage());
       return;
     }
-    LOG.error("Request to {} failed because of a bug", message.address(), cause);
     message.fail(ErrorCode.UNKNOWN_SERVER_ERROR.code(), cause.toString());
   }
 

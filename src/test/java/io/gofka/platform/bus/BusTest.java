@@ -8,11 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.common.tls.LogLines;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -110,6 +112,33 @@ class BusTest {
   @Test
   void addressWithoutOwnerIsNotATimeout() throws Exception {
     assertRefused(ErrorCode.COORDINATOR_NOT_AVAILABLE, "test.who has no handler");
+  }
+
+  @Test
+  void bugIsLoggedOnceFromAnyLoopAndARefusalNever() throws Exception {
+    on(
+        owner,
+        () ->
+            bus.serve(
+                WHO,
+                how ->
+                    switch (how) {
+                      case "thrown" -> throw new IllegalStateException();
+                      case "later" ->
+                          vertx
+                              .timer(1)
+                              .compose(due -> Future.failedFuture(new IllegalStateException()));
+                      case "null" -> null;
+                      default -> throw new ApiException(ErrorCode.INVALID_REQUEST, how);
+                    }));
+    for (Context caller : List.of(owner, newLoop())) {
+      for (String how : List.of("thrown", "later", "null", "refused")) {
+        try (LogLines lines = new LogLines(Bus.class)) {
+          assertThrows(ExecutionException.class, () -> on(caller, () -> bus.request(WHO, how)));
+          assertEquals(how.equals("refused") ? 0 : 1, lines.count("test.who failed"), how);
+        }
+      }
+    }
   }
 
   private record Patient(int maxWaitMs) implements WaitingRequest {}

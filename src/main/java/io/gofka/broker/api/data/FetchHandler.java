@@ -17,7 +17,6 @@ import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Payload;
 import io.gofka.common.TopicIdPartition;
-import io.gofka.common.Uuids;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadRecords.Source;
@@ -40,11 +39,9 @@ import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -245,8 +242,6 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
     FetchResponse response =
         new FetchResponse()
             .sessionId(accepted.session().map(Session::id).orElse(FetchSessions.NO_SESSION));
-    Map<UUID, FetchableTopicResponse> topicsById = new LinkedHashMap<>();
-    Map<String, FetchableTopicResponse> topicsByName = new LinkedHashMap<>();
     for (int i = 0; i < results.size(); i++) {
       PartitionName key = accepted.wanted().get(i).key();
       ReadResult result = results.get(i);
@@ -261,19 +256,28 @@ public final class FetchHandler implements ApiHandler<FetchRequest> {
         result.records().release();
         continue;
       }
-      boolean byId = !key.topicId().equals(Uuids.ZERO);
-      FetchableTopicResponse topic =
-          byId
-              ? topicsById.computeIfAbsent(
-                  key.topicId(), id -> new FetchableTopicResponse().topicId(id))
-              : topicsByName.computeIfAbsent(
-                  key.topic(), name -> new FetchableTopicResponse().topic(name));
-      topic.partitions().add(partitionData(key.partition(), result, isolationLevel));
+      topicOf(key, response.responses())
+          .partitions()
+          .add(partitionData(key.partition(), result, isolationLevel));
     }
-    response.responses().addAll(topicsById.values());
-    response.responses().addAll(topicsByName.values());
     LeaderHints.add(response, results, broker, context);
     return response;
+  }
+
+  /**
+   * As in Kafka, partitions keep the order of the request, so a topic may appear more than once.
+   */
+  private static FetchableTopicResponse topicOf(
+      PartitionName key, List<FetchableTopicResponse> topics) {
+    if (!topics.isEmpty()) {
+      FetchableTopicResponse last = topics.get(topics.size() - 1);
+      if (last.topicId().equals(key.topicId()) && last.topic().equals(key.topic())) {
+        return last;
+      }
+    }
+    var topic = new FetchableTopicResponse().topicId(key.topicId()).topic(key.topic());
+    topics.add(topic);
+    return topic;
   }
 
   /** Releases the records that the session hasn't released already because nothing changed. */

@@ -35,6 +35,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * them has its share of the missing bytes. That ends the waiting in the other shards, and all
  * records are counted again. This is repeated until there are enough, the time is over, or a round
  * has brought no more records.
+ *
+ * <p>Each shard may return the whole maximum, because the other shards may have nothing. {@link
+ * FetchBudget} then removes what is too much.
  */
 final class FetchReads {
   /** Names reads for {@link CompleteRead}; unique in the process. */
@@ -66,6 +69,18 @@ final class FetchReads {
       return minBytes <= reachable
           ? this
           : new Limits(reachable, maxBytes, maxWaitMs, isolationLevel, source);
+    }
+
+    private ReadRecords request(long readId, Part part, int leastBytes, int mostBytes, int waitMs) {
+      return new ReadRecords(
+          readId,
+          part.reads(),
+          leastBytes,
+          mostBytes,
+          waitMs,
+          isolationLevel,
+          Form.SENDABLE,
+          source);
     }
   }
 
@@ -101,7 +116,17 @@ final class FetchReads {
     }
     List<Integer> nothing = Collections.nCopies(parts.size(), 0);
     return wait(parts, reads.size(), limits, nothing, 0, connectionId)
-        .compose(results -> enough(results, parts, limits, deadlineMs, connectionId));
+        .compose(results -> enough(results, parts, limits, deadlineMs, connectionId))
+        .compose(
+            results ->
+                new FetchBudget(reads, results, limits.maxBytes())
+                    .fit((read, maxBytes) -> readAgain(read, maxBytes, limits)));
+  }
+
+  private Future<ReadResult> readAgain(PartitionRead read, int maxBytes, Limits limits) {
+    Part part = split(List.of(read)).get(0);
+    return ask(part, limits.request(READ_IDS.incrementAndGet(), part, 0, maxBytes, 0))
+        .map(results -> results.get(0));
   }
 
   private Future<List<ReadResult>> enough(
@@ -180,7 +205,7 @@ final class FetchReads {
       int waitMs,
       long connectionId) {
     long readId = READ_IDS.incrementAndGet();
-    int maxBytes = Math.max(1, limits.maxBytes() / parts.size());
+    int maxBytes = Math.max(1, limits.maxBytes());
     List<Integer> shards = parts.stream().map(Part::shard).toList();
     if (waitMs > 0) {
       waitingByConnection.put(connectionId, new Waiting(readId, shards));
@@ -188,18 +213,7 @@ final class FetchReads {
     List<Future<List<ReadResult>>> asked = new ArrayList<>(parts.size());
     for (int i = 0; i < parts.size(); i++) {
       Part part = parts.get(i);
-      asked.add(
-          ask(
-              part,
-              new ReadRecords(
-                  readId,
-                  part.reads(),
-                  minBytes.get(i),
-                  maxBytes,
-                  waitMs,
-                  limits.isolationLevel(),
-                  Form.SENDABLE,
-                  limits.source())));
+      asked.add(ask(part, limits.request(readId, part, minBytes.get(i), maxBytes, waitMs)));
     }
     if (waitMs > 0 && parts.size() > 1) {
       Future.any(asked).onComplete(first -> complete(new Waiting(readId, shards)));

@@ -135,6 +135,20 @@ class FetchHandlerTest {
         traffic.counted().errors().get(TopicTraffic.Api.FETCH));
   }
 
+  @Test
+  void responseHasTheOrderOfTheRequestAlsoIfThatNamesATopicTwice() throws Exception {
+    FetchRequest request = request(0, -1, false);
+    List<UUID> topicIds = List.of(TOPIC.id(), new UUID(7, 7), TOPIC.id());
+    for (int i = 0; i < topicIds.size(); i++) {
+      FetchTopic topic = new FetchTopic().topicId(topicIds.get(i));
+      topic.partitions().add(new FetchPartition().partition(i / 2).partitionMaxBytes(1 << 20));
+      request.topics().add(topic);
+    }
+    FetchResponse response = fetch(request);
+    FetchHandler.release(response);
+    assertEquals(topicIds, response.responses().stream().map(topic -> topic.topicId()).toList());
+  }
+
   /** Both partitions; with epoch 0 a session begins, with the next ones it goes on. */
   private static FetchRequest request(int sessionId, int sessionEpoch, boolean named) {
     FetchRequest request =

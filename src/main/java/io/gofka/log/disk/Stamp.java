@@ -69,4 +69,11 @@ public final class Stamp {
     byte[] lines = Arrays.copyOf(file, length);
     return Arrays.equals(text(owner, name, lines), file) ? Optional.of(lines) : Optional.empty();
   }
+
+  /** Whether the file ends with the line of a stamp, valid or not. */
+  public static boolean endsText(byte[] file) {
+    return file.length >= TEXT_BYTES
+        && new String(file, file.length - TEXT_BYTES, TEXT_BYTES, StandardCharsets.UTF_8)
+            .matches(TEXT + "[0-9a-f]+\n");
+  }
 }

@@ -101,6 +101,7 @@ public final class LogRepair implements DiskTask {
         file.release();
       }
     }
+    PartitionMetadata.sync(disk, folder);
     String trial = LogFiles.in(folder, TRIAL);
     disk.write(trial, new byte[1]);
     disk.delete(trial);

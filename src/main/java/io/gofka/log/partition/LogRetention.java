@@ -111,7 +111,20 @@ final class LogRetention {
       takeToMakeRoom(countExcess(endOffset));
     }
     takeToMakeRoom(segments.countBelow(Math.min(logStartOffset, endOffset)));
-    deleteAgain().forEach(log::addDiskTask);
+    deleteCovered().forEach(log::addDiskTask);
+  }
+
+  /**
+   * Removed segments that no producer snapshot covers keep their files until the repair writes one.
+   */
+  private List<DiskTask> deleteCovered() {
+    long covered = snapshots.coveredEndOffset(log.producers());
+    if (segments.first().baseOffset() <= covered) {
+      return deleteAgain();
+    }
+    int count =
+        (int) undeleted.stream().skip(1).filter(next -> next.baseOffset() <= covered).count();
+    return count == 0 ? List.of() : deleteAgain(count, undeleted.get(count).baseOffset());
   }
 
   private int countExpired(long timestampMs, long endOffset) {
@@ -145,7 +158,8 @@ final class LogRetention {
 
   private void takeToMakeRoom(int count) {
     int stay = segments.last().sizeBytes() > 0 ? 1 : 2;
-    int most = Math.min(count, segments.count() - stay);
+    int covered = segments.countBelow(snapshots.coveredEndOffset(log.producers()));
+    int most = Math.min(Math.min(count, covered), segments.count() - stay);
     if (most > 0) {
       log.compaction().endEarly();
       if (!log.compaction().holdsSegments()) {
@@ -160,11 +174,15 @@ final class LogRetention {
    * Earlier deletion tasks for the same files may still run afterwards.
    */
   List<DiskTask> deleteAgain() {
-    if (undeleted.isEmpty()) {
-      return List.of();
-    }
-    long offset = logStartOffset;
-    storedLogStart = offset;
+    return undeleted.isEmpty() ? List.of() : deleteAgain(undeleted.size(), logStartOffset);
+  }
+
+  /**
+   * The same for the first {@code count} removed segments, after which the log starts at {@code
+   * offset}.
+   */
+  private List<DiskTask> deleteAgain(int count, long offset) {
+    storedLogStart = Math.max(storedLogStart, offset);
     DiskTask withSpace =
         new DiskTask() {
           @Override
@@ -180,7 +198,8 @@ final class LogRetention {
     // First the segment that shows where the log ends: the failure may have delayed the creation of
     // its file.
     return List.of(
-        segments.first()::create, deletion(List.copyOf(undeleted), Optional.of(withSpace)));
+        segments.first()::create,
+        deletion(List.copyOf(undeleted.subList(0, count)), Optional.of(withSpace)));
   }
 
   private void drop(int count, long timestampMs) throws IOException {

@@ -33,6 +33,7 @@ final class LogSnapshots {
   private final String folder;
   private final TopicIdPartition partition;
   private final List<Long> offsets;
+  private long writtenOffset;
   private Predicate<Long> kept = offset -> false;
   private BooleanSupplier synced = () -> false;
 
@@ -41,6 +42,16 @@ final class LogSnapshots {
     this.folder = folder;
     this.partition = partition;
     this.offsets = new ArrayList<>(offsets);
+    this.writtenOffset = offsets.isEmpty() ? 0 : offsets.get(offsets.size() - 1);
+  }
+
+  /**
+   * Recovery finds these producers without the segments below the returned offset. That is the
+   * offset of the newest complete snapshot, which is behind when a full disk has prevented later
+   * snapshots.
+   */
+  long coveredEndOffset(ProducerState producers) {
+    return producers.size() == 0 ? Long.MAX_VALUE : writtenOffset;
   }
 
   /**
@@ -112,19 +123,21 @@ final class LogSnapshots {
     private final long offset;
     private final byte[] content;
     private final List<Long> old;
-    private final boolean syncs = synced.getAsBoolean();
+    private final boolean replaces;
 
     Taking(long offset, byte[] content, List<Long> old) {
       this.offset = offset;
       this.content = content;
       this.old = old;
+      // A failed write must not destroy the snapshot that is already at this offset.
+      this.replaces = synced.getAsBoolean() || (offset > 0 && offset == writtenOffset);
     }
 
     @Override
     public void run() throws IOException {
       String name = LogFiles.name(offset, LogFiles.PRODUCERS);
       byte[] stamped = Stamp.binary(partition, name, content);
-      if (syncs) {
+      if (replaces) {
         disk.replaceEventually(LogFiles.producers(folder, offset), stamped);
       } else {
         disk.write(LogFiles.producers(folder, offset), stamped);
@@ -139,6 +152,7 @@ final class LogSnapshots {
       offsets.removeAll(old);
       offsets.remove(offset);
       offsets.add(offset);
+      writtenOffset = offset;
     }
   }
 

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.UUID;
 
 /**
  * The log of one partition: assigns offsets, rolls segments, and decides what can be read and what
@@ -55,6 +54,8 @@ public final class PartitionLog {
   private final LogDurability durability;
   private long appendedBytes;
   private long highWatermark;
+  // A failed first append may leave files of this log in the folder without the topic id.
+  private volatile boolean ownsFolder;
 
   /**
    * A log as recovery has found it.
@@ -393,18 +394,16 @@ public final class PartitionLog {
   }
 
   /**
-   * Creates the folder. Changes no state, so a worker may call it.
+   * Creates the folder. A worker may call it.
    *
    * @throws IOException also when the folder belongs to another topic: its files must not become
    *     part of this log
    */
   void makeFolder() throws IOException {
-    if (disk.isFolder(folder)) {
-      Optional<UUID> owner = LogDirectory.topicIdOf(disk, folder, folder);
-      if (owner.isPresent() && !owner.get().equals(partition.topicId())) {
-        throw new IOException(folder + " belongs to another topic, with id " + owner.get());
-      }
+    if (!ownsFolder && PartitionMetadata.mayBeOfAnotherTopic(disk, folder, partition)) {
+      throw new IOException(folder + " has files of another topic; a restart sets them aside");
     }
+    ownsFolder = true;
     disk.createFolder(folder);
     disk.write(
         LogFiles.in(folder, LogFiles.PARTITION_METADATA), PartitionMetadata.encode(partition));
@@ -625,6 +624,11 @@ public final class PartitionLog {
     List<Segment> unflushed = segments.notBefore(flushedOffset());
     List<DiskTask> plan = new ArrayList<>();
     plan.addAll(durability.repair(unflushed, syncFailed, logEndOffset()));
+    if (snapshots.coveredEndOffset(producers) < active().baseOffset()) {
+      // A roll has failed. Its snapshot must precede the leader epochs, which store the log's
+      // start.
+      plan.add(snapshots.take(logEndOffset(), producers.encode()));
+    }
     plan.addAll(recoveryPoint.proveAgain(unflushed));
     plan.addAll(retention.deleteAgain());
     return plan;

@@ -4,7 +4,11 @@ import io.gofka.common.TopicIdPartition;
 import io.gofka.common.Uuids;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.Stamp;
+import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -16,6 +20,10 @@ public final class PartitionMetadata {
   static final int MAX_BYTES = 1024;
   private static final String TOPIC_ID = "topic_id: ";
 
+  /** Files whose stamp is valid only for the topic id with which they were written. */
+  private static final List<String> STAMPED =
+      List.of(LogFiles.SYNCED_OFFSET, LogFiles.LEADER_EPOCHS, LogFiles.LOG_START);
+
   private PartitionMetadata() {}
 
   public static byte[] encode(TopicIdPartition partition) {
@@ -23,6 +31,48 @@ public final class PartitionMetadata {
         ("version: 0\n" + TOPIC_ID + Uuids.toBase64(partition.topicId()) + "\n")
             .getBytes(StandardCharsets.UTF_8);
     return Stamp.text(partition, name(partition.toString()), lines);
+  }
+
+  /**
+   * Whether the folder has files that are not known to belong to {@code partition}.
+   *
+   * <p>A power failure before the first sync can leave records without the topic id. They may be a
+   * deleted topic's, and were never reported as durable. If the id is damaged after a sync, the
+   * stamp of another file identifies the topic; without any stamp, the synced records are kept.
+   */
+  public static boolean mayBeOfAnotherTopic(Disk disk, String folder, TopicIdPartition partition)
+      throws IOException {
+    if (!disk.isFolder(folder)) {
+      return false;
+    }
+    Optional<UUID> owner = LogDirectory.topicIdOf(disk, folder, folder);
+    if (owner.isPresent()) {
+      return !owner.get().equals(partition.topicId());
+    }
+    boolean hasOtherStamp = false;
+    for (String name : STAMPED) {
+      byte[] file =
+          disk.readStart(LogFiles.in(folder, name), LogFiles.MAX_SIDE_FILE_BYTES)
+              .orElse(new byte[0]);
+      if (Stamp.fromText(partition, name, file).isPresent()) {
+        return false;
+      }
+      hasOtherStamp |= Stamp.endsText(file);
+    }
+    List<String> names = disk.list(folder);
+    return names.contains(LogFiles.SYNCED_OFFSET)
+        ? hasOtherStamp
+        : !names.stream().allMatch(LogFiles.PARTITION_METADATA::equals);
+  }
+
+  /** Must precede the first report that records of the folder are durable. */
+  static void sync(Disk disk, String folder) throws IOException {
+    DiskFile file = disk.open(LogFiles.in(folder, LogFiles.PARTITION_METADATA));
+    try {
+      file.sync();
+    } finally {
+      file.release();
+    }
   }
 
   private static String name(String topicPartition) {

@@ -207,7 +207,6 @@ final class RecoveryPoint {
         startAt(segment, segment.sizeBytes());
       }
     }
-    // A snapshot missing because of a failed roll is not written again: recovery uses an older one.
     return plan;
   }
 

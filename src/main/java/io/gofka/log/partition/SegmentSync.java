@@ -1,7 +1,6 @@
 package io.gofka.log.partition;
 
 import io.gofka.log.disk.DiskTask;
-import io.gofka.log.disk.LogFiles;
 import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.TailRewrite;
@@ -153,12 +152,7 @@ final class SegmentSync implements DiskTask {
    * folder.
    */
   private void syncNames() throws IOException {
-    DiskFile owner = disk.open(LogFiles.in(folder, LogFiles.PARTITION_METADATA));
-    try {
-      owner.sync();
-    } finally {
-      owner.release();
-    }
+    PartitionMetadata.sync(disk, folder);
     disk.syncFolder(folder);
     disk.syncFolder(Disk.ROOT);
   }

@@ -3,23 +3,21 @@ package io.gofka.log.shard;
 import io.gofka.common.Loggers;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
-import io.gofka.log.disk.LogFiles;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.LogRecovery;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.partition.MoveCount;
 import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.partition.PartitionMetadata;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.replication.ShardWatermarks;
 import io.gofka.log.shard.ShardDirectories.Place;
-import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 
@@ -174,31 +172,18 @@ final class ShardOpening {
 
   /**
    * On the worker thread: opens the log in the partition's folder, or creates a new one if the
-   * folder belongs to another topic.
+   * folder may belong to another topic.
    */
   private PartitionLog open(ShardPartition partition, ProducerMemory memory) throws IOException {
     TopicIdPartition id = partition.id();
     String folder = LogDirectory.folderOf(id);
     LogDirectory directory = partition.directory();
-    Optional<UUID> owner = directory.topicIdOf(folder);
-    if (owner.isPresent() ? !owner.get().equals(id.topicId()) : isUnsyncedCopy(partition, folder)) {
-      folders.setAside(directory, folder, owner);
+    if (PartitionMetadata.mayBeOfAnotherTopic(directory.disk(), folder, id)) {
+      folders.setAside(directory, folder, directory.topicIdOf(folder));
       return newLog(partition);
     }
     return LogRecovery.open(
         directory.disk(), folder, id, partition.config(), host.timestampMs(), jitter(id), memory);
-  }
-
-  /**
-   * Before its first sync, a power failure can take a folder's topic id. Its records may then be a
-   * deleted topic's, and the right ones can be copied again from another leader or by a mirror.
-   */
-  private boolean isUnsyncedCopy(ShardPartition partition, String folder) throws IOException {
-    Disk disk = partition.directory().disk();
-    boolean follows = partition.image().hasLeader() && !partition.leads();
-    return (follows || shard.image().mirrors().isReadOnly(partition.id().topicId()))
-        && disk.isFolder(folder)
-        && !disk.list(folder).contains(LogFiles.SYNCED_OFFSET);
   }
 
   private PartitionLog newLog(ShardPartition partition) {

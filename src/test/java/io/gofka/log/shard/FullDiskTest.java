@@ -272,6 +272,52 @@ class FullDiskTest {
     assertEquals(offset, produce().baseOffset(), "the batch is a repeated one");
   }
 
+  /** Expires all records, so that the log rolls while the disk has no room for the snapshot. */
+  private long expireAProducersBatchOnAFullDisk(boolean tiered) {
+    disk.heal();
+    long offset = produce().baseOffset();
+    for (String name : memory.files(LogFiles.PRODUCERS)) {
+      assertTrue(name.compareTo(LogFiles.producers("topic-0", offset + 1)) < 0, name);
+    }
+    disk.fail(Fault.FULL, 1, true);
+    Map<String, String> settings = keeping(tiered ? -1 : 1, -1);
+    settings.put("local.retention.ms", "1");
+    fixture.configure(partition, settings);
+    host.elapse(1_000);
+    if (tiered) {
+      int epoch = fixture.log(partition).epochAt(offset);
+      fixture.tier(partition, new TierPointer(1, "manifest", 0, offset + 1, epoch));
+    }
+    for (int i = 0; i < 3; i++) {
+      pass(REMOVAL_DELAY_MS);
+      tidy();
+    }
+    assertTrue(namesOfSegments().size() <= 2, "room is made: " + namesOfSegments());
+    return offset;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repeatedBatchIsRecognisedAfterACrashWithoutRoomForASnapshot(boolean tiered)
+      throws IOException {
+    long offset = expireAProducersBatchOnAFullDisk(tiered);
+    restart();
+    heal();
+    assertEquals(offset, produce().baseOffset());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void repairWritesTheMissingSnapshotAndDeletesTheLastSegment(boolean tiered) throws IOException {
+    long offset = expireAProducersBatchOnAFullDisk(tiered);
+    disk.fail(Fault.RECORDS, 1, true);
+    pass(ShardFailures.MAX_TRIAL_MS);
+    assertEquals(List.of(LogFiles.segment("topic-0", offset + 1)), namesOfSegments());
+    restart();
+    heal();
+    assertEquals(offset, produce().baseOffset());
+  }
+
   private AppendResult produce() {
     ByteBuf batch = Batches.produced(7, 0, 0, ManualShardHost.NOW, "once");
     List<AppendResult> answer = fixture.append(partition, batch, Origin.CLIENT, 1);

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
@@ -128,7 +129,12 @@ class PartitionFoldersTest extends TwoDirectories {
   @Test
   void unsyncedFolderWithoutATopicIdIsSetAsideWhenAnotherBrokerLeads() throws IOException {
     assertEquals(
-        0, recordsWithout(OTHER_BROKER, LogFiles.PARTITION_METADATA, LogFiles.SYNCED_OFFSET));
+        0,
+        recordsWithout(
+            OTHER_BROKER,
+            LogFiles.PARTITION_METADATA,
+            LogFiles.SYNCED_OFFSET,
+            LogFiles.LEADER_EPOCHS));
     assertTrue(memoryA.files(LogFiles.SEGMENT).get(0).contains(LogDirectory.STRAY_SUFFIX));
   }
 
@@ -139,8 +145,56 @@ class PartitionFoldersTest extends TwoDirectories {
 
   @ParameterizedTest
   @ValueSource(ints = {PartitionImage.NO_LEADER, ShardFixture.BROKER})
-  void folderThatMayHaveTheOnlyRecordsIsKept(int leader) throws IOException {
+  void folderThatAnotherFileProvesToBeTheTopicsIsKept(int leader) throws IOException {
     assertEquals(3, recordsWithout(leader, LogFiles.PARTITION_METADATA, LogFiles.SYNCED_OFFSET));
+  }
+
+  /** Creates the topic again, and puts back the old folder's files with this ending, but no id. */
+  private TopicIdPartition createAgainOverOldFiles(String ending) {
+    appendMany(0, 3);
+    Map<String, byte[]> old = new TreeMap<>();
+    memoryA.files(ending).forEach(name -> old.put(name, memoryA.content(name).clone()));
+    fixture.delete(ID);
+    host.runAll();
+    TopicIdPartition again = fixture.create(ID.topic(), Map.of());
+    host.runAll();
+    old.forEach(memoryA::put);
+    memoryA.put(FOLDER + LogFiles.PARTITION_METADATA, new byte[0]);
+    return again;
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {LogFiles.SEGMENT, ""})
+  void newTopicDoesNotServeTheRecordsOfADeletedTopic(String ending) throws IOException {
+    TopicIdPartition again = createAgainOverOldFiles(ending);
+    restart();
+    fixture.append(again, "new");
+    host.runAll();
+    assertServed(again);
+  }
+
+  @Test
+  void newLogDoesNotWriteItsIdIntoAFolderWithUnknownRecords() throws IOException {
+    TopicIdPartition again = createAgainOverOldFiles(LogFiles.SEGMENT);
+    assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fixture.errorOfAppend(again, "refused"));
+    restart();
+    assertEquals(0, fixture.log(again).logEndOffset());
+  }
+
+  @Test
+  void recordsThatARecoveryHasSyncedKeepTheirTopicId() throws IOException {
+    for (int seed = 0; seed < 20; seed++) {
+      TopicIdPartition topic = fixture.create("topic" + seed, Map.of());
+      fixture.append(topic, "new");
+      host.runAll();
+      fixture.configure(topic, Map.of("flush.messages", "1000"));
+      restart();
+      assertEquals(1, fixture.log(topic).flushedOffset());
+      a.losePower(new Random(seed));
+      b.losePower(new Random(seed));
+      restart();
+      assertServed(topic);
+    }
   }
 
   // ---- of a partition that lies in another directory now

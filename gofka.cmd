@@ -78,7 +78,8 @@ set _log=-XX:+DisplayVMOutputToStderr -Xlog:all=off "-Xlog:all=warning,%_quiet%:
 if not "%_chosen:-Xlog=%"=="%_chosen%" set _log="-Xlog:%_quiet%"
 if %_major% GEQ 24 set "_options=%_options% --sun-misc-unsafe-memory-access=allow"
 
-rem After a command or a start, Gofka makes this archive in the background if it is missing or out of date.
+rem After a command or a start, Gofka makes this archive in the background if it is missing, out of date or damaged.
+rem The JVM crashes on a damaged archive unless it verifies the checksums.
 set "_classes="
 if not defined LOCALAPPDATA goto run
 if not "%_chosen:-Xshare=%"=="%_chosen%" goto run
@@ -87,7 +88,7 @@ if not "%_chosen:AOT=%"=="%_chosen%" goto run
 set "_key=%_jar:\=_%"
 set "_archive=%_folder%\%_version%-%_key::=%.jsa"
 set _classes="-Dgofka.class.archive=%_archive%"
-if exist "%_archive%" set _classes=%_classes% "-XX:SharedArchiveFile=%_archive%"
+if exist "%_archive%" set _classes=%_classes% -XX:+VerifySharedSpaces "-XX:SharedArchiveFile=%_archive%"
 
 :run
 "%_java%" %_options% %_collector% %_log% %_own% %_classes% "-Dgofka.command=%~0" -jar "%_jar%" %*

@@ -121,14 +121,23 @@ class ArchiveIT {
       Await.until(
           () -> "there is an archive, and nothing else of its making: " + other.err(),
           BACKGROUND_LIMIT,
-          () -> out("ls cache/gofka || true").matches("\\d+\\.jsa\n\\d+\\.jsa\\.txt\n"));
+          ArchiveIT::hasClassArchive);
     }
+    out(
+        "for f in cache/gofka/*.jsa; do dd if=/dev/zero of=$f bs=1048576 seek=1 count=20 conv=notrunc; done");
+    out("GOFKA_OPTS=-Xmx200m" + gofka + "topics");
+    Await.until(
+        () -> "the damaged archive is made again", BACKGROUND_LIMIT, ArchiveIT::hasClassArchive);
     String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load'" + gofka + "topics");
     assertTrue(loaded.contains("TopicsCommand source: shared objects file"));
 
     // A command that fails leaves the archive as it is, which doesn't fit the changed jar.
     out("touch " + plain + "/gofka.jar");
     assertEquals("", out("GOFKA_OPTS=-Xmx200m" + gofka + "produce || true"));
+  }
+
+  private static boolean hasClassArchive() {
+    return out("ls cache/gofka || true").matches("(\\d+\\.jsa)\n\\1\\.crc\n\\1\\.txt\n");
   }
 
   /** The block with this text, for the archive. */

@@ -28,7 +28,10 @@ final class NodeCommand {
   private static List<String> archive() {
     return ClassDataArchive.path()
         .filter(Files::exists)
-        .map(file -> List.of("-XX:SharedArchiveFile=" + file, "-Xlog:cds*=off"))
+        .map(
+            file ->
+                List.of(
+                    "-XX:SharedArchiveFile=" + file, "-XX:+VerifySharedSpaces", "-Xlog:cds*=off"))
         .orElse(List.of());
   }
 

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 
 /**
  * The process that makes a class-data archive: one JVM lists the classes of a training run, and
- * another one writes them. The archive gets its name only when it is whole and on disk, because a
- * JVM crashes on a part of one.
+ * another one writes them. The archive gets its name only when it is whole and on disk.
  */
 public final class ArchiveMaker {
   private static final String TRAINING_RUN = "io.gofka.TrainingRun";
@@ -64,6 +63,8 @@ public final class ArchiveMaker {
       try (FileChannel file = FileChannel.open(made, StandardOpenOption.WRITE)) {
         file.force(true);
       }
+      Files.write(
+          Path.of(archive + ClassDataArchive.CHECKSUM_SUFFIX), ClassDataArchive.checksum(made));
       Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       delete(own);
@@ -99,7 +100,9 @@ public final class ArchiveMaker {
     for (int i = MAX_ARCHIVES; i < stamps.length; i++) {
       String stamp = stamps[i].getPath();
       String archive = stamp.substring(0, stamp.length() - suffix.length());
-      for (String file : List.of(archive, archive + WORK_SUFFIX, stamp)) {
+      for (String file :
+          List.of(
+              archive, archive + WORK_SUFFIX, archive + ClassDataArchive.CHECKSUM_SUFFIX, stamp)) {
         delete(Path.of(file));
       }
     }

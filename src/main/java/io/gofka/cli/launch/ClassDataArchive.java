@@ -10,6 +10,7 @@ import io.gofka.common.Clock;
 import io.gofka.common.HeapShare;
 import io.gofka.node.MemoryLimit;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -19,13 +20,17 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * The archive that a script has named for this Java and this jar. A file beside it says for which
- * versions of them the last attempt to make it began, and its date says when.
+ * versions of them the last attempt to make it began, and its date says when. Another file has its
+ * checksum.
  */
 public final class ClassDataArchive {
   static final String STAMP_SUFFIX = ".txt";
+  static final String CHECKSUM_SUFFIX = ".crc";
 
   private static final String PROPERTY = "gofka.class.archive";
 
@@ -37,7 +42,7 @@ public final class ClassDataArchive {
 
   private ClassDataArchive() {}
 
-  /** The file, which may be missing or out of date. */
+  /** The file, which may be missing, out of date or damaged. */
   public static Optional<Path> path() {
     String name = System.getProperty(PROPERTY);
     return name == null ? Optional.empty() : Optional.of(Path.of(name));
@@ -52,12 +57,40 @@ public final class ClassDataArchive {
       Optional<Path> archive = path();
       if (archive.isPresent()
           && ProgramFile.script().isPresent()
-          && claim(archive.get(), versions(ProgramFile.path()), Clock.SYSTEM.timestampMs())
+          && claim(
+              archive.get(),
+              versions(ProgramFile.path()),
+              sharesClasses(),
+              Clock.SYSTEM.timestampMs())
           && MemoryLimit.OF_PROCESS.spareBytes(HeapShare.HEAP_BYTES) >= MAKER_BYTES) {
         ArchiveMaker.start(archive.get());
       }
     } catch (IOException | InvalidPathException unwritable) {
       // Nodes and commands work without the archive.
+    }
+  }
+
+  /**
+   * False when this JVM has rejected its archive: for damage, or because of an option such as a
+   * very large heap.
+   */
+  private static boolean sharesClasses() {
+    return System.getProperty("java.vm.info", "").contains("sharing");
+  }
+
+  static byte[] checksum(Path archive) throws IOException {
+    try (var in = new CheckedInputStream(Files.newInputStream(archive), new CRC32C())) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return Long.toHexString(in.getChecksum().getValue()).getBytes(UTF_8);
+    }
+  }
+
+  private static boolean isIntact(Path archive) {
+    try {
+      return Arrays.equals(
+          Files.readAllBytes(Path.of(archive + CHECKSUM_SUFFIX)), checksum(archive));
+    } catch (IOException unreadable) {
+      return false;
     }
   }
 
@@ -71,8 +104,13 @@ public final class ClassDataArchive {
         file.size() + " bytes, changed at " + file.lastModifiedTime().toMillis());
   }
 
-  /** Whether the caller is to make the archive. Of processes that ask together, only one is. */
-  static boolean claim(Path archive, String versions, long timestampMs) throws IOException {
+  /**
+   * Whether the caller is to make the archive. Of processes that ask together, only one is.
+   *
+   * @param isAccepted whether the JVM has verified the archive, which then need not be read again
+   */
+  static boolean claim(Path archive, String versions, boolean isAccepted, long timestampMs)
+      throws IOException {
     Path stamp = Path.of(archive + STAMP_SUFFIX);
     byte[] wanted = versions.getBytes(UTF_8);
     if (!Files.isDirectory(archive.getParent())) {
@@ -84,7 +122,8 @@ public final class ClassDataArchive {
       }
       if (Arrays.equals(wanted, Channels.newInputStream(file).readNBytes(wanted.length + 1))
           && (Files.exists(archive)
-              || timestampMs - Files.getLastModifiedTime(stamp).toMillis() < RETRY_MS)) {
+              ? isAccepted || isIntact(archive)
+              : timestampMs - Files.getLastModifiedTime(stamp).toMillis() < RETRY_MS)) {
         return false;
       }
       Files.deleteIfExists(archive);

@@ -14,7 +14,7 @@ if ! (unset -f gofka; unalias gofka; command -v gofka) >/dev/null 2>&1; then
       '' | server | perf) ;;
       *)
         options+=(-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable "-Dgofka.class.archive=$classes")
-        [[ -r $classes ]] && options+=("-XX:SharedArchiveFile=$classes")
+        [[ -r $classes ]] && options+=(-XX:+VerifySharedSpaces "-XX:SharedArchiveFile=$classes")
         ;;
     esac
     java "${options[@]}" -jar "$jar" "$@"

@@ -20,15 +20,15 @@ class ClassDataArchiveTest {
   @Test
   void archiveIsMadeOnceForEachJarAndAgainWhenTheAttemptHasFailed() throws IOException {
     Path archive = folder.resolve("gofka/a.jsa");
-    assertTrue(ClassDataArchive.claim(archive, "first jar", 0));
-    assertFalse(ClassDataArchive.claim(archive, "first jar", 0));
-    assertTrue(ClassDataArchive.claim(archive, "first jar", MUCH_LATER_MS));
+    assertTrue(ClassDataArchive.claim(archive, "first jar", true, 0));
+    assertFalse(ClassDataArchive.claim(archive, "first jar", true, 0));
+    assertTrue(ClassDataArchive.claim(archive, "first jar", true, MUCH_LATER_MS));
 
     Files.createFile(archive);
-    assertFalse(ClassDataArchive.claim(archive, "first jar", MUCH_LATER_MS));
-    assertTrue(ClassDataArchive.claim(archive, "first", 0));
+    assertFalse(ClassDataArchive.claim(archive, "first jar", true, MUCH_LATER_MS));
+    assertTrue(ClassDataArchive.claim(archive, "first", true, 0));
     assertFalse(Files.exists(archive));
-    assertFalse(ClassDataArchive.claim(archive, "first", 0));
+    assertFalse(ClassDataArchive.claim(archive, "first", true, 0));
   }
 
   @Test
@@ -45,5 +45,19 @@ class ClassDataArchiveTest {
     assertEquals(
         Set.of("1.jsa 1.jsa.txt 2.jsa 2.jsa.txt 4.jsa 4.jsa.txt 5.jsa 5.jsa.txt".split(" ")),
         Set.of(folder.toFile().list()));
+  }
+
+  @Test
+  void archiveThatTheJvmRejectsIsMadeAgainOnlyIfItIsDamaged() throws IOException {
+    Path archive = folder.resolve("a.jsa");
+    assertTrue(ClassDataArchive.claim(archive, "jar", true, 0));
+    Files.writeString(archive, "classes");
+    Files.write(folder.resolve("a.jsa.crc"), ClassDataArchive.checksum(archive));
+    assertFalse(ClassDataArchive.claim(archive, "jar", false, MUCH_LATER_MS));
+
+    Files.writeString(archive, "clashes");
+    assertTrue(ClassDataArchive.claim(archive, "jar", false, 0));
+    assertFalse(Files.exists(archive));
+    assertFalse(ClassDataArchive.claim(archive, "jar", false, 0));
   }
 }

@@ -37,8 +37,8 @@ final class GroupMutants {
           new Mutant(
               "what is deleted comes back when the log is read",
               OFFSETS,
-              "heapBytes -= bytesOf(record.partition(), offsets.remove(record.partition()));",
-              "if (nowMs != Retention.BEFORE_LOADING) heapBytes -= bytesOf(record.partition(), offsets.remove(record.partition()));"),
+              "count(record.partition(), offsets.remove(record.partition()), -1);",
+              "if (nowMs != Retention.BEFORE_LOADING) count(record.partition(), offsets.remove(record.partition()), -1);"),
           new Mutant(
               "offsets expire by the clock on the wall",
               "coordinator/runtime/Retention.java",

@@ -36,6 +36,7 @@ import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.coordinator.group.table.GroupTable;
 import io.gofka.coordinator.group.table.GroupTimer;
 import io.gofka.coordinator.runtime.Deadlines;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Retention;
 import io.gofka.coordinator.runtime.StateMachine;
 import io.gofka.coordinator.runtime.Step;
@@ -167,8 +168,8 @@ public final class GroupCoordinator implements StateMachine<GroupRecord> {
   }
 
   @Override
-  public long heapBytes() {
-    return groups.heapBytes();
+  public HeapUse heapUse() {
+    return groups.heapUse();
   }
 
   // ---- offsets

@@ -14,6 +14,8 @@ import io.gofka.coordinator.group.table.GroupRecord.CommittedOffset;
 import io.gofka.coordinator.group.table.GroupRecord.OffsetRecord;
 import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.group.table.HeapSizes;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Moment;
 import io.gofka.coordinator.runtime.Retention;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -35,6 +37,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The committed offsets of all groups of one partition of {@code __consumer_offsets}. Part of
@@ -52,9 +55,6 @@ final class GroupOffsets implements GroupTable.Offsets {
   private static final Comparator<OffsetRecord> BY_KEY =
       Comparator.comparing(OffsetRecord::groupId).thenComparing(OffsetRecord::partition);
 
-  /** An offset with its key, without the characters of its topic and its metadata. */
-  private static final int OFFSET_BYTES = 300;
-
   private final GroupSettings settings;
   private final GroupChanges changes;
   private final Map<String, NavigableMap<TopicPartition, Held>> committed = new TreeMap<>();
@@ -66,7 +66,8 @@ final class GroupOffsets implements GroupTable.Offsets {
   /** Counts the records in the order of the log. */
   private long nextPosition;
 
-  private long heapBytes;
+  private long keyBytes;
+  private long metadataBytes;
 
   /**
    * @param sinceMs monotonic
@@ -127,9 +128,9 @@ final class GroupOffsets implements GroupTable.Offsets {
     pending.delete(record.groupId(), record.partition());
     NavigableMap<TopicPartition, Held> offsets = committed.get(record.groupId());
     if (offsets != null) {
-      heapBytes -= bytesOf(record.partition(), offsets.remove(record.partition()));
+      count(record.partition(), offsets.remove(record.partition()), -1);
       if (offsets.isEmpty()) {
-        heapBytes -= bytesOf(record.groupId());
+        keyBytes -= HeapSizes.ofGroup(record.groupId());
         committed.remove(record.groupId());
       }
     }
@@ -166,49 +167,68 @@ final class GroupOffsets implements GroupTable.Offsets {
     NavigableMap<TopicPartition, Held> offsets =
         committed.computeIfAbsent(record.groupId(), id -> new TreeMap<>());
     if (offsets.isEmpty()) {
-      heapBytes += bytesOf(record.groupId());
+      keyBytes += HeapSizes.ofGroup(record.groupId());
     }
     Held held = new Held(record.value().orElseThrow(), nowMs, position);
     Held before = offsets.put(record.partition(), held);
-    heapBytes += bytesOf(record.partition(), held) - bytesOf(record.partition(), before);
-  }
-
-  @Override
-  public long heapBytes() {
-    return heapBytes;
-  }
-
-  /** What the offsets of a new group will count in {@link #heapBytes}. */
-  static long bytesOf(CommitOffsets commit) {
-    return bytesOf(commit.groupId())
-        + commit.offsets().stream()
-            .mapToLong(offset -> bytesOf(offset.partition(), offset.metadata()))
-            .sum();
-  }
-
-  private static long bytesOf(String groupId) {
-    return OFFSET_BYTES + (long) groupId.length();
+    count(record.partition(), before, -1);
+    count(record.partition(), held, 1);
   }
 
   /**
    * @param held null for none
    */
-  private static long bytesOf(TopicPartition partition, Held held) {
-    return held == null ? 0 : bytesOf(partition, held.offset().metadata());
+  private void count(TopicPartition partition, Held held, int sign) {
+    if (held != null) {
+      keyBytes += sign * HeapSizes.ofOffset(partition);
+      metadataBytes += sign * HeapSizes.ofText(held.offset().metadata());
+    }
   }
 
-  private static long bytesOf(TopicPartition partition, String metadata) {
-    return (long) OFFSET_BYTES + partition.topic().length() + metadata.length();
+  @Override
+  public HeapUse heapUse() {
+    long newGroupBytes =
+        Stream.of(pending.groupIds(), inFlight.groupIds(), inFlightInTransactions.groupIds())
+            .flatMap(Set::stream)
+            .filter(groupId -> !committed.containsKey(groupId))
+            .mapToLong(HeapSizes::ofGroup)
+            .sum();
+    long uncommittedBytes =
+        Stream.of(
+                pending.all().map(Pending::record),
+                inFlight.records(),
+                inFlightInTransactions.records())
+            .flatMap(records -> records)
+            .mapToLong(GroupOffsets::bytesOfUncommitted)
+            .sum();
+    return new HeapUse(keyBytes + newGroupBytes, metadataBytes + uncommittedBytes);
+  }
+
+  private static long bytesOfUncommitted(OffsetRecord record) {
+    String metadata = record.value().map(CommittedOffset::metadata).orElse("");
+    return HeapSizes.ofUncommitted(record.groupId(), record.partition(), metadata);
+  }
+
+  /** What a commit of this offset adds to {@link #heapUse}. */
+  HeapUse growth(String groupId, CommitOffsets.Offset offset) {
+    Held held = of(groupId).get(offset.partition());
+    long bytes = HeapSizes.ofText(offset.metadata());
+    return held == null
+        ? new HeapUse(HeapSizes.ofOffset(offset.partition()), bytes)
+        : HeapUse.ofValues(Math.max(0, bytes - HeapSizes.ofText(held.offset().metadata())));
+  }
+
+  /** The same within a transaction, until whose end the committed offset stays. */
+  HeapUse growthInTransaction(String groupId, CommitOffsets.Offset offset) {
+    long bytes = HeapSizes.ofUncommitted(groupId, offset.partition(), offset.metadata());
+    return of(groupId).containsKey(offset.partition())
+        ? HeapUse.ofValues(bytes)
+        : HeapUse.ofKeys(bytes);
   }
 
   // ---- commit
 
-  /** One code for each offset: NONE for those that {@link #records} has records of. */
-  List<ErrorCode> check(CommitOffsets commit) {
-    return commit.offsets().stream().map(this::check).toList();
-  }
-
-  private ErrorCode check(CommitOffsets.Offset offset) {
+  ErrorCode check(CommitOffsets.Offset offset) {
     // Kafka counts characters here, not bytes; the second limit is that of the record's format.
     return offset.metadata().length() > settings.offsetMetadataMaxBytes()
             || ByteBufUtil.utf8Bytes(offset.metadata()) > GroupNames.MAX_NAME_BYTES
@@ -228,14 +248,16 @@ final class GroupOffsets implements GroupTable.Offsets {
             .equals(CommitOffsets.fingerprint(held.offset(), held.metadata()));
   }
 
-  List<OffsetRecord> records(CommitOffsets commit, long timestampMs) {
+  /** The records of the offsets whose code is NONE. */
+  List<OffsetRecord> records(CommitOffsets commit, List<ErrorCode> codes, long timestampMs) {
     OptionalLong expireTimestampMs =
         commit.retentionMs().isPresent()
             ? OptionalLong.of(expireTimestampMs(timestampMs, commit.retentionMs().getAsLong()))
             : OptionalLong.empty();
     List<OffsetRecord> records = new ArrayList<>();
-    for (CommitOffsets.Offset offset : commit.offsets()) {
-      if (check(offset) == ErrorCode.NONE) {
+    for (int i = 0; i < codes.size(); i++) {
+      CommitOffsets.Offset offset = commit.offsets().get(i);
+      if (codes.get(i) == ErrorCode.NONE) {
         CommittedOffset value =
             new CommittedOffset(
                 offset.offset(),

@@ -10,13 +10,17 @@ import io.gofka.coordinator.group.table.Group;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupRecord.OffsetRecord;
 import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.group.table.HeapSizes;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.log.message.PartitionsInTransaction;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.message.WriteTransactionMarkers.Written;
 import io.gofka.metadata.image.MirroredTopicImage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 
 /**
@@ -47,9 +51,10 @@ final class OffsetCommits {
       step.answer(requestId, sameForAll(commit, refused.errorCode()));
       return;
     }
-    List<OffsetRecord> records = offsets.records(commit, step.timestampMs());
+    List<ErrorCode> codes = admit(step, commit, offsets::growth);
+    List<OffsetRecord> records = offsets.records(commit, codes, step.timestampMs());
     if (records.isEmpty()) {
-      step.answer(requestId, offsets.check(commit));
+      step.answer(requestId, codes);
       return;
     }
     step.limitWait(requestId, sameForAll(commit, ErrorCode.COORDINATOR_NOT_AVAILABLE));
@@ -58,6 +63,7 @@ final class OffsetCommits {
         track(
             requestId,
             commit,
+            codes,
             records,
             offsets.inFlight(),
             later -> records.forEach(record -> offsets.apply(record, later.nowMs()))));
@@ -111,9 +117,10 @@ final class OffsetCommits {
       step.answerUnlessLate(requestId, sameForAll(commit, refused.errorCode()));
       return;
     }
-    List<OffsetRecord> records = offsets.records(commit, step.timestampMs());
+    List<ErrorCode> codes = admit(step, commit, offsets::growthInTransaction);
+    List<OffsetRecord> records = offsets.records(commit, codes, step.timestampMs());
     if (records.isEmpty()) {
-      step.answerUnlessLate(requestId, offsets.check(commit));
+      step.answerUnlessLate(requestId, codes);
       return;
     }
     long producerId = producer.producerId();
@@ -123,6 +130,7 @@ final class OffsetCommits {
         track(
             requestId,
             commit,
+            codes,
             records,
             offsets.inFlightInTransactions(),
             later -> records.forEach(record -> offsets.applyPending(producerId, record))));
@@ -165,13 +173,52 @@ final class OffsetCommits {
   private void checkRequest(Step<GroupRecord> step, CommitOffsets commit) {
     step.checkRoom();
     GroupNames.checkSize(commit.groupId(), ErrorCode.INVALID_GROUP_ID);
-    groups.admit(step, commit.groupId(), () -> GroupOffsets.bytesOf(commit));
+  }
+
+  /**
+   * One code for each offset. Without enough memory, the offsets for further partitions are refused
+   * together, and so are the existing offsets that grow. All other offsets are committed.
+   */
+  private List<ErrorCode> admit(
+      Step<GroupRecord> step,
+      CommitOffsets commit,
+      BiFunction<String, CommitOffsets.Offset, HeapUse> growthOf) {
+    List<ErrorCode> codes = new ArrayList<>(commit.offsets().size());
+    List<HeapUse> growths = new ArrayList<>(commit.offsets().size());
+    boolean isNewGroup = groups.isNew(commit.groupId());
+    long furtherBytes = isNewGroup ? HeapSizes.ofGroup(commit.groupId()) : 0;
+    long grownBytes = 0;
+    for (CommitOffsets.Offset offset : commit.offsets()) {
+      ErrorCode code = offsets.check(offset);
+      HeapUse growth =
+          code == ErrorCode.NONE ? growthOf.apply(commit.groupId(), offset) : HeapUse.NONE;
+      codes.add(code);
+      growths.add(growth);
+      if (growth.keyBytes() > 0) {
+        furtherBytes += growth.totalBytes();
+      } else {
+        grownBytes += growth.totalBytes();
+      }
+    }
+    boolean furtherFit =
+        step.tryAdmit(isNewGroup ? "groups" : "offsets", HeapUse.ofKeys(furtherBytes));
+    boolean grownFit =
+        step.tryAdmit(
+            "offsets in transactions or with longer metadata", HeapUse.ofValues(grownBytes));
+    for (int i = 0; i < codes.size(); i++) {
+      HeapUse growth = growths.get(i);
+      if (growth.totalBytes() > 0 && !(growth.keyBytes() > 0 ? furtherFit : grownFit)) {
+        codes.set(i, ErrorCode.POLICY_VIOLATION);
+      }
+    }
+    return List.copyOf(codes);
   }
 
   /** Counts the records as in flight until the returned outcome, which answers the request. */
   private Step.Outcome<GroupRecord> track(
       long requestId,
       CommitOffsets commit,
+      List<ErrorCode> codes,
       List<OffsetRecord> records,
       OffsetsInFlight inFlight,
       Consumer<Step<GroupRecord>> apply) {
@@ -181,7 +228,7 @@ final class OffsetCommits {
       public void committed(Step<GroupRecord> later) {
         inFlight.end(records);
         apply.accept(later);
-        later.answerUnlessLate(requestId, offsets.check(commit));
+        later.answerUnlessLate(requestId, codes);
       }
 
       @Override

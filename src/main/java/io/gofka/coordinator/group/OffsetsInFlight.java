@@ -39,6 +39,10 @@ final class OffsetsInFlight {
     }
   }
 
+  Set<String> groupIds() {
+    return groups.keySet();
+  }
+
   Set<TopicPartition> partitions(String groupId) {
     return groups.getOrDefault(groupId, Map.of()).keySet();
   }

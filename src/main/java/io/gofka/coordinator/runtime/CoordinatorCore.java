@@ -56,7 +56,7 @@ public final class CoordinatorCore<R, M extends StateMachine<R>> {
 
   /** Without a limit for the memory. */
   public CoordinatorCore(M machine, long commitTimeoutMs) {
-    this(machine, commitTimeoutMs, new CoordinatorMemory(Long.MAX_VALUE, machine::heapBytes));
+    this(machine, commitTimeoutMs, new CoordinatorMemory(Long.MAX_VALUE, machine::heapUse));
   }
 
   /**

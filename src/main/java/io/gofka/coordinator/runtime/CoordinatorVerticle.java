@@ -77,7 +77,10 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
   private final CoordinatorMemory memory =
       new CoordinatorMemory(
           HeapShare.COORDINATOR.of(HeapShare.HEAP_BYTES),
-          () -> led.values().stream().mapToLong(one -> one.coordinator.heapBytes()).sum());
+          () ->
+              led.values().stream()
+                  .map(one -> one.coordinator.heapUse())
+                  .reduce(HeapUse.NONE, HeapUse::plus));
   private final List<Future<Void>> registrations = new ArrayList<>();
   private int numPartitions;
   private boolean stopping;

@@ -213,9 +213,9 @@ final class PartitionCoordinatorShell<R, M extends StateMachine<R>> {
     return (Future<A>) promise.future();
   }
 
-  /** See {@link StateMachine#heapBytes}; 0 until the log is loaded. */
-  long heapBytes() {
-    return core == null ? 0 : core.machine().heapBytes();
+  /** See {@link StateMachine#heapUse}; nothing until the log is loaded. */
+  HeapUse heapUse() {
+    return core == null ? HeapUse.NONE : core.machine().heapUse();
   }
 
   /** What the state machine knows; changes nothing. */

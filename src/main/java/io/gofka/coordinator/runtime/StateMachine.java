@@ -59,8 +59,8 @@ public interface StateMachine<R> {
   default void onTimeSkipped(Step<R> step, long byMs) {}
 
   /** An estimate of the state's memory, for {@link Step#admit}. May look at all keys. */
-  default long heapBytes() {
-    return 0;
+  default HeapUse heapUse() {
+    return HeapUse.NONE;
   }
 
   /** When {@link #onTick} is due next, in monotonic ms; empty when there is nothing to wait for. */

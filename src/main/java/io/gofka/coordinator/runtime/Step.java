@@ -207,14 +207,21 @@ public final class Step<R> {
   }
 
   /**
-   * To be called before a client's request adds a key to the state.
+   * To be called before a client's request lets the state grow.
    *
-   * @param what the kind of the keys, in the plural, for the message
-   * @param bytes that the key will count in {@link StateMachine#heapBytes}
-   * @throws ApiException POLICY_VIOLATION when the broker's memory for them is full
+   * @param what is added, in the plural, for the message
+   * @param more what it will add to {@link StateMachine#heapUse}; always admitted unless positive
+   * @throws ApiException POLICY_VIOLATION when the broker's memory for it is full
    */
-  public void admit(String what, long bytes) {
-    core.memory().admit(this, what, bytes);
+  public void admit(String what, HeapUse more) {
+    if (!tryAdmit(what, more)) {
+      throw core.memory().refusal(what);
+    }
+  }
+
+  /** Like {@link #admit}, but returns false when the memory is full. */
+  public boolean tryAdmit(String what, HeapUse more) {
+    return core.memory().tryAdmit(this, what, more);
   }
 
   // ---- others

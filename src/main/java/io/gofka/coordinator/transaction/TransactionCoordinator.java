@@ -6,6 +6,7 @@ import io.gofka.common.ProducerIds;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.runtime.Deadlines;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.StateMachine;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.coordinator.transaction.MeasureTransactions.Outcome;
@@ -75,8 +76,8 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
   }
 
   @Override
-  public long heapBytes() {
-    return ids.heapBytes();
+  public HeapUse heapUse() {
+    return ids.heapUse();
   }
 
   // ---- a producer starts
@@ -88,7 +89,8 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       return;
     }
     if (ids.get(init.transactionalId()).isEmpty()) {
-      step.admit("transactional ids", TransactionalIds.bytesOf(init.transactionalId()));
+      step.admit(
+          "transactional ids", HeapUse.ofKeys(TransactionalIds.bytesOf(init.transactionalId())));
     }
     initProducer(step, requestId, init, OptionalLong.empty());
   }
@@ -222,7 +224,9 @@ final class TransactionCoordinator implements StateMachine<TransactionRecord> {
       return ErrorCode.NONE;
     }
     TransactionMetadata next = metadata.adding(added, step.timestampMs());
-    if (sizeBytes(next.partitions()) > MAX_PARTITIONS_BYTES) {
+    long moreBytes = TransactionalIds.bytesOf(next) - TransactionalIds.bytesOf(metadata);
+    if (sizeBytes(next.partitions()) > MAX_PARTITIONS_BYTES
+        || !step.tryAdmit("partitions in transactions", HeapUse.ofValues(moreBytes))) {
       return ErrorCode.POLICY_VIOLATION;
     }
     ids.write(step, asked.transactionalId(), next);

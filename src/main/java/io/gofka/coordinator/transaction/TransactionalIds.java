@@ -1,6 +1,8 @@
 package io.gofka.coordinator.transaction;
 
+import io.gofka.common.TopicPartition;
 import io.gofka.coordinator.runtime.Deadlines;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Moment;
 import io.gofka.coordinator.runtime.Retention;
 import io.gofka.coordinator.runtime.Step;
@@ -32,6 +34,9 @@ final class TransactionalIds {
 
   /** An entry with its metadata and the name of its client, without the characters of the id. */
   private static final int ENTRY_BYTES = 400;
+
+  /** A partition of an open transaction, without the characters of its topic. */
+  private static final int PARTITION_BYTES = 110;
 
   private static final class Entry {
     private TransactionMetadata metadata;
@@ -71,8 +76,17 @@ final class TransactionalIds {
     return ENTRY_BYTES + 2L * id.length();
   }
 
-  long heapBytes() {
-    return heapBytes;
+  static long bytesOf(TransactionMetadata transaction) {
+    long bytes = 0;
+    for (TopicPartition partition : transaction.partitions()) {
+      bytes += PARTITION_BYTES + partition.topic().length();
+    }
+    return bytes;
+  }
+
+  HeapUse heapUse() {
+    return new HeapUse(
+        heapBytes, open.stream().mapToLong(id -> bytesOf(entries.get(id).metadata)).sum());
   }
 
   void onLoaded(Moment moment) {

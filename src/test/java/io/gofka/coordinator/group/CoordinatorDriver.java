@@ -22,6 +22,7 @@ import io.gofka.coordinator.group.table.ClusterView;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.coordinator.runtime.CoordinatorCore;
+import io.gofka.coordinator.runtime.CoordinatorMemory;
 import io.gofka.coordinator.runtime.Effect;
 import io.gofka.coordinator.runtime.Effect.Answer;
 import io.gofka.coordinator.runtime.Effect.Append;
@@ -103,6 +104,7 @@ public final class CoordinatorDriver {
   private long nextRequestId;
   private long nextMemberNumber = 1;
   private boolean holding;
+  private long limitBytes = Long.MAX_VALUE;
   private ClusterImage image = ClusterImage.EMPTY;
 
   public CoordinatorDriver() {
@@ -127,7 +129,14 @@ public final class CoordinatorDriver {
             this::newMemberId,
             new ClusterView(() -> image, new EffectiveConfigs(settings.broker(), 1)),
             new StoryStore()),
-        settings.offsetsCommitTimeoutMs());
+        settings.offsetsCommitTimeoutMs(),
+        new CoordinatorMemory(limitBytes, () -> core.machine().heapUse()));
+  }
+
+  /** A coordinator with this much memory takes over. */
+  public void limitMemory(long bytes) {
+    limitBytes = bytes;
+    failOver();
   }
 
   public static GroupSettings withInitialDelay(int delayMs) {

@@ -6,6 +6,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.ProducerIds;
 import io.gofka.coordinator.runtime.CoordinatorCore;
+import io.gofka.coordinator.runtime.CoordinatorMemory;
 import io.gofka.coordinator.runtime.Effect;
 import io.gofka.coordinator.runtime.Moment;
 import io.gofka.coordinator.runtime.Step;
@@ -80,6 +81,8 @@ final class CoordinatorFixture implements CoordinatorHost {
   private CoordinatorCore<TransactionRecord, TransactionCoordinator> core;
   private ClusterImage image = ClusterImage.EMPTY;
   private boolean holdsLog;
+
+  long limitBytes = Long.MAX_VALUE;
   private int coordinatorEpoch = -1;
   private long nowMs = 1_000_000;
   private long nextRequestId;
@@ -98,7 +101,9 @@ final class CoordinatorFixture implements CoordinatorHost {
     holdsLog = false;
     core =
         new CoordinatorCore<>(
-            new TransactionCoordinator(SETTINGS, this, ++coordinatorEpoch), COMMIT_TIMEOUT_MS);
+            new TransactionCoordinator(SETTINGS, this, ++coordinatorEpoch),
+            COMMIT_TIMEOUT_MS,
+            new CoordinatorMemory(limitBytes, () -> core.machine().heapUse()));
     log.forEach(core::replay);
     perform(core.onLoaded(now()));
   }

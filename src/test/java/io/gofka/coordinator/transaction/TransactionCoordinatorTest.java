@@ -156,6 +156,19 @@ class TransactionCoordinatorTest extends TransactionsTestBase {
     assertEquals(TransactionState.EMPTY, state());
   }
 
+  @Test
+  void partitionsOfOpenTransactionsCountTowardsTheMemory() {
+    TopicImage wide = world.topic("wide", 0, IntStream.generate(() -> 1).limit(200).toArray());
+    var all = IntStream.range(0, 200).mapToObj(wide::partition).toList();
+    var producer = init().get().producer();
+    assertEquals(ErrorCode.NONE, ask(producer, all.subList(0, 100), Mode.ADD).get().get(0));
+    world.limitBytes = 12_000;
+    world.failOver();
+
+    assertEquals(ErrorCode.POLICY_VIOLATION, ask(producer, all, Mode.ADD).get().get(0));
+    assertEquals(ErrorCode.NONE, ask(producer, all.subList(0, 110), Mode.ADD).get().get(0));
+  }
+
   // ---- the end
 
   @ParameterizedTest

@@ -16,6 +16,7 @@ import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupRecord.GroupMetadata;
 import io.gofka.coordinator.group.table.GroupRecord.GroupMetadataRecord;
 import io.gofka.coordinator.group.table.GroupTimer;
+import io.gofka.coordinator.group.table.HeapSizes;
 import io.gofka.coordinator.runtime.Moment;
 import io.gofka.coordinator.runtime.Retention;
 import io.gofka.coordinator.runtime.Step;
@@ -603,6 +604,17 @@ public final class ClassicGroup implements Group {
             .toList();
     return new GroupMetadata(
         protocolType.orElse(""), generationId, protocolName, leaderId, stateTimestampMs, saved);
+  }
+
+  @Override
+  public long heapBytes() {
+    long bytes =
+        HeapSizes.ofText(protocolType.orElse(""))
+            + (long) pendingMembers.size() * HeapSizes.MEMBER_BYTES;
+    for (ClassicMember member : members.values()) {
+      bytes += member.heapBytes() + member.assignment().size();
+    }
+    return bytes;
   }
 
   /** What each member has now. */

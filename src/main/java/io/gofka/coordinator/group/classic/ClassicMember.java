@@ -5,6 +5,7 @@ import io.gofka.coordinator.group.message.JoinGroup;
 import io.gofka.coordinator.group.message.JoinGroup.Protocol;
 import io.gofka.coordinator.group.story.Who;
 import io.gofka.coordinator.group.table.GroupRecord;
+import io.gofka.coordinator.group.table.HeapSizes;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -79,6 +80,14 @@ final class ClassicMember {
 
   void assign(Bytes newAssignment) {
     assignment = newAssignment;
+  }
+
+  /** An estimate of its memory, without its assignment. */
+  long heapBytes() {
+    return HeapSizes.MEMBER_BYTES
+        + HeapSizes.ofText(groupInstanceId.orElse(""))
+        + HeapSizes.ofText(clientId)
+        + HeapSizes.ofProtocols(protocols);
   }
 
   /** Takes over the settings from a new join of the member. */

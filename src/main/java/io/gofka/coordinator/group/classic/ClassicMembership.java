@@ -2,6 +2,7 @@ package io.gofka.coordinator.group.classic;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.coordinator.group.message.Bytes;
 import io.gofka.coordinator.group.message.CommitOffsets;
 import io.gofka.coordinator.group.message.GroupState;
 import io.gofka.coordinator.group.message.Heartbeat;
@@ -19,7 +20,9 @@ import io.gofka.coordinator.group.table.GroupRecord.GroupMetadata;
 import io.gofka.coordinator.group.table.GroupRecord.GroupMetadataRecord;
 import io.gofka.coordinator.group.table.GroupSettings;
 import io.gofka.coordinator.group.table.GroupTimer;
+import io.gofka.coordinator.group.table.HeapSizes;
 import io.gofka.coordinator.runtime.Deadlines;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Moment;
 import io.gofka.coordinator.runtime.Step;
 import java.util.ArrayList;
@@ -122,6 +125,7 @@ public final class ClassicMembership {
           ErrorCode.INCONSISTENT_GROUP_PROTOCOL,
           "the members of group " + group.groupId() + " share no protocol with the new one");
     }
+    step.admit("members of groups", growth(group, join));
     if (join.memberId().isEmpty()) {
       if (join.groupInstanceId().isPresent()) {
         joinStatic(step, group, requestId, join);
@@ -133,6 +137,25 @@ public final class ClassicMembership {
     } else {
       rejoin(step, group, requestId, join);
     }
+  }
+
+  private static HeapUse growth(ClassicGroup group, JoinGroup join) {
+    String memberId = formerMemberId(group, join).orElse(join.memberId());
+    long bytes = new ClassicMember(memberId, join).heapBytes();
+    return HeapUse.ofValues(
+        group.has(memberId)
+            ? bytes - group.member(memberId).heapBytes()
+            : bytes + HeapSizes.ofText(join.protocolType()));
+  }
+
+  private static HeapUse growth(ClassicGroup group, SyncGroup sync) {
+    long bytes = 0;
+    for (ClassicMember member : group.members()) {
+      bytes +=
+          sync.assignments().getOrDefault(member.memberId(), Bytes.EMPTY).size()
+              - member.assignment().size();
+    }
+    return HeapUse.ofValues(bytes);
   }
 
   /**
@@ -421,11 +444,15 @@ public final class ClassicMembership {
     }
     switch (group.state()) {
       case COMPLETING_REBALANCE -> {
+        boolean assigns = group.isLeader(member.memberId()) && !group.assignmentInFlight();
+        if (assigns) {
+          step.admit("assignments", growth(group, sync));
+        }
         rebalance.answerSync(
             step, group, member, SyncGroupResult.refused(ErrorCode.REBALANCE_IN_PROGRESS));
         member.parkSync(requestId);
         rebalance.synced(group, member);
-        if (group.isLeader(member.memberId()) && !group.assignmentInFlight()) {
+        if (assigns) {
           rebalance.stopWaitingFor(step, group, member);
           rebalance.assign(step, group, sync.assignments());
         }

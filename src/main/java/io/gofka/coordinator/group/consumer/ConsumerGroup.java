@@ -21,6 +21,8 @@ import io.gofka.coordinator.group.story.Cause;
 import io.gofka.coordinator.group.story.Observed;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.group.table.HeapSizes;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ClusterImage;
 import java.util.ArrayList;
@@ -89,6 +91,11 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
     return reconcile(step, member, heartbeat.beat());
   }
 
+  @Override
+  public long heapBytes() {
+    return super.heapBytes() + matchesByRegex.values().stream().mapToLong(HeapSizes::ofNames).sum();
+  }
+
   // ---- subscriptions
 
   private void search(Step<GroupRecord> step, String regex, Predicate<String> mayDescribe) {
@@ -103,6 +110,11 @@ public final class ConsumerGroup extends EpochGroup<ConsumerProfile, PartitionId
             step.nowMs(),
             config().broker().get(GROUP_CONSUMER_REGEX_REFRESH_INTERVAL_MS));
     if (found.isEmpty() || found.get().topics().equals(known)) {
+      return;
+    }
+    long moreBytes = HeapSizes.ofNames(found.get().topics()) - HeapSizes.ofNames(known);
+    if (!step.tryAdmit("subscriptions", HeapUse.ofValues(moreBytes))) {
+      patterns.forget(regex);
       return;
     }
     if (!found.get().complete()) {

@@ -55,4 +55,9 @@ public record ConsumerProfile(
     }
     return bytes;
   }
+
+  @Override
+  public int numNames() {
+    return topics.size() + classic.map(member -> member.protocols().size()).orElse(0);
+  }
 }

@@ -122,4 +122,11 @@ final class TopicPatterns {
   void retain(Set<String> regexes) {
     searches.keySet().retainAll(regexes);
   }
+
+  /**
+   * The result of the last search was not saved, so the next heartbeat searches all topics again.
+   */
+  void forget(String regex) {
+    searches.remove(regex);
+  }
 }

@@ -14,6 +14,7 @@ import io.gofka.coordinator.group.story.Cause;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupTable;
 import io.gofka.coordinator.group.table.GroupTimer;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Retention;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ClusterImage;
@@ -132,7 +133,8 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
    *
    * @param profile makes the member's profile from the one that it has, if any; may throw
    * @throws ApiException UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, FENCED_INSTANCE_ID,
-   *     UNRELEASED_INSTANCE_ID, GROUP_MAX_SIZE_REACHED, INVALID_REQUEST; nothing has changed then
+   *     UNRELEASED_INSTANCE_ID, GROUP_MAX_SIZE_REACHED, INVALID_REQUEST, POLICY_VIOLATION; nothing
+   *     has changed then
    */
   public final Member<P, U> admit(
       Step<GroupRecord> step, MemberHeartbeat<U> beat, Function<Optional<P>, P> profile) {
@@ -236,6 +238,7 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
           ErrorCode.GROUP_MAX_SIZE_REACHED,
           "the group has " + maxSize + " members, as many as group." + type() + ".max.size allows");
     }
+    step.admit("members of groups", HeapUse.ofValues(profile.heapBytes(memberId)));
     nextEpoch(
         step,
         cause(Cause.Kind.JOINED, memberId, profile, ""),
@@ -243,6 +246,7 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
   }
 
   private void replace(Step<GroupRecord> step, Member<P, U> former, String memberId, P profile) {
+    step.admit("subscriptions", former.growth(memberId, profile));
     boolean differs = changesAssignment(former.profile(), profile);
     List<GroupRecord> written = new ArrayList<>(records().memberTombstones(former.memberId()));
     written.add(records().profile(memberId, profile));
@@ -262,6 +266,7 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
       return;
     }
     RecordSizes.check(member.memberId(), profile);
+    step.admit("subscriptions", member.growth(member.memberId(), profile));
     List<GroupRecord> written = List.of(records().profile(member.memberId(), profile));
     if (changesAssignment(member.profile(), profile)) {
       nextEpoch(
@@ -324,7 +329,11 @@ public abstract class EpochGroup<P extends Profile, U> extends EpochState<P, U> 
     if (needsTarget() && mayAssign(step)) {
       assignedMs = OptionalLong.of(step.nowMs());
       checkedImageOffset = image.metadataOffset();
-      List<GroupRecord> last = writeTargets(step, assign(image));
+      Map<String, Set<U>> targets = assign(image);
+      if (!step.tryAdmit("assignments", members().growth(targets))) {
+        return; // The members keep their units, and a later heartbeat tries again.
+      }
+      List<GroupRecord> last = writeTargets(step, targets);
       last.add(records().groupEpoch(groupEpoch(), inputHash(image)));
       last.add(records().targetEpoch(groupEpoch(), step.timestampMs()));
       write(step, last);

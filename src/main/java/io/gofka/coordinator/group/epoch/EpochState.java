@@ -196,4 +196,9 @@ public abstract class EpochState<P extends Profile, U> implements Group {
   private MemberCommits<U> commits() {
     return new MemberCommits<>(members, this::unitOf);
   }
+
+  @Override
+  public long heapBytes() {
+    return members().all().stream().mapToLong(Member::heapBytes).sum();
+  }
 }

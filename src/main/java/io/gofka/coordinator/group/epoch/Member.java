@@ -1,6 +1,8 @@
 package io.gofka.coordinator.group.epoch;
 
 import io.gofka.coordinator.group.story.Who;
+import io.gofka.coordinator.group.table.HeapSizes;
+import io.gofka.coordinator.runtime.HeapUse;
 import java.util.Optional;
 import java.util.Set;
 
@@ -16,6 +18,7 @@ public final class Member<P extends Profile, U> {
   /** Missing only during a load: compaction leaves a member's records in any order. */
   private Optional<P> profile = Optional.empty();
 
+  private long profileBytes;
   private Set<U> target = Set.of();
   private Current<U> current = Current.none();
 
@@ -56,6 +59,7 @@ public final class Member<P extends Profile, U> {
 
   void setProfile(P next) {
     profile = Optional.of(next);
+    profileBytes = next.heapBytes(memberId);
   }
 
   void setTarget(Set<U> next) {
@@ -68,5 +72,20 @@ public final class Member<P extends Profile, U> {
 
   boolean hasReached(int targetEpoch) {
     return current.state() == Current.State.STABLE && epoch() == targetEpoch;
+  }
+
+  /** An estimate of its memory with a target of this many units. */
+  long heapBytes(int targetUnits) {
+    int units = Math.max(targetUnits, current.assigned().size() + current.revoking().size());
+    return profileBytes + (long) units * HeapSizes.UNIT_BYTES;
+  }
+
+  long heapBytes() {
+    return heapBytes(target.size());
+  }
+
+  /** What it adds to the memory if the member, or its static successor, gets this profile. */
+  HeapUse growth(String nextMemberId, P next) {
+    return HeapUse.ofValues(next.heapBytes(nextMemberId) - profileBytes);
   }
 }

@@ -5,6 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.epoch.EpochRecord.CurrentRecord;
 import io.gofka.coordinator.group.epoch.EpochRecord.ProfileRecord;
 import io.gofka.coordinator.group.epoch.EpochRecord.TargetRecord;
+import io.gofka.coordinator.runtime.HeapUse;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -69,6 +70,16 @@ public final class Members<P extends Profile, U> {
   private static ApiException unknown(String which) {
     return new ApiException(
         ErrorCode.UNKNOWN_MEMBER_ID, "the group has no member with the " + which);
+  }
+
+  /** What these target assignments, by member id, add to the memory. */
+  HeapUse growth(Map<String, Set<U>> targets) {
+    long bytes = 0;
+    for (Member<P, U> member : byId.values()) {
+      int units = targets.getOrDefault(member.memberId(), Set.of()).size();
+      bytes += member.heapBytes(Math.min(units, RecordSizes.MAX_UNITS)) - member.heapBytes();
+    }
+    return HeapUse.ofValues(bytes);
   }
 
   // ---- records

@@ -20,6 +20,8 @@ import io.gofka.coordinator.group.message.GroupState;
 import io.gofka.coordinator.group.story.Cause;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.group.table.HeapSizes;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.GroupConfig;
@@ -53,7 +55,8 @@ final class Upgrade {
    * To be called before a member of the consumer protocol joins. Does nothing unless the group is a
    * classic one with members.
    *
-   * @throws ApiException GROUP_ID_NOT_FOUND when it can't be converted; nothing has changed then
+   * @throws ApiException GROUP_ID_NOT_FOUND when it can't be converted, POLICY_VIOLATION without
+   *     the memory for it; nothing has changed then
    */
   void maybeUpgrade(Step<GroupRecord> step, String groupId) {
     if (table.find(groupId).orElse(null) instanceof ClassicGroup classic && !classic.isEmpty()) {
@@ -72,6 +75,7 @@ final class Upgrade {
                 + obstacle.getMessage()
                 + ". Use group.protocol=classic, or stop all members of the group first.");
       }
+      step.admit("members of groups", HeapUse.ofValues(heapBytes(members) - classic.heapBytes()));
       replace(step, classic, members);
     }
   }
@@ -98,6 +102,15 @@ final class Upgrade {
     if (bytes > RecordSizes.MAX_WRITE_BYTES) {
       throw obstacle("its records would have more than " + RecordSizes.MAX_WRITE_BYTES + " bytes");
     }
+  }
+
+  private static long heapBytes(List<Converted> members) {
+    long bytes = 0;
+    for (Converted member : members) {
+      bytes += member.profile().heapBytes(member.memberId());
+      bytes += (long) member.held().size() * HeapSizes.UNIT_BYTES;
+    }
+    return bytes;
   }
 
   private static ApiException obstacle(String reason) {

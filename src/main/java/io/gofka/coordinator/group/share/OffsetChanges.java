@@ -6,6 +6,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.share.StatePartitions.Topic;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.coordinator.share.state.ShareState;
 import io.gofka.metadata.image.TopicImage;
@@ -55,6 +56,9 @@ final class OffsetChanges {
               + alter.groupId()
               + " don't fit into one record; alter fewer of them at a time");
     }
+    step.admit(
+        "partitions of share groups",
+        HeapUse.ofKeys(wanted.heapBytes() - state.of(alter.groupId()).heapBytes()));
     step.limitWait(
         requestId, new AlterShareOffsets.Result(ErrorCode.COORDINATOR_NOT_AVAILABLE, Map.of()));
     state.await(

@@ -19,6 +19,7 @@ import io.gofka.coordinator.group.story.Observed;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupTable;
 import io.gofka.coordinator.group.table.GroupTimer;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TopicImage;
@@ -97,6 +98,11 @@ public final class ShareGroup extends EpochGroup<ShareProfile, PartitionId> {
     return Optional.of(subscribed());
   }
 
+  @Override
+  public long heapBytes() {
+    return super.heapBytes() + state.of(groupId()).heapBytes();
+  }
+
   // ---- the state of the partitions
 
   /** Begins to initialize the subscribed partitions in which the group has no state. */
@@ -123,7 +129,10 @@ public final class ShareGroup extends EpochGroup<ShareProfile, PartitionId> {
         }
       }
     }
-    if (!wanted.equals(before)) {
+    if (!step.tryAdmit(
+        "partitions of share groups", HeapUse.ofKeys(wanted.heapBytes() - before.heapBytes()))) {
+      checkedImageOffset = NEVER; // The next heartbeat tries again.
+    } else if (!wanted.equals(before)) {
       waitUntilMs =
           state.isChanging(groupId()) ? waitUntilMs : step.nowMs() + MAX_WAIT_FOR_STATE_MS;
       state.change(step, groupId(), wanted);

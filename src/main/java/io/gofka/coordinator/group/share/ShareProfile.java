@@ -22,4 +22,9 @@ public record ShareProfile(Profile.Client client, SortedSet<String> topics) impl
   public long sizeBytes() {
     return RecordSizes.of(client) + RecordSizes.of(topics);
   }
+
+  @Override
+  public int numNames() {
+    return topics.size();
+  }
 }

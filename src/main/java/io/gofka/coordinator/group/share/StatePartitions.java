@@ -24,6 +24,9 @@ public record StatePartitions(PSortedMap<UUID, Topic> topics) {
   /** A topic's id, lengths and tags. */
   private static final int TOPIC_BYTES = 28;
 
+  private static final int TOPIC_HEAP_BYTES = 300;
+  private static final int PARTITION_HEAP_BYTES = 80;
+
   /**
    * @param initialized the partitions that may be assigned; none while the topic is deleting
    * @param initializing the start offset for each of these partitions
@@ -126,5 +129,17 @@ public record StatePartitions(PSortedMap<UUID, Topic> topics) {
 
   long sizeBytes() {
     return topics.values().stream().mapToLong(Topic::sizeBytes).sum();
+  }
+
+  /** An estimate of their memory. */
+  long heapBytes() {
+    long bytes = 0;
+    for (Topic topic : topics.values()) {
+      bytes +=
+          TOPIC_HEAP_BYTES
+              + topic.name.length()
+              + (long) PARTITION_HEAP_BYTES * topic.numPartitions();
+    }
+    return bytes;
   }
 }

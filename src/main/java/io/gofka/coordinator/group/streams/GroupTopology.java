@@ -7,6 +7,7 @@ import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.coordinator.group.streams.topology.Topology.InternalTopic;
 import io.gofka.coordinator.group.streams.topology.Topology.Subtopology;
 import io.gofka.coordinator.group.streams.topology.TopologyResolver;
+import io.gofka.coordinator.group.table.HeapSizes;
 import io.gofka.metadata.image.ClusterImage;
 import java.util.Collection;
 import java.util.Collections;
@@ -19,9 +20,14 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The topology of one group. It is resolved again only when one of its topics has changed. */
 final class GroupTopology {
+  /** A subtopology or an internal topic with its collections, declared and resolved. */
+  private static final int PART_BYTES = 400;
+
+  private final long heapBytes;
   private final Topology topology;
   private final SortedSet<String> topics;
   private final Map<String, Subtopology> byId = new HashMap<>();
@@ -32,6 +38,7 @@ final class GroupTopology {
 
   GroupTopology(Topology topology) {
     this.topology = topology;
+    this.heapBytes = heapBytes(topology);
     this.topics = topology.topics();
     for (Subtopology subtopology : topology.subtopologies()) {
       byId.put(subtopology.id(), subtopology);
@@ -137,5 +144,31 @@ final class GroupTopology {
     return topics.stream()
         .map(topic -> topic.withPartitions(counts.getOrDefault(topic.name(), topic.partitions())))
         .toList();
+  }
+
+  long heapBytes() {
+    return heapBytes;
+  }
+
+  /** An estimate of the memory that a group needs for this topology. */
+  static long heapBytes(Topology topology) {
+    long bytes = 0;
+    for (Subtopology part : topology.subtopologies()) {
+      bytes +=
+          PART_BYTES + HeapSizes.ofText(part.id()) + 2 * HeapSizes.ofNames(part.topics().toList());
+      for (InternalTopic topic :
+          Stream.concat(part.repartitionSources().stream(), part.changelogs().stream()).toList()) {
+        bytes +=
+            PART_BYTES
+                + HeapSizes.ofNames(topic.configs().keySet())
+                + HeapSizes.ofNames(topic.configs().values());
+      }
+      for (Topology.CopartitionGroup group : part.copartitionGroups()) {
+        bytes +=
+            HeapSizes.NAME_BYTES
+                * (1L + group.sourceTopics().size() + group.repartitionSources().size());
+      }
+    }
+    return bytes;
   }
 }

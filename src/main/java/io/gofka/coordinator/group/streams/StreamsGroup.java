@@ -20,6 +20,7 @@ import io.gofka.coordinator.group.streams.topology.ResolvedTopology;
 import io.gofka.coordinator.group.streams.topology.Topology;
 import io.gofka.coordinator.group.table.GroupRecord;
 import io.gofka.coordinator.group.table.GroupTable;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ClusterImage;
 import java.util.ArrayList;
@@ -70,6 +71,11 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
     }
   }
 
+  @Override
+  public long heapBytes() {
+    return super.heapBytes() + topology.map(known -> known.heapBytes()).orElse(0L);
+  }
+
   // ---- heartbeats
 
   /**
@@ -85,6 +91,9 @@ final class StreamsGroup extends EpochGroup<StreamsProfile, Task> {
           beat.memberEpoch(), 0, List.of(), Optional.empty(), 0, Optional.empty(), List.of());
     }
     request.topology().ifPresent(this::checkTopology);
+    if (topology.isEmpty() && request.topology().isPresent()) {
+      step.admit("topologies", HeapUse.ofValues(GroupTopology.heapBytes(request.topology().get())));
+    }
     boolean first = isEmpty();
     Member<StreamsProfile, Task> member = admit(step, beat, request::profile);
     if (first) {

@@ -41,4 +41,9 @@ public record StreamsProfile(
         + RecordSizes.of(clientTags.keySet())
         + RecordSizes.of(clientTags.values());
   }
+
+  @Override
+  public int numNames() {
+    return clientTags.size();
+  }
 }

@@ -83,6 +83,11 @@ public interface Group {
     return 0;
   }
 
+  /** An estimate of the memory of all that the group holds, apart from its offsets. */
+  default long heapBytes() {
+    return 0;
+  }
+
   /** What happened to its members lately, the oldest first; a bounded number. */
   default List<News> news() {
     return List.of();

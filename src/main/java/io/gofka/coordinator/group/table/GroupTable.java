@@ -5,6 +5,7 @@ import io.gofka.common.ErrorCode;
 import io.gofka.coordinator.group.story.Stories;
 import io.gofka.coordinator.group.story.StoryStore;
 import io.gofka.coordinator.runtime.Deadlines;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.platform.config.GroupConfig;
@@ -15,19 +16,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.LongSupplier;
 
 /**
  * The groups of one partition of {@code __consumer_offsets}, of all kinds, and what they share:
  * timers, the cluster's metadata, and their settings.
  */
 public final class GroupTable {
-  /** A group of any kind with its timers and its story, without its members and its id. */
-  private static final int GROUP_BYTES = 2_000;
-
-  /** A member with a usual subscription and assignment. */
-  private static final int MEMBER_BYTES = 1_000;
-
   private final Map<String, Group> groups = new TreeMap<>();
   private final Deadlines<GroupTimer> deadlines = new Deadlines<>();
   private final GroupChanges changes;
@@ -41,8 +35,8 @@ public final class GroupTable {
 
     Set<String> groupIds();
 
-    /** An estimate of their memory. */
-    long heapBytes();
+    /** An estimate of the memory of the offsets, and of their groups without members. */
+    HeapUse heapUse();
   }
 
   public GroupTable(ClusterView cluster, GroupChanges changes, Offsets offsets, StoryStore store) {
@@ -69,7 +63,7 @@ public final class GroupTable {
    *     offset
    */
   public Group existing(String groupId) {
-    if (!groups.containsKey(groupId) && !hasOffsets(groupId)) {
+    if (isNew(groupId)) {
       throw new ApiException(ErrorCode.GROUP_ID_NOT_FOUND, "Group " + groupId + " not found.");
     }
     return get(groupId);
@@ -88,13 +82,14 @@ public final class GroupTable {
   }
 
   /** An estimate of the memory of all groups and their offsets. */
-  public long heapBytes() {
-    return offsets.heapBytes()
-        + groups.values().stream().mapToLong(group -> bytesOf(group.groupId(), group.size())).sum();
-  }
-
-  private static long bytesOf(String groupId, int members) {
-    return GROUP_BYTES + 2L * groupId.length() + (long) members * MEMBER_BYTES;
+  public HeapUse heapUse() {
+    long keyBytes = 0;
+    long valueBytes = 0;
+    for (Group group : groups.values()) {
+      keyBytes += hasOffsets(group.groupId()) ? 0 : HeapSizes.ofGroup(group.groupId());
+      valueBytes += group.heapBytes();
+    }
+    return offsets.heapUse().plus(new HeapUse(keyBytes, valueBytes));
   }
 
   /**
@@ -103,14 +98,14 @@ public final class GroupTable {
    * @throws ApiException POLICY_VIOLATION when the group is new and there is no memory for it
    */
   public void admit(Step<GroupRecord> step, String groupId) {
-    admit(step, groupId, () -> bytesOf(groupId, 1));
+    if (isNew(groupId)) {
+      step.admit("groups", HeapUse.ofKeys(HeapSizes.ofGroup(groupId)));
+    }
   }
 
-  /** The same for anything else that may create a group. */
-  public void admit(Step<GroupRecord> step, String groupId, LongSupplier bytes) {
-    if (!groups.containsKey(groupId) && !hasOffsets(groupId)) {
-      step.admit("groups", bytes.getAsLong());
-    }
+  /** Whether there is neither a group with this id nor an offset. */
+  public boolean isNew(String groupId) {
+    return !groups.containsKey(groupId) && !hasOffsets(groupId);
   }
 
   /** Adds a group, in place of the one with its id. */

@@ -5,6 +5,7 @@ import static io.gofka.coordinator.share.state.ShareState.NOT_SET;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.runtime.StateMachine;
 import io.gofka.coordinator.runtime.Step;
 import io.gofka.coordinator.share.state.ShareRecord.Snapshot;
@@ -64,8 +65,8 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
   }
 
   @Override
-  public long heapBytes() {
-    return table.heapBytes();
+  public HeapUse heapUse() {
+    return table.heapUse();
   }
 
   // ---- operations
@@ -74,16 +75,18 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
     Decision decision;
     try {
       if (operation instanceof Initialize && table.get(operation.key()).isEmpty()) {
-        step.admit("partitions of share groups", StateTable.bytesOf(operation.key()));
+        step.admit(
+            "partitions of share groups", HeapUse.ofKeys(StateTable.bytesOf(operation.key())));
       }
-      decision = decide(operation, step.timestampMs());
+      decision = decide(step, operation);
     } catch (ApiException refused) {
       decision = new Decision(List.of(), StateResult.failed(refused));
     }
     step.commit(requestId, decision.records, decision.result);
   }
 
-  private Decision decide(StateOperation operation, long timestampMs) {
+  private Decision decide(Step<ShareRecord> step, StateOperation operation) {
+    long timestampMs = step.timestampMs();
     ShareKey key = operation.key();
     if (operation instanceof Delete delete) {
       return delete(delete);
@@ -98,7 +101,7 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
       return read(read, timestampMs);
     }
     if (operation instanceof Write write) {
-      return write(write, timestampMs);
+      return write(step, write);
     }
     ShareState state = table.get(key).map(Entry::state).orElse(ShareState.NONE);
     return new Decision(List.of(), StateResult.of(state.withoutBatches()));
@@ -188,7 +191,7 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
         List.of());
   }
 
-  private Decision write(Write write, long timestampMs) {
+  private Decision write(Step<ShareRecord> step, Write write) {
     ShareKey key = write.key();
     Entry entry = initialized(key);
     ShareState stored = entry.state();
@@ -208,9 +211,12 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
     if (next.equals(stored)) {
       return Decision.NO_CHANGE;
     }
+    step.admit(
+        "delivery states of share groups",
+        HeapUse.ofValues(StateTable.bytesOf(next) - StateTable.bytesOf(stored)));
     Update update =
         new Update(key, entry.snapshotEpoch(), stored.leaderEpoch(), startOffset, count, changes);
-    return Decision.writing(recordOf(entry, update, next, timestampMs));
+    return Decision.writing(recordOf(entry, update, next, step.timestampMs()));
   }
 
   private ShareRecord recordOf(Entry entry, Update update, ShareState next, long timestampMs) {

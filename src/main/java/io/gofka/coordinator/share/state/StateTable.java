@@ -1,5 +1,6 @@
 package io.gofka.coordinator.share.state;
 
+import io.gofka.coordinator.runtime.HeapUse;
 import io.gofka.coordinator.share.state.ShareRecord.Snapshot;
 import io.gofka.coordinator.share.state.ShareRecord.Update;
 import java.util.Collections;
@@ -18,6 +19,7 @@ import java.util.Set;
 final class StateTable {
   private static final int ENTRY_BYTES = 300;
   private static final int BATCH_BYTES = 44;
+  private static final int EPOCH_BYTES = 28;
 
   /**
    * @param epochs of the log that the state is about
@@ -49,12 +51,15 @@ final class StateTable {
   private final Map<ShareKey, Entry> entries = new LinkedHashMap<>();
 
   private long endOffset;
+  private long keyBytes;
+  private long valueBytes;
 
   void onOffset(long nextOffset) {
     endOffset = nextOffset;
   }
 
   void apply(ShareRecord record) {
+    count(record.key(), -1);
     if (record instanceof Update update) {
       // Without an entry its snapshot was pruned, so a later snapshot or a tombstone follows.
       entries.computeIfPresent(update.key(), (key, entry) -> updated(entry, update));
@@ -72,6 +77,7 @@ final class StateTable {
                 0));
       }
     }
+    count(record.key(), 1);
     endOffset++;
   }
 
@@ -100,13 +106,20 @@ final class StateTable {
     return ENTRY_BYTES + 2L * key.groupId().length();
   }
 
-  long heapBytes() {
-    long bytes = 0;
-    for (Map.Entry<ShareKey, Entry> each : entries.entrySet()) {
-      bytes +=
-          bytesOf(each.getKey()) + (long) each.getValue().state().batches().size() * BATCH_BYTES;
+  static long bytesOf(ShareState state) {
+    return (long) state.batches().size() * BATCH_BYTES;
+  }
+
+  private void count(ShareKey key, int sign) {
+    Entry entry = entries.get(key);
+    if (entry != null) {
+      keyBytes += sign * (bytesOf(key) + (long) entry.epochs.starts().size() * EPOCH_BYTES);
+      valueBytes += sign * bytesOf(entry.state);
     }
-    return bytes;
+  }
+
+  HeapUse heapUse() {
+    return new HeapUse(keyBytes, valueBytes);
   }
 
   /** The offset of the next record. */

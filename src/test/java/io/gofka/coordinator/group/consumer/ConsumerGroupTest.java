@@ -412,4 +412,37 @@ class ConsumerGroupTest {
     assertEquals(ErrorCode.GROUP_ID_NOT_FOUND, world.describe().error());
     assertEquals(-1, world.committed("t"));
   }
+
+  @Test
+  void memberOrSubscriptionThatDoesNotFitIntoTheMemoryIsRefused() {
+    a.follow();
+    world.limitMemory(20_000);
+    a.topics = IntStream.range(0, 500).mapToObj(i -> "t" + i).toList();
+    b.topics = a.topics;
+    assertEquals(ErrorCode.POLICY_VIOLATION, a.refusal());
+    assertEquals(ErrorCode.POLICY_VIOLATION, b.refusal());
+    assertEquals(List.of("a"), members());
+  }
+
+  @Test
+  void assignmentWaitsUntilItFitsIntoTheMemory() {
+    a.follow();
+    world.limitMemory(20_000);
+    world.topic("t", 1_000);
+    assertEquals(4, a.follow().owned.size());
+    world.limitMemory(1_000_000);
+    assertEquals(1_000, a.follow().owned.size());
+  }
+
+  @Test
+  void matchesOfAPatternWaitUntilTheyFitIntoTheMemory() {
+    world.limitMemory(20_000);
+    IntStream.range(0, 50).forEach(i -> world.topic("x".repeat(200) + i, 1));
+    a.regex = Optional.of("x.*");
+    DrivenConsumer.settle(a);
+    assertEquals(4, a.owned.size());
+    IntStream.range(1, 50).forEach(i -> world.deleteTopic("x".repeat(200) + i));
+    DrivenConsumer.settle(a);
+    assertEquals(5, a.owned.size());
+  }
 }

@@ -242,4 +242,17 @@ class ShareCoordinatorTest {
     assertEquals(10, coordinator.done(new Read(KEY, LEADER_EPOCH)).startOffset());
     coordinator.done(new Initialize(KEY, STATE_EPOCH + 1, 0));
   }
+
+  @Test
+  void stateWithoutMemoryChangesAndShrinksButDoesNotGrow() {
+    coordinator.done(write(NOT_SET, new StateBatch(12, 12, AVAILABLE, 1)));
+    coordinator.limitBytes = 200;
+    coordinator.failOver();
+    Write further = write(NOT_SET, new StateBatch(20, 20, AVAILABLE, 1));
+    assertRefused(ErrorCode.POLICY_VIOLATION, further);
+    coordinator.done(write(NOT_SET, new StateBatch(12, 12, ACKNOWLEDGED, 1)));
+    coordinator.done(write(13));
+    coordinator.failOver();
+    coordinator.done(further);
+  }
 }

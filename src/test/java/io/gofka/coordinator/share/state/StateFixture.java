@@ -86,7 +86,7 @@ final class StateFixture {
         new CoordinatorCore<>(
             new ShareCoordinator(settings, () -> image, partition, 0),
             Integer.MAX_VALUE,
-            new CoordinatorMemory(limitBytes, () -> core.machine().heapBytes()));
+            new CoordinatorMemory(limitBytes, () -> core.machine().heapUse()));
     log.forEach(
         (offset, record) -> {
           core.machine().onReplayOffset(offset);

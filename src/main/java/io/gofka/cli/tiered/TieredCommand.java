@@ -34,14 +34,19 @@ public final class TieredCommand implements Callable<Integer> {
       description = "Show the partitions of this one.")
   private String topic;
 
+  /**
+   * @param topic null for all
+   */
+  static Call<DescribeTiersResponse> describing(String topic) {
+    var request = new DescribeTiersRequest().topic(topic);
+    return new Call<>(
+        ApiKey.DESCRIBE_TIERS, version -> request, DescribeTiersResponse.class, CHECK_MS);
+  }
+
   @Override
   public Integer call() {
-    var request = new DescribeTiersRequest().topic(topic);
-    var call =
-        new Call<>(
-            ApiKey.DESCRIBE_TIERS, version -> request, DescribeTiersResponse.class, CHECK_MS);
     return connection.ask(
-        admin -> admin.askBrokers(call),
+        admin -> admin.askBrokers(describing(topic)),
         answers -> {
           TierReport report = new TierReport(answers);
           if (connection.json()) {

@@ -2,7 +2,9 @@ package io.gofka.cli.topic;
 
 import io.gofka.cli.ClientConnection;
 import io.gofka.cli.PlanOptions;
+import io.gofka.cli.tiered.TieredDeletion;
 import io.gofka.client.Plan;
+import io.gofka.client.admin.ClientAdmin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -30,7 +32,8 @@ final class DeleteTopics implements Callable<Integer> {
           List<Plan> plans = new ArrayList<>();
           for (String name : names) {
             TopicLookup.findToDelete(connection, kafka, name);
-            plans.add(connection.await(kafka.admin().planDeleteTopic(name)));
+            Plan deletion = connection.await(kafka.admin().planDeleteTopic(name));
+            plans.add(TieredDeletion.of(ClientAdmin.of(kafka), name, deletion));
           }
           return options.carryOut(connection, plans);
         });

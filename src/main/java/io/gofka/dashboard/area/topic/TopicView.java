@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.topic;
 import io.gofka.dashboard.area.group.GroupLags;
 import io.gofka.dashboard.call.Caller;
 import io.gofka.dashboard.cluster.Cluster;
+import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.feed.View;
 import io.gofka.dashboard.report.LeaderReports;
 import io.gofka.dashboard.report.ReportedPartition;
@@ -27,10 +28,10 @@ import java.util.TreeSet;
  * <p>{@code {name, internal, level, words, partitions, replicas, page, pages, records, size, rate,
  * busiest: {partition, times}, keptMs, byKey, minInSync, brokers: [id], order: [partition], rows:
  * {partition: {leader, replicas, inSync, moving, start, end, size, rate, localStart, lastUploaded,
- * bucketBytes}}, writers: {client: rate}, readers: {group: {records, seconds}}, mirror, tiered}}.
- * Figures that no leader has reported yet are missing. {@code nodes} has the names of the brokers
- * by id, if the caller may open their pages. Of a topic that doesn't exist there is only its {@code
- * name}.
+ * bucketBytes}}, writers: {client: rate}, readers: {group: {records, seconds}}, mirror, tiered,
+ * restore}}. Figures that no leader has reported yet are missing. {@code nodes} has the names of
+ * the brokers by id, if the caller may open their pages. Of a topic that doesn't exist there is
+ * only its {@code name}.
  */
 final class TopicView implements View {
   private static final int MAX_BROKER_COLUMNS = 6;
@@ -108,6 +109,9 @@ final class TopicView implements View {
   private void rows(TopicImage topic, LeaderReports reports, JsonObject state) {
     Optional<TieredTopic> tiered = TieredTopic.of(cluster, topic);
     tiered.ifPresent(it -> state.put("tiered", it.shown(caller)));
+    RestoreOutlook.of(cluster.image(), topic, reports)
+        .filter(it -> caller.mayOnCluster(Operation.DESCRIBE))
+        .ifPresent(it -> state.put("restore", RecordJson.of(it)));
     List<Integer> onPage = order.onPage(topic, reports);
     JsonObject rows = new JsonObject();
     SortedSet<Integer> brokers = new TreeSet<>();

@@ -7,6 +7,7 @@ import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.tier.restore.BucketSearch;
 import io.gofka.log.tier.restore.FoundFolder;
 import io.gofka.log.tier.restore.RestoreQuery;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TiersImage;
 import io.gofka.platform.bucket.MemoryBucket;
@@ -186,22 +187,27 @@ public final class TierSimulation {
     cluster.nodes().forEach(SimulatedNode::start);
     workload.start();
     new Liveness(cluster).healAll();
-    var search = new BucketSearch(remains.objects(), () -> {});
+    var search = new BucketSearch(remains.objects());
     String folder = remains.folder();
     if (!search.folders(TOPIC).contains(folder)) {
       throw new Violation("a search finds the topic", folder + " in " + search.folders(TOPIC));
     }
-    var found = search.partitions(folder).stream().map(i -> search.partition(folder, i)).toList();
+    var found =
+        search.partitions(folder).stream()
+            .map(i -> search.partition(folder, i, search.histories(folder).get(0)))
+            .toList();
     var unlimited = Map.of("retention.ms", "-1", "retention.bytes", "-1");
     var query =
         new RestoreQuery(
             folder,
+            Optional.empty(),
             Optional.empty(),
             (short) -1,
             unlimited,
             0,
             workload.brokers().size(),
             TiersImage.EMPTY,
+            new DeleteDelay(0),
             workload.config());
     RestoreTopicCommand command = new FoundFolder(folder, found).plan(query, Set.of(), 0).command();
     await(

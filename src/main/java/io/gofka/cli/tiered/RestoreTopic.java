@@ -35,10 +35,12 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description =
-        "Create a topic from another cluster's folder in the bucket, or list the folders.",
+        "Restore a deleted topic or another cluster's topic from the bucket, or list such topics.",
     abbreviateSynopsis = true,
     optionListHeading = "%nOptions:%n")
 final class RestoreTopic implements Callable<Integer> {
+  private static final int FIRST_VERSION_WITH_HISTORY = 1;
+
   @Mixin private ClientConnection connection;
 
   @Parameters(paramLabel = "TOPIC|FOLDER", arity = "0..1", description = "What to restore.")
@@ -59,10 +61,19 @@ final class RestoreTopic implements Callable<Integer> {
       description = "A setting in place of the stored one. May be repeated.")
   private List<String> settings = List.of();
 
+  @Option(
+      names = "--history",
+      paramLabel = "ID",
+      description = "Whose uploads to take if a cluster and its copy have written to the folder.")
+  private String history;
+
   @Override
   public Integer call() {
     if (source.isEmpty() && (name != null || replicas != null || !settings.isEmpty())) {
       throw connection.mistake("--as, --replicas and --config need a topic or folder to restore");
+    }
+    if (source.isEmpty() && history != null) {
+      throw connection.mistake("--history needs a topic or folder to restore");
     }
     int timeoutMs = (int) connection.timeout().toMillis();
     var request = new RestoreTopicRequest().source(source).name(name).timeoutMs(timeoutMs);
@@ -70,8 +81,21 @@ final class RestoreTopic implements Callable<Integer> {
     SettingText.parseAll(settings, connection::mistake)
         .forEach((key, value) -> request.configs().add(new ReplacedConfig().key(key).value(value)));
     var call =
-        new Call<>(ApiKey.RESTORE_TOPIC, version -> request, RestoreTopicResponse.class, timeoutMs);
+        new Call<>(
+            ApiKey.RESTORE_TOPIC,
+            version -> withHistory(request, version),
+            RestoreTopicResponse.class,
+            timeoutMs);
     return connection.ask(admin -> admin.askOnce(call), this::print);
+  }
+
+  private RestoreTopicRequest withHistory(RestoreTopicRequest request, int version) {
+    if (history != null && version < FIRST_VERSION_WITH_HISTORY) {
+      throw new ApiException(
+          ErrorCode.INVALID_REQUEST,
+          "A broker of release 0.2.0 can't follow --history. Upgrade the brokers.");
+    }
+    return request.history(history);
   }
 
   private void print(RestoreTopicResponse answer) {
@@ -100,8 +124,9 @@ final class RestoreTopic implements Callable<Integer> {
       RestorableFolder it = answer.folders().get(0);
       String latest = Times.text(Instant.ofEpochMilli(it.latestMs()), ZoneId.systemDefault());
       out.printf(
-          "Topic '%s' is restored with its settings: %s, %s%s.%n",
+          "Topic '%s' is restored%s: %s, %s%s.%n",
           it.topic(),
+          it.settingsLost() ? "" : " with its settings",
           Counts.of(it.partitionCount(), "partition"),
           Counts.of(it.records(), "record"),
           it.latestMs() < 0
@@ -113,12 +138,12 @@ final class RestoreTopic implements Callable<Integer> {
 
   private static void printList(RestoreTopicResponse answer, PrintWriter out) {
     if (answer.folders().isEmpty()) {
-      out.println("The bucket has no uploads that this cluster doesn't own.");
+      out.println("The bucket has no uploads that can be restored.");
       out.println(RestoreVerticle.SAME_BUCKET);
       return;
     }
     TextTable table =
-        new TextTable("TOPIC", "FOLDER", "PARTITIONS", "SIZE", "LAST UPLOAD")
+        new TextTable("TOPIC", "FOLDER", "PARTITIONS", "SIZE", "LAST UPLOAD", "TIME LEFT")
             .numbers("PARTITIONS", "SIZE");
     List<String> notes = new ArrayList<>();
     for (RestorableFolder it : answer.folders()) {
@@ -128,7 +153,8 @@ final class RestoreTopic implements Callable<Integer> {
           it.folder(),
           Counts.text(it.partitionCount()),
           Bytes.text(it.sizeBytes()),
-          it.uploadedMs() < 0 ? "-" : Ages.text(Duration.ofSeconds(ageSeconds)) + " ago");
+          it.uploadedMs() < 0 ? "-" : Ages.text(Duration.ofSeconds(ageSeconds)) + " ago",
+          it.remainingMs() < 0 ? "-" : Ages.text(Duration.ofSeconds(it.remainingMs() / 1_000)));
       it.borrowed().forEach(older -> notes.add(it.folder() + " continues " + older + "."));
       it.notes().forEach(note -> notes.add(it.folder() + ": " + note));
     }
@@ -153,6 +179,8 @@ final class RestoreTopic implements Callable<Integer> {
         .put("latestTimestampMs", it.latestMs() < 0 ? null : it.latestMs())
         .put("lastUploadTimestampMs", it.uploadedMs() < 0 ? null : it.uploadedMs())
         .put("borrowedFolders", it.borrowed())
+        .put("remainingMs", it.remainingMs() < 0 ? null : it.remainingMs())
+        .put("histories", it.histories())
         .put("notes", it.notes());
   }
 }

@@ -41,7 +41,9 @@ final class RestoreDecisions {
     checkUnused(image, command.folder());
     Optional<DeletedFolder> deleted =
         Optional.ofNullable(image.tiers().deletedFolders().get(command.folder()));
-    deleted.ifPresent(folder -> checkTakeBack(image, command, folder));
+    if (deleted.isPresent() || command.takesBack()) {
+      checkTakeBack(image, command, deleted.orElse(DeletedFolder.EMPTYING));
+    }
     Set<String> borrowed = new TreeSet<>(command.borrowedFolders());
     borrowed.addAll(deleted.map(DeletedFolder::borrowedFolders).orElse(List.of(command.folder())));
     ManifestHistory before = ManifestHistory.EMPTY.withBorrowedFolders(List.copyOf(borrowed));
@@ -54,17 +56,20 @@ final class RestoreDecisions {
         deleted.ifPresent(folder -> tiered.folder(command.folder()));
       } else if (record instanceof PartitionRecord created) {
         RestoredPartition old = command.partitions().get(created.partition());
-        if (!old.manifest().isEmpty()) {
-          if (deleted.isEmpty()) {
-            TierDecisions.requireInFolder(old.manifest(), command.folder(), created.partition());
-          }
-          created.leaderEpoch(firstLeaderEpoch(old));
+        int index = created.partition();
+        TierPointer pointer =
+            deleted
+                .map(folder -> folder.pointers().get(index))
+                .orElseGet(() -> pointer(old, command.folder(), index));
+        int usedEpoch = deleted.map(DeletedFolder::leaderEpoch).orElse(old.leaderEpoch());
+        created.leaderEpoch(Math.max(0, Math.max(usedEpoch, pointer.lastEpoch()) + 1));
+        if (!pointer.equals(TierPointer.EMPTY)) {
           ManifestHistory history =
-              before.withCommit(old.manifest(), image.tiers().ownership(), delay);
-          pointers.add(
-              TierRecords.pointer(created.topicId(), created.partition(), pointer(old), history));
+              pointer.hasManifest()
+                  ? before.withCommit(pointer.manifest(), image.tiers().ownership(), delay)
+                  : ManifestHistory.EMPTY;
+          pointers.add(TierRecords.pointer(created.topicId(), index, pointer, history));
         }
-        deleted.ifPresent(folder -> created.leaderEpoch(folder.leaderEpoch() + 1));
       }
     }
     records.addAll(pointers);
@@ -122,11 +127,11 @@ final class RestoreDecisions {
     return topic;
   }
 
-  private static int firstLeaderEpoch(RestoredPartition old) {
-    return Math.max(0, Math.max(old.leaderEpoch(), old.lastEpoch()) + 1);
-  }
-
-  private static TierPointer pointer(RestoredPartition old) {
+  private static TierPointer pointer(RestoredPartition old, String folder, int index) {
+    if (old.manifest().isEmpty()) {
+      return TierPointer.EMPTY;
+    }
+    TierDecisions.requireInFolder(old.manifest(), folder, index);
     if (old.generation() < 1 || old.startOffset() < 0 || old.endOffset() < 0) {
       throw new ApiException(ErrorCode.INVALID_REQUEST, "impossible manifest: " + old);
     }

@@ -6,10 +6,14 @@ import io.gofka.broker.api.Reply;
 import io.gofka.broker.api.RequestContext;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import io.gofka.log.tier.restore.Borrowing;
+import io.gofka.log.tier.restore.FoundFolder.Plan;
 import io.gofka.log.tier.restore.RestoreQuery;
 import io.gofka.log.tier.restore.RestoreVerticle;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.Commands;
+import io.gofka.metadata.decision.Features;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
@@ -22,8 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * RestoreTopic, Gofka's own key 20004, version 0. This broker searches the bucket, and the
- * controller creates the topic. The list needs Alter, too: it shows other clusters' topics.
+ * RestoreTopic, Gofka's own key 20004, versions 0 and 1, which adds the choice of a history. This
+ * broker searches the bucket, and the controller creates the topic. The list needs Alter, too: it
+ * shows other clusters' topics.
  */
 public final class RestoreTopicHandler implements ApiHandler<RestoreTopicRequest> {
   static final String NO_BUCKET =
@@ -43,12 +48,14 @@ public final class RestoreTopicHandler implements ApiHandler<RestoreTopicRequest
     var asked =
         new RestoreQuery(
             request.source(),
+            Optional.ofNullable(request.history()),
             Optional.ofNullable(request.name()),
             request.replicationFactor(),
             settings,
             request.timeoutMs(),
             broker.image().get().brokers().size(),
             broker.image().get().tiers(),
+            DeleteDelay.of(broker.image().get()),
             broker.config().get());
     if (RemoteConfig.of(asked.config()).isEmpty()) {
       throw new ApiException(ErrorCode.INVALID_REQUEST, NO_BUCKET);
@@ -67,12 +74,33 @@ public final class RestoreTopicHandler implements ApiHandler<RestoreTopicRequest
     return broker
         .bus()
         .request(RestoreVerticle.PLAN_RESTORE, asked)
-        .compose(
-            plan ->
-                broker
-                    .askController(
-                        Commands.RESTORE_TOPIC, plan.command(), Command.DEFAULT_TIMEOUT_MS, context)
-                    .map(Reply.of(new RestoreTopicResponse().folders(List.of(plan.described())))));
+        .compose(plan -> restore(plan, context));
+  }
+
+  private Future<Reply> restore(Plan plan, RequestContext context) {
+    var older = Features.nodesWithoutMarks(broker.image().get());
+    if (plan.lacksManifest() && !older.isEmpty()) {
+      throw new ApiException(
+          ErrorCode.POLICY_VIOLATION,
+          "Folder %s lacks a manifest, which release 0.2.0 can't make again. First upgrade these nodes: %s."
+              .formatted(plan.command().folder(), String.join(", ", older)));
+    }
+    return broker
+        .askController(Commands.RESTORE_TOPIC, plan.command(), Command.DEFAULT_TIMEOUT_MS, context)
+        .compose(created -> borrow(plan))
+        .map(
+            notes -> {
+              plan.described().notes().addAll(notes);
+              return Reply.of(new RestoreTopicResponse().folders(List.of(plan.described())));
+            });
+  }
+
+  /** The topic exists already, so a failure is only a note. */
+  private Future<List<String>> borrow(Plan plan) {
+    return broker
+        .bus()
+        .request(RestoreVerticle.BORROW, new Borrowing(broker.image().get().clusterId(), plan))
+        .otherwise(failure -> List.of(Borrowing.warning("The old cluster", failure)));
   }
 
   @Override

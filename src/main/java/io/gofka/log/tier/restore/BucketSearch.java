@@ -2,11 +2,11 @@ package io.gofka.log.tier.restore;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.log.tier.TierObjects;
-import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.MarkObject;
 import io.gofka.log.tier.format.ObjectKey;
-import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.metadata.image.Lineage;
+import io.gofka.metadata.image.Mark;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import java.nio.ByteBuffer;
@@ -25,24 +25,17 @@ import java.util.regex.Pattern;
  * Reads folders of the bucket, and ignores all that no broker has named. It holds one page and one
  * partition's manifests at a time. Methods block, and throw {@link BucketException} if the bucket
  * fails: only an answer proves that something is missing.
- *
- * @param checkTime throws when the time is over
  */
-public record BucketSearch(Bucket bucket, Runnable checkTime) {
+public record BucketSearch(Bucket bucket) {
   /** Of topics in one list, and of partitions in one topic. */
   static final int MAX_FOLDERS = 10_000;
 
-  /** Tried for one partition. Leaders delete a manifest a minute after the next one. */
-  private static final int MAX_MANIFESTS = 10;
+  /** Of clusters with the same id. */
+  private static final int MAX_HISTORIES = 100;
 
   private static final Pattern CLUSTER = Pattern.compile("[\\w-]{22}");
   private static final Pattern TOPIC = Pattern.compile("[\\w.-]+-[0-9a-f]{8}");
   private static final Pattern PARTITION = Pattern.compile("0|[1-9][0-9]{0,8}");
-  private static final Comparator<ObjectKey> HIGHEST_FIRST =
-      Comparator.comparingLong(ObjectKey::generation)
-          .thenComparingInt(ObjectKey::leaderEpoch)
-          .thenComparingInt(ObjectKey::random)
-          .reversed();
 
   /**
    * The folders of topics, of all clusters.
@@ -63,80 +56,84 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
     return children(folder + "/", "", PARTITION).stream().map(Integer::valueOf).sorted().toList();
   }
 
+  /** The history's last uploads that have no hole between them. */
+  public FoundPartition partition(String topicFolder, int index, History history) {
+    return new PartitionSearch(this, topicFolder, index).latest(history);
+  }
+
+  /** False for a folder into which somebody has copied topics' folders. */
+  static boolean isClusterId(String owner) {
+    return CLUSTER.matcher(owner).matches();
+  }
+
   /**
-   * The highest manifest whose objects all exist. Without such a one, it is the highest that can be
-   * read, with its last pieces that exist without a hole between them.
+   * Of the clusters that may write to the folder, the highest round first; at least {@link
+   * History#UNMARKED}.
    */
-  public FoundPartition partition(String topicFolder, int index) {
-    TreeMap<ObjectKey, Bucket.Entry> manifests = new TreeMap<>(HIGHEST_FIRST);
-    TreeMap<ObjectKey, Bucket.Entry> lastPiece = new TreeMap<>(HIGHEST_FIRST);
-    objects(
-        ObjectKey.folderOf(topicFolder, index),
-        (key, entry) -> {
-          var kept = key.kind() == Kind.MANIFEST ? manifests : lastPiece;
-          kept.put(key, entry);
-          if (kept.size() > (key.kind() == Kind.MANIFEST ? MAX_MANIFESTS : 1)) {
-            kept.pollLastEntry();
+  public List<History> histories(String topicFolder) {
+    while (true) {
+      try {
+        return readHistories(topicFolder.substring(0, Math.max(0, topicFolder.lastIndexOf('/'))));
+      } catch (BucketException failed) {
+        if (!failed.isMissingObject()) { // Otherwise a running cluster has replaced its mark.
+          throw failed;
+        }
+      }
+    }
+  }
+
+  private List<History> readHistories(String owner) {
+    TreeMap<Mark, Bucket.Entry> marks =
+        new TreeMap<>(Comparator.comparingLong(Mark::round).thenComparingLong(Mark::run));
+    Map<Long, Mark> lastOfRun = new HashMap<>();
+    pages(
+        MarkObject.prefix(owner),
+        page -> {
+          for (Bucket.Entry entry : page.objects()) {
+            MarkObject.parse(entry.key())
+                .ifPresent(
+                    mark -> {
+                      Optional.ofNullable(lastOfRun.put(mark.run(), mark)).ifPresent(marks::remove);
+                      marks.put(mark, entry);
+                    });
           }
         });
-    FoundPartition found = FoundPartition.none(index);
-    List<String> problems = new ArrayList<>();
-    for (var candidate : manifests.entrySet()) {
-      Manifest manifest = read(candidate.getKey(), candidate.getValue(), problems).orElse(null);
-      if (manifest == null) {
-        continue;
-      }
-      List<Piece> lost = lostPieces(manifest);
-      if (lost.isEmpty() || found.topic().isEmpty()) {
-        long writtenMs = candidate.getValue().modifiedTimestampMs();
-        found = lastRun(index, candidate.getKey(), manifest, lost, writtenMs);
-      }
-      if (lost.isEmpty()) {
-        break;
-      }
-      ObjectKey last = lost.get(lost.size() - 1).key();
-      problems.add("The object " + last + " or its meta is missing or has another size.");
-    }
-    if (problems.isEmpty()
-        && !lastPiece.isEmpty()
-        && lastPiece.firstKey().generation() > found.pointer().generation()) {
-      problems.add("No manifest lists the later upload " + lastPiece.firstKey().as(Kind.LOG) + ".");
-    }
-    return problems.isEmpty() ? found : found.with(problems.get(0));
+    List<History> histories = new ArrayList<>();
+    marks
+        .descendingMap()
+        .forEach(
+            (mark, entry) -> {
+              if (histories.size() < MAX_HISTORIES
+                  && histories.stream().noneMatch(later -> later.issued(mark))) {
+                histories.add(new History(mark, entry.modifiedTimestampMs(), lineage(entry)));
+              }
+            });
+    return histories.isEmpty() ? List.of(History.UNMARKED) : histories;
   }
 
-  /** If all pieces are lost, the partition is empty and keeps its end. */
-  private static FoundPartition lastRun(
-      int index, ObjectKey key, Manifest manifest, List<Piece> lost, long writtenMs) {
-    long end = manifest.endOffset();
-    int last = lost.size() - 1;
-    while (last >= 0 && lost.get(last).endOffset() == end) {
-      end = lost.get(last--).baseOffset();
-    }
-    long start = last < 0 ? manifest.startOffset() : lost.get(last).endOffset();
-    return start < end || lost.isEmpty()
-        ? FoundPartition.of(index, key, manifest.until(end), start, writtenMs)
-        : FoundPartition.of(index, key, manifest, manifest.endOffset(), writtenMs);
-  }
-
-  private Optional<Manifest> read(ObjectKey key, Bucket.Entry entry, List<String> problems) {
-    try {
-      return Optional.of(
-          entry.sizeBytes() == 0 // Its GET would fail as if the bucket did.
-              ? Manifest.decode(key, ByteBuffer.allocate(0))
-              : TierObjects.manifest(bucket, key));
-    } catch (ApiException | BucketException unreadable) {
-      if (unreadable instanceof BucketException failed && !failed.isMissingObject()) {
-        throw failed;
-      }
-      problems.add(unreadable.getMessage());
+  private Optional<Lineage> lineage(Bucket.Entry mark) {
+    if (mark.sizeBytes() == 0 || mark.sizeBytes() > MarkObject.MAX_BYTES) {
       return Optional.empty();
     }
+    ByteBuffer bytes = ByteBuffer.allocate((int) mark.sizeBytes());
+    bucket.get(mark.key(), 0, bytes);
+    return MarkObject.decode(bytes.flip());
+  }
+
+  /** Empty if the object is missing. */
+  Optional<Bucket.Entry> entry(ObjectKey key) {
+    List<Bucket.Entry> found = new ArrayList<>();
+    pages(
+        key.toString(),
+        page ->
+            page.objects().stream()
+                .filter(entry -> entry.key().equals(key.toString()))
+                .forEach(found::add));
+    return found.stream().findAny();
   }
 
   /** Lists anew, since a listing that has seen the manifest may have passed its piece too early. */
-  private List<Piece> lostPieces(Manifest manifest) {
-    List<Piece> pieces = manifest.from(manifest.startOffset());
+  List<Piece> lost(List<Piece> pieces) {
     Map<ObjectKey, Long> missing = new HashMap<>();
     for (Piece piece : pieces) {
       missing.put(piece.key(), (long) piece.sizeBytes());
@@ -151,7 +148,7 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
         .toList();
   }
 
-  private void objects(String folder, BiConsumer<ObjectKey, Bucket.Entry> each) {
+  void objects(String folder, BiConsumer<ObjectKey, Bucket.Entry> each) {
     pages(
         folder + "/",
         page -> {
@@ -186,7 +183,6 @@ public record BucketSearch(Bucket bucket, Runnable checkTime) {
   private void pages(String prefix, Consumer<Bucket.Page> each) {
     String token = Bucket.NO_TOKEN;
     do {
-      checkTime.run();
       Bucket.Page page = bucket.list(prefix, Bucket.Depth.ONE_LEVEL, token);
       each.accept(page);
       token = page.nextToken();

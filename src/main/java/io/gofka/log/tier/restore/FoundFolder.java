@@ -4,6 +4,7 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.format.Manifest.Topic;
 import io.gofka.log.tier.restore.FoundPartition.Pieces;
+import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.config.TopicConfigs;
 import io.gofka.protocol.message.RestoreTopicCommand;
@@ -16,19 +17,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 
 /** What one topic's folder has, and the topic that a restore makes of it. */
 public final class FoundFolder {
-  /** The command for the controller, and what its user is told. */
-  public record Plan(RestoreTopicCommand command, RestorableFolder described) {}
+  /**
+   * The command for the controller, and what its user is told.
+   *
+   * @param lacksManifest whether a leader has to make a manifest again
+   */
+  public record Plan(
+      RestoreTopicCommand command, RestorableFolder described, boolean lacksManifest) {}
 
   private static final int MAX_NAMED = 20;
   private static final String EXPIRED =
-      "Records that are older than retention.ms=%s expire immediately. They stay in the old folder:"
-          + " to read them, delete the topic, and restore it with a longer --config retention.ms.";
+      "Records that are older than retention.ms=%s expire immediately.";
   private static final String TOO_LARGE =
-      "A partition's oldest records beyond retention.bytes=%s expire immediately. They stay in the old"
-          + " folder: to read them, delete the topic, and restore it with a larger --config retention.bytes.";
+      "A partition's oldest records beyond retention.bytes=%s expire immediately.";
+  private static final Map<String, String> UNLIMITED =
+      Map.of(TopicConfigs.RETENTION_MS.name(), "-1", TopicConfigs.RETENTION_BYTES.name(), "-1");
+  private static final int USUAL_REPLICAS = 3;
   private static final String FEWER_REPLICAS =
       "The replication factor is %s in place of %s, because this cluster has no more brokers.";
 
@@ -40,24 +49,58 @@ public final class FoundFolder {
           TopicConfigs.FOLLOWER_REPLICATION_THROTTLED_REPLICAS.name());
 
   private final String folder;
+  private final Optional<DeletedFolder> deleted;
   private final Optional<Topic> topic;
   private final List<FoundPartition> partitions = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final Pieces pieces;
 
+  /** Another cluster's folder. */
   public FoundFolder(String folder, List<FoundPartition> found) {
+    this(folder, found, Optional.empty());
+  }
+
+  /**
+   * @param deleted what the controllers have kept, if the folder is this cluster's
+   */
+  FoundFolder(String folder, List<FoundPartition> found, Optional<DeletedFolder> deleted) {
     this.folder = folder;
-    List<FoundPartition> read = found.stream().filter(it -> it.topic().isPresent()).toList();
-    topic =
-        read.stream()
-            .max(Comparator.comparingLong(FoundPartition::writtenMs))
-            .flatMap(FoundPartition::topic);
-    pieces = read.stream().map(FoundPartition::pieces).reduce(Pieces.NONE, Pieces::plus);
-    int count = 0;
+    this.deleted = deleted;
+    pieces = found.stream().map(FoundPartition::pieces).reduce(Pieces.NONE, Pieces::plus);
+    addPartitions(found);
+    found.forEach(it -> notes.addAll(it.notes()));
+    notePartitions(
+        FoundPartition::isManifestLost,
+        "has lost its manifest, which is made again from the uploads.",
+        "have lost their manifests, which are made again from the uploads.");
+    if (deleted.isPresent()) {
+      topic =
+          deleted.map(
+              it -> new Topic(it.topic(), found.size(), it.replicationFactor(), it.settings()));
+      notePartitions(
+          it -> !it.hasUploads(), "has no upload: it is empty.", "have no upload: they are empty.");
+      return;
+    }
+    if (lacksManifest()) {
+      notes.add("Records that were deleted since the last manifest that can be read may be back.");
+    }
+    notePartitions(
+        it -> !it.hasUploads() && it.notes().isEmpty(),
+        "has no upload: it is empty, and begins at offset 0.",
+        "have no upload: they are empty, and begin at offset 0.");
+    String others = " later uploads of another cluster with the same id, which are left out.";
+    notePartitions(FoundPartition::hasOtherHistory, "has" + others, "have" + others);
+    topic = storedTopic(found).or(this::assumedTopic);
+  }
+
+  private void addPartitions(List<FoundPartition> found) {
+    int count = deleted.isPresent() ? found.size() : 0;
     for (FoundPartition it : found) {
-      int least = it.problem().isEmpty() ? 0 : it.index() + 1; // An empty folder proves nothing.
-      least = it.topic().map(its -> Math.max(its.partitionCount(), it.index() + 1)).orElse(least);
-      count = Math.max(count, least);
+      if (it.hasUploads() || !it.notes().isEmpty()) { // An empty folder proves nothing.
+        count =
+            Math.max(
+                count, Math.max(it.index() + 1, it.topic().map(Topic::partitionCount).orElse(0)));
+      }
     }
     // One above the limit, for the controller to refuse.
     while (partitions.size() < Math.min(count, BucketSearch.MAX_FOLDERS + 1)) {
@@ -66,26 +109,108 @@ public final class FoundFolder {
     found.stream()
         .filter(it -> it.index() < partitions.size())
         .forEach(it -> partitions.set(it.index(), it));
-    found.stream().map(FoundPartition::problem).filter(it -> !it.isEmpty()).forEach(notes::add);
-    List<String> empty =
-        partitions.stream()
-            .filter(it -> it.topic().isEmpty() && it.problem().isEmpty())
-            .map(it -> Integer.toString(it.index()))
-            .toList();
-    if (!empty.isEmpty()) {
-      String shown = String.join(", ", empty.subList(0, Math.min(empty.size(), MAX_NAMED)));
-      String more = empty.size() > MAX_NAMED ? " and " + (empty.size() - MAX_NAMED) + " more" : "";
+  }
+
+  private void notePartitions(Predicate<FoundPartition> test, String singular, String plural) {
+    List<String> named =
+        partitions.stream().filter(test).map(it -> Integer.toString(it.index())).toList();
+    if (!named.isEmpty()) {
+      String shown = String.join(", ", named.subList(0, Math.min(named.size(), MAX_NAMED)));
+      String more = named.size() > MAX_NAMED ? " and " + (named.size() - MAX_NAMED) + " more" : "";
       notes.add(
-          empty.size() == 1
-              ? "Partition " + shown + " has no upload: it is empty, and begins at offset 0."
-              : "Partitions "
-                  + shown
-                  + more
-                  + " have no upload: they are empty, and begin at offset 0.");
+          named.size() == 1
+              ? "Partition " + shown + " " + singular
+              : "Partitions " + shown + more + " " + plural);
     }
+  }
+
+  private Optional<Topic> storedTopic(List<FoundPartition> found) {
+    List<FoundPartition> read = found.stream().filter(it -> it.topic().isPresent()).toList();
     if (read.stream().map(it -> it.topic().orElseThrow().settings()).distinct().count() > 1) {
       notes.add("The manifests have different settings; those of the newest one are used.");
     }
+    return read.stream()
+        .max(Comparator.comparingLong(FoundPartition::writtenMs))
+        .flatMap(FoundPartition::topic);
+  }
+
+  private Optional<Topic> assumedTopic() {
+    if (!hasUploads()) {
+      return Optional.empty();
+    }
+    notes.add(
+        "The topic's settings are lost with its manifests: it gets unlimited retention unless --config sets a limit, and it may have had more partitions.");
+    String name = folder.substring(folder.lastIndexOf('/') + 1).replaceFirst("-[0-9a-f]{8}$", "");
+    return Optional.of(new Topic(name, partitions.size(), USUAL_REPLICAS, UNLIMITED));
+  }
+
+  boolean hasUploads() {
+    return partitions.stream().anyMatch(FoundPartition::hasUploads);
+  }
+
+  /** The keys of the partitions' manifests. */
+  List<String> manifests() {
+    return partitions.stream().map(it -> it.pointer().manifest()).toList();
+  }
+
+  private boolean lacksManifest() {
+    return partitions.stream().anyMatch(FoundPartition::isManifestLost);
+  }
+
+  /**
+   * For the list. It warns of retention, because records that expire in a folder that was taken
+   * back are lost.
+   */
+  RestorableFolder listed(RestoreQuery query, long timestampMs) {
+    RestorableFolder listed = described();
+    if (deleted.isPresent()) {
+      listed.remainingMs(
+          query.tiers().ownership().remainingMs(deleted.get().sinceQuietMs(), query.deleteDelay()));
+      listed
+          .notes()
+          .addAll(
+              0,
+              retentionNotes(
+                  deleted.get().settings(),
+                  query,
+                  timestampMs,
+                  setting -> "To keep them, restore with --config " + setting + "=-1."));
+    }
+    return listed;
+  }
+
+  /**
+   * @param remedy from the setting's name
+   */
+  private List<String> retentionNotes(
+      Map<String, String> settings,
+      RestoreQuery query,
+      long timestampMs,
+      Function<String, String> remedy) {
+    List<String> sentences = new ArrayList<>();
+    if (TopicConfigs.validate(settings, query.config()).isEmpty()) {
+      TopicConfig config = TopicConfig.of(query.config(), settings);
+      long retentionMs = config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1;
+      if (retentionMs >= 0 && pieces.firstMs() < timestampMs - retentionMs) {
+        sentences.add(
+            EXPIRED.formatted(retentionMs) + " " + remedy.apply(TopicConfigs.RETENTION_MS.name()));
+      }
+      long retentionBytes = config.deletes() ? config.get(TopicConfigs.RETENTION_BYTES) : -1;
+      if (retentionBytes >= 0 && pieces.laterBytes() >= retentionBytes) {
+        sentences.add(
+            TOO_LARGE.formatted(retentionBytes)
+                + " "
+                + remedy.apply(TopicConfigs.RETENTION_BYTES.name()));
+      }
+    }
+    return sentences;
+  }
+
+  private String remedyAfterRestore(String setting) {
+    return deleted.isPresent()
+        ? "Retention deletes them, and no restore brings them back."
+        : "They stay in the old folder: to read them, delete the topic, and restore %s with --config %s=-1."
+            .formatted(folder, setting);
   }
 
   /** Whether it has nothing that a broker has written. */
@@ -103,6 +228,7 @@ public final class FoundFolder {
         .latestMs(pieces.latestMs())
         .uploadedMs(pieces.uploadedMs())
         .borrowed(pieces.folders().stream().filter(it -> !it.equals(folder)).toList())
+        .settingsLost(deleted.isEmpty() && partitions.stream().allMatch(it -> it.topic().isEmpty()))
         .notes(new ArrayList<>(notes));
   }
 
@@ -119,7 +245,7 @@ public final class FoundFolder {
     }
     RestorableFolder described = described();
     for (String borrowed : described.borrowed()) {
-      if (own.contains(borrowed)) {
+      if (deleted.isEmpty() && own.contains(borrowed)) {
         throw new ApiException(
             ErrorCode.POLICY_VIOLATION,
             "Folder %s has records in %s, where this cluster deletes objects. Restore it in another cluster."
@@ -140,22 +266,17 @@ public final class FoundFolder {
       }
     }
     settings.putAll(query.settings());
-    if (TopicConfigs.validate(settings, query.config()).isEmpty()) {
-      TopicConfig config = TopicConfig.of(query.config(), settings);
-      long retentionMs = config.deletes() ? config.get(TopicConfigs.RETENTION_MS) : -1;
-      if (retentionMs >= 0 && pieces.firstMs() < timestampMs - retentionMs) {
-        described.notes().add(EXPIRED.formatted(retentionMs));
-      }
-      long retentionBytes = config.deletes() ? config.get(TopicConfigs.RETENTION_BYTES) : -1;
-      if (retentionBytes >= 0 && pieces.laterBytes() >= retentionBytes) {
-        described.notes().add(TOO_LARGE.formatted(retentionBytes));
-      }
+    described
+        .notes()
+        .addAll(retentionNotes(settings, query, timestampMs, this::remedyAfterRestore));
+    if (deleted.isPresent()) {
+      described.notes().add("Restart the topic's producers. Its groups' offsets are not restored.");
     }
     int replicas = query.replicationFactor();
     if (replicas == -1) {
       int stored = topic.get().replicationFactor();
       replicas = Math.min(stored, query.brokerCount());
-      if (replicas < stored) {
+      if (replicas < stored && !described.settingsLost()) {
         described.notes().add(FEWER_REPLICAS.formatted(replicas, stored));
       }
     }
@@ -163,10 +284,12 @@ public final class FoundFolder {
         new RestoreTopicCommand()
             .name(query.name().orElse(topic.get().name()))
             .folder(folder)
+            .takesBack(deleted.isPresent())
+            .borrowedFolders(described.borrowed())
             .replicationFactor((short) replicas)
             .partitions(partitions.stream().map(FoundPartition::pointer).toList());
     settings.forEach(
         (key, value) -> command.configs().add(new RestoredConfig().key(key).value(value)));
-    return new Plan(command, described.topic(command.name()));
+    return new Plan(command, described.topic(command.name()), lacksManifest());
   }
 }

@@ -3,6 +3,7 @@ package io.gofka.log.tier.restore;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,9 @@ import java.util.stream.Stream;
  *
  * @param topic empty without a manifest
  * @param writtenMs of the manifest, by the bucket's clock
- * @param problem why it has less than its folder suggests; empty if it has all
+ * @param notes sentences about what is missing or in doubt
+ * @param isManifestLost whether the new leader has to make the pointer's manifest again
+ * @param hasOtherHistory whether later uploads of a cluster with the same id are left out
  */
 public record FoundPartition(
     int index,
@@ -21,7 +24,9 @@ public record FoundPartition(
     long writtenMs,
     RestoredPartition pointer,
     Pieces pieces,
-    String problem) {
+    List<String> notes,
+    boolean isManifestLost,
+    boolean hasOtherHistory) {
   /**
    * @param firstMs from which the retention of a first piece counts; the earliest of all partitions
    * @param laterBytes after a first piece, which retention by size counts; the most of all
@@ -49,19 +54,20 @@ public record FoundPartition(
   }
 
   static FoundPartition none(int index) {
-    return new FoundPartition(index, Optional.empty(), 0, new RestoredPartition(), Pieces.NONE, "");
+    return new FoundPartition(
+        index, Optional.empty(), 0, new RestoredPartition(), Pieces.NONE, List.of(), false, false);
   }
 
-  static FoundPartition of(int index, ObjectKey key, Manifest it, long start, long writtenMs) {
+  static FoundPartition of(int index, TierPointer it, List<Piece> kept) {
+    ObjectKey key = ObjectKey.parse(it.manifest()).orElseThrow();
     var pointer =
         new RestoredPartition()
             .manifest(key.toString())
             .generation(key.generation())
             .leaderEpoch(key.leaderEpoch())
-            .startOffset(start)
+            .startOffset(it.startOffset())
             .endOffset(it.endOffset())
             .lastEpoch(it.lastEpoch());
-    List<Piece> kept = it.from(start);
     long laterBytes = kept.stream().skip(1).mapToLong(Piece::sizeBytes).sum();
     Pieces sum = Pieces.NONE;
     for (Piece piece : kept) {
@@ -78,17 +84,41 @@ public record FoundPartition(
                   piece.uploadedMs(),
                   topic));
     }
-    return new FoundPartition(index, Optional.of(it.topic()), writtenMs, pointer, sum, "");
+    return new FoundPartition(index, Optional.empty(), 0, pointer, sum, List.of(), false, false);
   }
 
-  FoundPartition with(String why) {
+  FoundPartition withProblem(String why) {
     long start = pointer.startOffset();
     String has =
         records() == 0
             ? "is empty, and begins at offset " + start
             : "has only offsets " + start + " to " + (pointer.endOffset() - 1);
-    String note = "Partition " + index + " " + has + ". " + why;
-    return new FoundPartition(index, topic, writtenMs, pointer, pieces, note);
+    return withNote("Partition " + index + " " + has + ". " + why);
+  }
+
+  FoundPartition withNote(String note) {
+    List<String> all = Stream.concat(notes.stream(), Stream.of(note)).toList();
+    return new FoundPartition(
+        index, topic, writtenMs, pointer, pieces, all, isManifestLost, hasOtherHistory);
+  }
+
+  FoundPartition withTopic(Optional<Manifest.Topic> stored, long storedMs) {
+    return new FoundPartition(
+        index, stored, storedMs, pointer, pieces, notes, isManifestLost, hasOtherHistory);
+  }
+
+  FoundPartition withLostManifest() {
+    return new FoundPartition(
+        index, topic, writtenMs, pointer, pieces, notes, true, hasOtherHistory);
+  }
+
+  FoundPartition withOtherHistory() {
+    return new FoundPartition(
+        index, topic, writtenMs, pointer, pieces, notes, isManifestLost, true);
+  }
+
+  boolean hasUploads() {
+    return !pointer.manifest().isEmpty();
   }
 
   long records() {

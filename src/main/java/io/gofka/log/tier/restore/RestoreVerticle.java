@@ -7,6 +7,7 @@ import io.gofka.common.ClientName;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.restore.FoundFolder.Plan;
+import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.bus.Address;
@@ -18,35 +19,47 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.WorkerExecutor;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Searches the bucket on workers of its own, several folders and partitions at a time. */
 public final class RestoreVerticle extends VerticleBase {
   /** The remedy when nothing is found. */
   public static final String SAME_BUCKET =
-      "The brokers' gofka.remote.bucket and gofka.remote.prefix must be the old cluster's.";
+      "For another cluster's topics, the brokers' gofka.remote.bucket and gofka.remote.prefix must be the old cluster's.";
 
   /** With the number of folders that the time didn't suffice for. */
   public record Listed(List<RestorableFolder> folders, int unexamined) {}
 
   /**
-   * The folders that this cluster doesn't own. Errors: KAFKA_STORAGE_ERROR, REQUEST_TIMED_OUT;
-   * POLICY_VIOLATION for too many folders or searches.
+   * This cluster's deleted topics, and other clusters' folders. Errors: KAFKA_STORAGE_ERROR,
+   * REQUEST_TIMED_OUT; POLICY_VIOLATION for too many folders or searches.
    */
   public static final Address<RestoreQuery, Listed> LIST_FOLDERS =
       new Address<>("tier.list-folders");
 
   /**
    * How to restore the request's source. Errors: the same, and those of {@link FoundFolder#plan};
-   * RESOURCE_NOT_FOUND; INVALID_REQUEST for a name with several folders.
+   * RESOURCE_NOT_FOUND; INVALID_REQUEST for a name with several folders, or a folder with several
+   * histories.
    */
   public static final Address<RestoreQuery, Plan> PLAN_RESTORE = new Address<>("tier.plan-restore");
 
+  /** Replies with notes for the user. Fails if the bucket doesn't answer in time. */
+  public static final Address<Borrowing, List<String>> BORROW = new Address<>("tier.borrow");
+
+  private static final String NO_ANSWER = "The bucket didn't answer in time.";
   private static final int THREADS = 8;
   private static final int MAX_SEARCHES = 16;
   private static final int MAX_TIMEOUT_MS = 3_600_000;
@@ -72,12 +85,33 @@ public final class RestoreVerticle extends VerticleBase {
         vertx.createSharedWorkerExecutor("tier-restore", THREADS, MAX_TIMEOUT_MS, MILLISECONDS);
     return handlers
         .serve(LIST_FOLDERS, asked -> run(asked, Search::list))
-        .compose(next -> handlers.serve(PLAN_RESTORE, asked -> run(asked, Search::plan)));
+        .compose(next -> handlers.serve(PLAN_RESTORE, asked -> run(asked, Search::plan)))
+        .compose(next -> handlers.serve(BORROW, this::borrow));
   }
 
   @Override
   public Future<?> stop() {
     return handlers.withdraw().eventually(() -> workers.close());
+  }
+
+  private Future<List<String>> borrow(Borrowing asked) {
+    long deadlineMs = clock.nowMs() + asked.maxWaitMs();
+    Runnable checkTime =
+        () -> {
+          if (clock.nowMs() >= deadlineMs) {
+            throw new BucketException(NO_ANSWER);
+          }
+        };
+    var search = new BucketSearch(new TimeLimitedBucket(bucket, checkTime));
+    return workers
+        .executeBlocking(() -> asked.putKeys(search, clock.timestampMs()), false)
+        .timeout(asked.maxWaitMs(), MILLISECONDS)
+        .recover(
+            cause ->
+                Future.failedFuture(
+                    cause instanceof TimeoutException
+                        ? new ApiException(ErrorCode.REQUEST_TIMED_OUT, NO_ANSWER)
+                        : cause));
   }
 
   private <T> Future<T> run(RestoreQuery asked, Function<Search, Future<T>> task) {
@@ -98,7 +132,9 @@ public final class RestoreVerticle extends VerticleBase {
   private final class Search {
     private final RestoreQuery asked;
     private final Set<String> own;
-    private final BucketSearch search = new BucketSearch(bucket, this::checkTime);
+    private final BucketSearch search =
+        new BucketSearch(new TimeLimitedBucket(bucket, this::checkTime));
+    private final Map<String, DeletedFolder> deleted = new TreeMap<>();
     private volatile long deadlineMs;
     private int unexamined;
 
@@ -107,13 +143,17 @@ public final class RestoreVerticle extends VerticleBase {
       deadlineMs = clock.nowMs() + Math.min(asked.maxWaitMs(), MAX_TIMEOUT_MS);
       own = new HashSet<>(asked.tiers().deletedFolders().keySet());
       asked.tiers().topics().values().forEach(topic -> own.add(topic.folder()));
+      if (asked.tiers().ownership().lastMark().isPresent()) {
+        deleted.putAll(asked.tiers().deletedFolders());
+        deleted.values().removeIf(folder -> !folder.isRestorable());
+      }
     }
 
     Future<Listed> list() {
       List<RestorableFolder> listed = new ArrayList<>();
-      Consumer<FoundFolder> add =
+      Consumer<FolderHistories> add =
           found -> {
-            var folder = found.described();
+            var folder = found.listed(asked, clock.timestampMs());
             int more = folder.notes().size() - MAX_NOTES;
             if (more > 1) {
               folder.notes().subList(MAX_NOTES, MAX_NOTES + more).clear();
@@ -121,7 +161,7 @@ public final class RestoreVerticle extends VerticleBase {
             }
             listed.add(folder);
           };
-      return foreignFolders("")
+      return restorableFolders("")
           .compose(folders -> examine(folders, add))
           .recover(
               cause ->
@@ -135,17 +175,17 @@ public final class RestoreVerticle extends VerticleBase {
 
     Future<Plan> plan() {
       String source = asked.source();
-      List<FoundFolder> found = new ArrayList<>();
+      List<FolderHistories> found = new ArrayList<>();
       Future<List<String>> folders =
           source.contains("/")
               ? Future.succeededFuture(List.of(source.replaceFirst("/$", "")))
-              : foreignFolders(source);
+              : restorableFolders(source);
       return folders
           .compose(all -> examine(all, found::add))
-          .map(done -> only(found).plan(asked, own, clock.timestampMs()));
+          .map(done -> only(found).chosen(asked.history()).plan(asked, own, clock.timestampMs()));
     }
 
-    private FoundFolder only(List<FoundFolder> found) {
+    private FolderHistories only(List<FolderHistories> found) {
       String source = "'" + ClientName.shown(asked.source()) + "'";
       String list = " `gofka tiered restore` lists the folders.";
       if (found.isEmpty()) {
@@ -153,7 +193,7 @@ public final class RestoreVerticle extends VerticleBase {
             ErrorCode.RESOURCE_NOT_FOUND,
             "The bucket has no uploads of "
                 + source
-                + " that this cluster doesn't own. "
+                + " that can be restored. A deleted topic stays for gofka.remote.delete.delay.ms. "
                 + SAME_BUCKET
                 + list);
       }
@@ -166,11 +206,17 @@ public final class RestoreVerticle extends VerticleBase {
       return found.get(0);
     }
 
-    private Future<List<String>> foreignFolders(String topic) {
-      return work(() -> search.folders(topic).stream().filter(it -> !own.contains(it)).toList());
+    private Future<List<String>> restorableFolders(String topic) {
+      return work(
+          () ->
+              Stream.concat(
+                      deleted.keySet().stream()
+                          .filter(it -> topic.isEmpty() || deleted.get(it).topic().equals(topic)),
+                      search.folders(topic).stream().filter(it -> !own.contains(it)))
+                  .toList());
     }
 
-    private Future<Void> examine(List<String> folders, Consumer<FoundFolder> each) {
+    private Future<Void> examine(List<String> folders, Consumer<FolderHistories> each) {
       unexamined = folders.size();
       if (folders.isEmpty()) {
         return Future.succeededFuture();
@@ -179,18 +225,63 @@ public final class RestoreVerticle extends VerticleBase {
       return Future.all(next)
           .compose(
               done -> {
-                next.stream().map(Future::result).filter(it -> !it.isEmpty()).forEach(each);
+                next.stream().map(Future::result).filter(it -> !it.first().isEmpty()).forEach(each);
                 return examine(folders.subList(next.size(), folders.size()), each);
               });
     }
 
-    private Future<FoundFolder> examine(String folder) {
+    private Future<FolderHistories> examine(String folder) {
+      if (deleted.containsKey(folder)) {
+        return examineDeleted(folder, deleted.get(folder));
+      }
       return work(() -> search.partitions(folder))
           .compose(
-              all ->
-                  Future.all(
-                      all.stream().map(it -> work(() -> search.partition(folder, it))).toList()))
-          .map(all -> new FoundFolder(folder, all.list()));
+              indexes ->
+                  work(() -> search.histories(folder))
+                      .compose(histories -> examineForeign(folder, indexes, histories)));
+    }
+
+    private Future<FolderHistories> examineDeleted(String folder, DeletedFolder kept) {
+      List<Integer> indexes = IntStream.range(0, kept.pointers().size()).boxed().toList();
+      return partitions(
+              indexes,
+              index ->
+                  new PartitionSearch(search, folder, index)
+                      .committed(
+                          kept.pointers().get(index), asked.tiers().lineage()::mayHaveIssued))
+          .map(found -> FolderHistories.of(new FoundFolder(folder, found, Optional.of(kept))));
+    }
+
+    /**
+     * If no history has an upload, the folder belongs to a cluster whose marks a claim has removed.
+     */
+    private Future<FolderHistories> examineForeign(
+        String folder, List<Integer> indexes, List<History> histories) {
+      Map<History, FoundFolder> found = new LinkedHashMap<>();
+      Future<Void> examined = Future.succeededFuture();
+      for (History history : histories) {
+        examined =
+            examined
+                .compose(
+                    next -> partitions(indexes, index -> search.partition(folder, index, history)))
+                .map(all -> found.put(history, new FoundFolder(folder, all)))
+                .mapEmpty();
+      }
+      return examined.compose(
+          done -> {
+            if (!histories.contains(History.UNMARKED)) {
+              found.values().removeIf(it -> !it.hasUploads());
+            }
+            return found.isEmpty()
+                ? examineForeign(folder, indexes, List.of(History.UNMARKED))
+                : Future.succeededFuture(new FolderHistories(found));
+          });
+    }
+
+    private Future<List<FoundPartition>> partitions(
+        List<Integer> indexes, IntFunction<FoundPartition> find) {
+      return Future.all(indexes.stream().map(index -> work(() -> find.apply(index))).toList())
+          .map(all -> all.list());
     }
 
     /** Answers at the deadline also if the bucket hangs, so that no topic is created later. */

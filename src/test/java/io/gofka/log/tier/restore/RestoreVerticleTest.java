@@ -15,6 +15,7 @@ import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.restore.FoundFolder.Plan;
 import io.gofka.log.tier.restore.RestoreVerticle.Listed;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.image.TiersImage;
@@ -133,7 +134,16 @@ class RestoreVerticleTest {
 
   private RestoreQuery query(String source) {
     return new RestoreQuery(
-        source, name, replicas, given, timeoutMs, brokerCount, tiers, BrokerConfig.DEFAULTS);
+        source,
+        Optional.empty(),
+        name,
+        replicas,
+        given,
+        timeoutMs,
+        brokerCount,
+        tiers,
+        new DeleteDelay(1_000),
+        BrokerConfig.DEFAULTS);
   }
 
   private Future<Plan> ask(String source) {
@@ -252,6 +262,21 @@ class RestoreVerticleTest {
     bucket.delete(old(2, Kind.LOG));
     bucket.delete(old(4, Kind.LOG));
     assertNotes(plan("clicks"), "Partition 0 is empty, and begins at offset 50.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"LOG", "META"})
+  void lastUploadsAreTakenThoughAnOlderManifestIsWhole(Kind lost) {
+    upload(OLD, 0, CLICKS, 2);
+    upload(OLD, 0, CLICKS, 5);
+    bucket.delete(old(3, lost));
+
+    assertEquals(List.of("30-50"), ranges(plan("clicks")));
+    assertNotes(
+        plan("clicks"),
+        "Partition 0 has only offsets 30 to 49. The object "
+            + old(3, Kind.LOG)
+            + " or its meta is missing or has another size. 20 earlier offsets are in the bucket, but are left out.");
   }
 
   @Test

@@ -1,0 +1,320 @@
+package io.gofka.log.tier.restore;
+
+import io.gofka.common.ApiException;
+import io.gofka.log.tier.PieceChain;
+import io.gofka.log.tier.StoredPiece;
+import io.gofka.log.tier.TierObjects;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.ObjectKey.Kind;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceOrigin;
+import io.gofka.metadata.image.Mark;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Finds what one partition has in the bucket. Used once; blocks, as {@link BucketSearch} does. */
+final class PartitionSearch {
+  /** Of manifests, and of uploads. Replaced manifests stay in the folder for the delete delay. */
+  private static final int MAX_KEYS = 20_000;
+
+  private static final Comparator<ObjectKey> HIGHEST_FIRST =
+      Comparator.comparingLong(ObjectKey::generation)
+          .thenComparingInt(ObjectKey::leaderEpoch)
+          .thenComparingInt(ObjectKey::random)
+          .reversed();
+
+  private record ReadManifest(ObjectKey key, Manifest manifest, long writtenMs) {
+    long round() {
+      return roundOf(manifest.mark());
+    }
+  }
+
+  private final BucketSearch search;
+  private final String folder;
+  private final int index;
+  private final NavigableMap<ObjectKey, Bucket.Entry> manifests = new TreeMap<>(HIGHEST_FIRST);
+
+  /** Without the uploads whose manifest has been read. */
+  private final NavigableMap<ObjectKey, Bucket.Entry> uploads = new TreeMap<>(HIGHEST_FIRST);
+
+  private final Map<ObjectKey, String> unreadable = new TreeMap<>(HIGHEST_FIRST);
+  private final List<String> problems = new ArrayList<>();
+  private boolean hasOtherHistory;
+
+  PartitionSearch(BucketSearch search, String topicFolder, int index) {
+    this.search = search;
+    this.folder = ObjectKey.folderOf(topicFolder, index);
+    this.index = index;
+  }
+
+  /** The history's last uploads that have no hole between them. */
+  FoundPartition latest(History history) {
+    list();
+    Optional<ReadManifest> newest = newestManifest(history);
+    FoundPartition listed = newest.map(this::lastRun).orElse(FoundPartition.none(index));
+    FoundPartition found = listed;
+    if (!uploads.isEmpty() && uploads.firstKey().generation() > listed.pointer().generation()) {
+      problems.add("No manifest lists the later upload " + uploads.firstKey().as(Kind.LOG) + ".");
+      found = fromPieces(history, newest, listed).orElse(listed);
+    }
+    if (!found.isManifestLost() && !problems.isEmpty()) {
+      found = found.withProblem(problems.get(0));
+    }
+    if (hasOtherHistory) {
+      found = found.withOtherHistory();
+    }
+    boolean isMarked =
+        history.lineage().isPresent() && newest.stream().allMatch(it -> it.round() > 0);
+    if (!isMarked
+        && manifests.keySet().stream().map(ObjectKey::generation).distinct().count()
+            < manifests.size()) {
+      found =
+          found.withNote(
+              "Partition "
+                  + index
+                  + " had two writers: a replaced leader, or a copy of the cluster. No marks tell them apart, so the highest upload is taken.");
+    }
+    return found;
+  }
+
+  /** All that the controllers' pointer names: leaving out records would delete them. */
+  FoundPartition committed(TierPointer pointer, Predicate<Mark> isOwn) {
+    if (!pointer.hasManifest()) {
+      return FoundPartition.none(index);
+    }
+    ObjectKey key = ObjectKey.parse(pointer.manifest()).orElseThrow();
+    Optional<Manifest> manifest = search.entry(key).flatMap(entry -> read(key, entry));
+    List<Piece> pieces =
+        manifest
+            .map(it -> it.until(pointer.endOffset()).from(pointer.startOffset()))
+            .orElseGet(() -> new PieceChain(search.bucket(), folder).of(pointer, isOwn));
+    FoundPartition found = FoundPartition.of(index, pointer, pieces);
+    if (manifest.isEmpty()) {
+      found = found.withLostManifest();
+    }
+    long lostOffsets =
+        found.records()
+            - offsets(pieces, pointer.startOffset())
+            + offsets(search.lost(pieces), pointer.startOffset());
+    return lostOffsets <= 0
+        ? found
+        : found.withNote(
+            "Partition %s lacks the objects of %s offsets, so consumers stop there. After the restore, `gofka tiered verify` names the objects."
+                .formatted(index, lostOffsets));
+  }
+
+  private void list() {
+    search.objects(
+        folder,
+        (key, entry) -> {
+          var kept = key.kind() == Kind.MANIFEST ? manifests : uploads;
+          kept.put(key, entry);
+          if (kept.size() > MAX_KEYS) {
+            kept.pollLastEntry();
+          }
+        });
+  }
+
+  /**
+   * Within a history, rounds rise with generations. So a higher generation of an earlier round is
+   * the original's.
+   */
+  private Optional<ReadManifest> newestManifest(History history) {
+    ReadManifest newest = null;
+    for (var listed : manifests.entrySet()) {
+      Optional<Manifest> manifest = read(listed.getKey(), listed.getValue());
+      if (manifest.isEmpty()) {
+        continue;
+      }
+      uploads.remove(listed.getKey());
+      var next =
+          new ReadManifest(
+              listed.getKey(), manifest.get(), listed.getValue().modifiedTimestampMs());
+      if (!history.includes(manifest.get().mark())) {
+        hasOtherHistory = true;
+        continue;
+      }
+      if (newest == null || next.round() > newest.round()) {
+        hasOtherHistory |= newest != null;
+        newest = next;
+      }
+      if (newest.manifest().mark().filter(history::mayShare).isEmpty()
+          || next.round() < Math.max(1, newest.round() - 1)) {
+        break;
+      }
+    }
+    long generation = newest == null ? 0 : newest.key().generation();
+    unreadable.forEach(
+        (key, why) -> {
+          if (key.generation() >= generation) {
+            problems.add(why);
+          }
+        });
+    return Optional.ofNullable(newest);
+  }
+
+  /** If all pieces are lost, the partition is empty and keeps its end. */
+  private FoundPartition lastRun(ReadManifest read) {
+    Manifest manifest = read.manifest();
+    List<Piece> pieces = manifest.from(manifest.startOffset());
+    List<Piece> lost = search.lost(pieces);
+    List<Piece> run = lastWithoutHole(pieces, lost);
+    long start =
+        Math.max(
+            manifest.startOffset(), run.isEmpty() ? manifest.endOffset() : run.get(0).baseOffset());
+    long end = run.isEmpty() ? manifest.endOffset() : last(run).endOffset();
+    if (!lost.isEmpty()) {
+      problems.add(
+          "The object "
+              + last(lost).key()
+              + " or its meta is missing or has another size."
+              + leftOut(pieces, lost, run, manifest.startOffset()));
+    }
+    var pointer =
+        new TierPointer(
+            read.key().generation(),
+            read.key().toString(),
+            start,
+            end,
+            manifest.until(end).lastEpoch());
+    return FoundPartition.of(index, pointer, run)
+        .withTopic(Optional.of(manifest.topic()), read.writtenMs());
+  }
+
+  /**
+   * Points to the lost manifest of the history's last piece, which the new leader makes again.
+   * Empty if there is no later piece, or if it can't be linked to the pieces of {@code listed} that
+   * it adjoins.
+   */
+  private Optional<FoundPartition> fromPieces(
+      History history, Optional<ReadManifest> newest, FoundPartition listed) {
+    var chain = new PieceChain(search.bucket(), folder);
+    Optional<StoredPiece> last = lastPiece(chain, history, newest);
+    if (last.isEmpty()) {
+      return Optional.empty();
+    }
+    long logStart = newest.map(it -> it.manifest().startOffset()).orElse(0L);
+    // The new leader knows no mark of the old cluster, and must find the same pieces.
+    List<Piece> pieces =
+        chain.endingWith(last.get(), mark -> false).stream()
+            .filter(piece -> piece.endOffset() > logStart)
+            .toList();
+    List<Piece> lost = search.lost(pieces);
+    List<Piece> run = lastWithoutHole(pieces, lost);
+    if (run.isEmpty() || !last(run).key().equals(last.get().key())) {
+      return Optional.empty();
+    }
+    long start = Math.max(logStart, run.get(0).baseOffset());
+    if (start > listed.pointer().startOffset() && start <= listed.pointer().endOffset()) {
+      return Optional.empty();
+    }
+    ObjectKey key = last.get().key().as(Kind.MANIFEST);
+    int lastEpoch = last.get().origin().map(PieceOrigin::lastEpoch).orElse(-1);
+    var pointer =
+        new TierPointer(key.generation(), key.toString(), start, last(run).endOffset(), lastEpoch);
+    FoundPartition found =
+        FoundPartition.of(index, pointer, run)
+            .withTopic(listed.topic(), listed.writtenMs())
+            .withLostManifest();
+    return Optional.of(
+        start == logStart
+            ? found
+            : found.withProblem(
+                "The upload before them is missing." + leftOut(pieces, lost, run, logStart)));
+  }
+
+  private Optional<StoredPiece> lastPiece(
+      PieceChain chain, History history, Optional<ReadManifest> newest) {
+    List<StoredPiece> later =
+        chain.stored().stream()
+            .filter(StoredPiece::isWhole)
+            .filter(stored -> newest.stream().allMatch(read -> follows(stored, read)))
+            .toList();
+    hasOtherHistory |= later.stream().anyMatch(stored -> !history.includes(stored.mark()));
+    Set<ObjectKey> overtaken = overtaken(later, history);
+    return later.stream()
+        .filter(stored -> history.includes(stored.mark()) && !overtaken.contains(stored.key()))
+        .max(
+            Comparator.comparingLong((StoredPiece stored) -> stored.piece().endOffset())
+                .thenComparing(StoredPiece::key, HIGHEST_FIRST.reversed()));
+  }
+
+  /** The pieces for which the history has a later round at the same or a lower generation. */
+  private static Set<ObjectKey> overtaken(List<StoredPiece> pieces, History history) {
+    Set<ObjectKey> keys = new HashSet<>();
+    long round = 0;
+    var order =
+        Comparator.comparingLong((StoredPiece stored) -> stored.key().generation())
+            .thenComparingLong(stored -> -roundOf(stored.mark()));
+    for (StoredPiece stored :
+        pieces.stream().filter(it -> history.includes(it.mark())).sorted(order).toList()) {
+      if (roundOf(stored.mark()) < round) {
+        keys.add(stored.key());
+      }
+      round = Math.max(round, roundOf(stored.mark()));
+    }
+    return keys;
+  }
+
+  private static boolean follows(StoredPiece stored, ReadManifest read) {
+    return stored.key().generation() > read.key().generation()
+        && stored.piece().endOffset() > read.manifest().endOffset()
+        && roundOf(stored.mark()) >= read.round();
+  }
+
+  private static List<Piece> lastWithoutHole(List<Piece> pieces, List<Piece> lost) {
+    List<Piece> whole = pieces.stream().filter(Predicate.not(Set.copyOf(lost)::contains)).toList();
+    int first = Math.max(0, whole.size() - 1);
+    while (first > 0 && whole.get(first - 1).endOffset() == whole.get(first).baseOffset()) {
+      first--;
+    }
+    return whole.subList(first, whole.size());
+  }
+
+  private static String leftOut(List<Piece> all, List<Piece> lost, List<Piece> run, long start) {
+    long count = offsets(all, start) - offsets(lost, start) - offsets(run, start);
+    return count == 0 ? "" : " " + count + " earlier offsets are in the bucket, but are left out.";
+  }
+
+  private static long offsets(List<Piece> pieces, long start) {
+    return pieces.stream()
+        .mapToLong(piece -> piece.endOffset() - Math.max(start, piece.baseOffset()))
+        .sum();
+  }
+
+  private Optional<Manifest> read(ObjectKey key, Bucket.Entry entry) {
+    try {
+      return Optional.of(
+          entry.sizeBytes() == 0 // Its GET would fail as if the bucket did.
+              ? Manifest.decode(key, ByteBuffer.allocate(0))
+              : TierObjects.manifest(search.bucket(), key));
+    } catch (ApiException | BucketException failure) {
+      if (!TierObjects.isLost(failure)) {
+        throw failure;
+      }
+      unreadable.put(key, failure.getMessage());
+      return Optional.empty();
+    }
+  }
+
+  private static long roundOf(Optional<Mark> mark) {
+    return mark.map(Mark::round).orElse(0L);
+  }
+
+  private static Piece last(List<Piece> pieces) {
+    return pieces.get(pieces.size() - 1);
+  }
+}

@@ -1,0 +1,391 @@
+package io.gofka.log.tier.restore;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.gofka.common.ApiException;
+import io.gofka.common.Clock;
+import io.gofka.log.tier.format.LoanKey;
+import io.gofka.log.tier.format.Manifest;
+import io.gofka.log.tier.format.MarkObject;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.log.tier.format.ObjectKey.Kind;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.log.tier.format.PieceOrigin;
+import io.gofka.log.tier.restore.FoundFolder.Plan;
+import io.gofka.metadata.image.BucketOwnership;
+import io.gofka.metadata.image.DeleteDelay;
+import io.gofka.metadata.image.DeletedFolder;
+import io.gofka.metadata.image.Lineage;
+import io.gofka.metadata.image.Mark;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TiersImage;
+import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.platform.bucket.MemoryBucket;
+import io.gofka.platform.bus.Bus;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.protocol.message.RestoreTopicResponse.RestorableFolder;
+import io.vertx.core.Vertx;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.pcollections.TreePMap;
+
+/**
+ * Restores from deleted topics, from folders without manifests, and from folders of a cluster and
+ * its copy.
+ */
+@Timeout(60)
+class RestoreSourcesTest {
+  private static final String OWNER = "AAAAAAAAAAAAAAAAAAAAAA";
+  private static final String BORROWER = "BBBBBBBBBBBBBBBBBBBBBB";
+  private static final String FOLDER = OWNER + "/clicks-0000000a";
+  private static final Manifest.Topic CLICKS =
+      new Manifest.Topic("clicks", 2, 1, Map.of("retention.ms", "-1"));
+  private static final DeleteDelay DELAY = new DeleteDelay(60_000);
+
+  private final Vertx vertx = Vertx.vertx();
+  private final Bus bus = new Bus(vertx);
+  private final MemoryBucket bucket = new MemoryBucket(() -> 0);
+  private final Uploader original = new Uploader(1);
+  private TiersImage tiers = TiersImage.EMPTY;
+
+  /** A cluster with one broker. Each upload has ten records, and the run in its key. */
+  private final class Uploader {
+    private final int run;
+    private final List<List<Piece>> partitions = List.of(new ArrayList<>(), new ArrayList<>());
+    private Lineage lineage = Lineage.EMPTY;
+    private Optional<Mark> mark = Optional.empty();
+
+    Uploader(int run) {
+      this.run = run;
+    }
+
+    Uploader copy() {
+      var copy = new Uploader(run + 1);
+      copy.lineage = lineage;
+      IntStream.range(0, 2).forEach(i -> copy.partitions.get(i).addAll(partitions.get(i)));
+      copy.round();
+      return copy;
+    }
+
+    void round() {
+      removeMark();
+      mark = Optional.of(new Mark(lineage.lastRound() + 1, run));
+      lineage = lineage.with(mark.get());
+      bucket.put(MarkObject.key(OWNER, mark.get()), MarkObject.encode(lineage));
+    }
+
+    void removeMark() {
+      mark.ifPresent(last -> bucket.delete(MarkObject.key(OWNER, last)));
+    }
+
+    Optional<String> id() {
+      return mark.map(Mark::toString);
+    }
+
+    ObjectKey key(int partition, int generation, Kind kind) {
+      return new ObjectKey(ObjectKey.folderOf(FOLDER, partition), generation, 0, run, kind);
+    }
+
+    void upload(int partition, int count) {
+      List<Piece> pieces = partitions.get(partition);
+      for (int i = 0; i < count; i++) {
+        long base = pieces.size() * 10L;
+        ObjectKey key = key(partition, pieces.size() + 1, Kind.LOG);
+        var meta =
+            new PieceMeta(
+                List.of(new PieceMeta.Chunk(base + 10, 0, 10, 0, run)), List.of(), new byte[0]);
+        if (mark.isPresent()) {
+          meta =
+              meta.with(
+                  PieceOrigin.of(
+                      mark.get(),
+                      meta.piece(key, base, 0),
+                      0,
+                      pieces.stream().reduce((a, b) -> b)));
+        }
+        pieces.add(meta.piece(key, base, 0));
+        bucket.put(key.toString(), ByteBuffer.allocate(10).putLong(base).array());
+        bucket.put(key.as(Kind.META).toString(), meta.encode(key.as(Kind.META)));
+        ObjectKey manifest = key.as(Kind.MANIFEST);
+        bucket.put(
+            manifest.toString(),
+            new Manifest(CLICKS, 0, base + 10, 0, pieces, mark).encode(manifest));
+      }
+    }
+
+    /** In partition 0. */
+    void lose(Kind kind, int... generations) {
+      IntStream.of(generations).forEach(it -> bucket.delete(key(0, it, kind).toString()));
+    }
+  }
+
+  @BeforeEach
+  void start() {
+    vertx.deployVerticle(new RestoreVerticle(bus, bucket, Clock.SYSTEM)).await();
+  }
+
+  @AfterEach
+  void stop() {
+    vertx.close().await();
+  }
+
+  private RestoreQuery query(Optional<String> history) {
+    return new RestoreQuery(
+        "clicks",
+        history,
+        Optional.empty(),
+        (short) -1,
+        Map.of(),
+        30_000,
+        1,
+        tiers,
+        DELAY,
+        BrokerConfig.DEFAULTS);
+  }
+
+  private Plan plan() {
+    return plan(Optional.empty());
+  }
+
+  private Plan plan(Optional<String> history) {
+    return bus.request(RestoreVerticle.PLAN_RESTORE, query(history)).await();
+  }
+
+  private List<RestorableFolder> list() {
+    return bus.request(RestoreVerticle.LIST_FOLDERS, query(Optional.empty())).await().folders();
+  }
+
+  /** The offsets of each partition with uploads, and the run of its last upload. */
+  private static String taken(Plan plan) {
+    return plan.command().partitions().stream()
+        .flatMap(
+            it ->
+                ObjectKey.parse(it.manifest())
+                    .map(key -> it.startOffset() + "-" + it.endOffset() + " of " + key.random())
+                    .stream())
+        .collect(Collectors.joining(", "));
+  }
+
+  private static void assertHas(String part, Object text) {
+    assertTrue(text.toString().contains(part), text::toString);
+  }
+
+  private String refusal(Optional<String> history) {
+    return assertThrows(ApiException.class, () -> plan(history)).getMessage();
+  }
+
+  /** Both have one common upload in each partition. */
+  private Uploader startCopy() {
+    original.round();
+    original.upload(0, 1);
+    original.upload(1, 1);
+    return original.copy();
+  }
+
+  @Test
+  void allPartitionsComeFromTheChosenHistory() {
+    Uploader copy = startCopy();
+    original.round();
+    assertEquals("0-10 of 1, 0-10 of 1", taken(plan()));
+
+    original.upload(0, 30);
+    copy.upload(0, 1);
+    copy.upload(1, 2);
+    Optional<String> earlierId = copy.id();
+    copy.round();
+
+    assertHas(
+        "--history " + original.id().orElseThrow() + " (320 records", refusal(Optional.empty()));
+    assertEquals(
+        List.of(copy.id().orElseThrow(), original.id().orElseThrow()), list().get(0).histories());
+    assertEquals("0-310 of 1, 0-10 of 1", taken(plan(original.id())));
+    assertEquals("0-20 of 2, 0-30 of 2", taken(plan(earlierId)));
+    assertHas("has no history", refusal(Optional.of("x")));
+    assertHas(
+        "has no history", refusal(Optional.of(new Mark(1, 1).toString()))); // Both have issued it.
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void originalsUploadsBeforeItsNextRoundAreNotTheCopys(boolean manifestsAreLost) {
+    Uploader copy = startCopy();
+    copy.upload(0, 1);
+    original.upload(0, 3);
+    original.round();
+    if (manifestsAreLost) {
+      original.lose(Kind.MANIFEST, 1, 2, 3, 4);
+      copy.lose(Kind.MANIFEST, 2);
+    }
+
+    assertEquals("0-20 of 2, 0-10 of 1", taken(plan(copy.id())));
+    assertEquals("0-40 of 1, 0-10 of 1", taken(plan(original.id())));
+  }
+
+  @Test
+  void afterAClaimTheLosersHigherUploadsAreLeftOut() {
+    Uploader copy = startCopy();
+    original.round();
+    original.upload(0, 1);
+    copy.upload(0, 30);
+    copy.upload(1, 1);
+    copy.removeMark();
+    copy.lose(Kind.MANIFEST, 31);
+
+    assertEquals("0-20 of 1, 0-10 of 1", taken(plan()));
+    assertHas("Partitions 0, 1 have later uploads of another cluster", plan().described().notes());
+  }
+
+  @Test
+  void topicThatOnlyTheLoserOfAClaimHadIsRestored() {
+    original.round();
+    Uploader copy = original.copy();
+    copy.upload(0, 2);
+    copy.removeMark();
+
+    assertEquals("0-20 of 2", taken(plan()));
+  }
+
+  @Test
+  void upgradeAndRestartMakeNoSecondHistory() {
+    original.upload(1, 2);
+    original.round();
+    original.upload(0, 2);
+    original.copy().upload(0, 1);
+
+    assertEquals("0-30 of 2, 0-20 of 1", taken(plan()));
+    assertEquals(List.of(), plan().described().notes());
+  }
+
+  @Test
+  void twoWritersWithoutMarksAreNamed() {
+    original.upload(0, 2);
+    new Uploader(2).upload(0, 1);
+
+    assertHas("Partition 0 had two writers", plan().described().notes());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void lostManifestIsReplacedByThePieces(boolean hasMarks) {
+    if (hasMarks) {
+      original.round();
+    }
+    original.upload(0, 5);
+    original.lose(Kind.MANIFEST, 4, 5);
+    assertEquals("0-50 of 1", taken(plan()));
+    assertTrue(plan().lacksManifest() && !plan().described().settingsLost());
+
+    original.lose(Kind.MANIFEST, 1, 2, 3);
+    assertEquals("0-50 of 1", taken(plan()));
+    assertEquals("clicks", plan().command().name());
+    assertEquals(
+        List.of("retention.bytes=-1", "retention.ms=-1"),
+        plan().command().configs().stream().map(it -> it.key() + "=" + it.value()).toList());
+
+    original.lose(Kind.LOG, 3);
+    assertEquals("30-50 of 1", taken(plan()));
+    assertHas("20 earlier offsets are in the bucket", plan().described().notes());
+  }
+
+  /** With offsets 15 to 29, ten seconds ago. The fourth upload was never committed. */
+  private void deleteTopic(String retentionMs) {
+    original.round();
+    original.upload(0, 4);
+    var pointer = new TierPointer(3, original.key(0, 3, Kind.MANIFEST).toString(), 15, 30, 0);
+    var deleted =
+        new DeletedFolder(
+            "clicks",
+            1,
+            0,
+            Map.of("retention.ms", retentionMs),
+            List.of(pointer, TierPointer.EMPTY, TierPointer.EMPTY),
+            List.of(),
+            0,
+            false);
+    tiers =
+        tiers
+            .withDeletedFolders(TreePMap.singleton(FOLDER, deleted))
+            .withLineage(original.lineage)
+            .withOwnership(
+                new BucketOwnership(
+                    "archive",
+                    original.mark,
+                    10_000,
+                    BucketOwnership.Claim.NONE,
+                    List.of(),
+                    List.of()));
+  }
+
+  @Test
+  void deletedTopicIsTakenBackAsTheControllersKeptIt() {
+    deleteTopic("5");
+    original.copy().upload(0, 1);
+    original.round();
+
+    assertEquals(50_000, list().get(0).remainingMs());
+    assertHas("To keep them, restore with --config retention.ms=-1.", list().get(0).notes());
+    assertEquals("15-30 of 1", taken(plan()));
+    assertEquals(3, plan().command().partitions().size());
+    assertTrue(plan().command().takesBack());
+    assertHas(
+        "retention.ms=5 expire immediately. Retention deletes them", plan().described().notes());
+    assertEquals(List.of(), new Borrowing(OWNER, plan()).putKeys(new BucketSearch(bucket), 0));
+    assertEquals(List.of(), loans());
+  }
+
+  @Test
+  void missingObjectsDoNotShortenADeletedTopic() {
+    deleteTopic("-1");
+    original.lose(Kind.LOG, 2);
+    original.lose(Kind.MANIFEST, 3);
+
+    assertEquals("15-30 of 1", taken(plan()));
+    assertHas("Partition 0 lacks the objects of 5 offsets", plan().described().notes());
+  }
+
+  private List<LoanKey> loans() {
+    return bucket.list("", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
+        .flatMap(it -> LoanKey.parse(it.key()).stream())
+        .toList();
+  }
+
+  @Test
+  void borrowerPutsItsKeyAndTellsWhatTheOwnerMayDo() {
+    original.upload(0, 1);
+    var borrowing = new Borrowing(BORROWER, plan());
+    var search = new BucketSearch(bucket);
+
+    assertHas("seems to be still running. It has no marks", borrowing.putKeys(search, 1_000));
+    assertEquals(List.of(new LoanKey(FOLDER, BORROWER)), loans());
+    assertHas(OWNER + " has no marks", borrowing.putKeys(search, 3_600_000));
+
+    original.round();
+    assertHas(
+        "still running. Its later uploads are not restored.", borrowing.putKeys(search, 1_000));
+    assertEquals(List.of(), borrowing.putKeys(search, 3_600_000));
+
+    var refusing =
+        new BucketSearch(
+            new TimeLimitedBucket(
+                bucket,
+                () -> {
+                  throw new BucketException("Access is denied.");
+                }));
+    assertHas("The brokers try again. Access is denied.", borrowing.putKeys(refusing, 0));
+  }
+}

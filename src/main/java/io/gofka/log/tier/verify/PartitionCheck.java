@@ -2,6 +2,7 @@ package io.gofka.log.tier.verify;
 
 import io.gofka.common.ApiException;
 import io.gofka.log.tier.TierObjects;
+import io.gofka.log.tier.format.Envelope;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
@@ -22,8 +23,6 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * Checks one page of a partition's objects, on a worker. A page has at least one piece, and ends
@@ -33,9 +32,6 @@ import java.util.regex.Pattern;
 final class PartitionCheck {
   static final int PAGE_MS = 5_000;
   static final int PAGE_PROBLEMS = 1_000;
-
-  /** The cause in the message with which a manifest or meta is refused as damaged. */
-  private static final Pattern DAMAGE = Pattern.compile(" is damaged: ([^.]*)");
 
   /** An object that the pointer or the manifest names. No size is stored for a manifest. */
   private record Expected(ObjectKey key, OptionalInt sizeBytes, long startOffset, long endOffset) {}
@@ -179,9 +175,8 @@ final class PartitionCheck {
     try {
       return Optional.of(download.get());
     } catch (ApiException undecodable) {
-      Matcher damage = DAMAGE.matcher(undecodable.getMessage());
-      if (damage.find()) {
-        report(object, State.DAMAGED, "It can't be decoded: " + damage.group(1) + ".");
+      if (Envelope.isDamage(undecodable)) {
+        report(object, State.DAMAGED, "Its checksum or its content is wrong.");
       } else { // The format of a later release is no reason to give up records.
         report(object, State.UNREADABLE, undecodable.getMessage());
       }

@@ -15,6 +15,7 @@ import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.BrokerSecurity;
 import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.BrokerLifecycle;
@@ -229,7 +230,8 @@ final class NodeRegistration {
         .map(
             at ->
                 BrokerBucket.addedTo(
-                    Features.supported(), at.configuredLocation(), at.resolvedLocation()));
+                    Features.supported(), at.configuredLocation(), at.resolvedLocation()))
+        .map(new DeleteDelay(RemoteConfig.deleteDelayMs(config.kafka()))::addedTo);
   }
 
   private static Endpoint unadvertised(Listener listener) {

@@ -3,6 +3,7 @@ package io.gofka.system;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.InLongRuns;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.GofkaProcess;
@@ -65,8 +66,20 @@ class ReleasedDataIT {
   @ValueSource(booleans = {false, true})
   @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the release.
   void opensWholeAndIsWrittenOn(boolean killed) throws Exception {
+    openDataOf(EarlierRelease.LATEST, killed);
+  }
+
+  @InLongRuns
+  @ParameterizedTest(name = "killed: {0}")
+  @ValueSource(booleans = {false, true})
+  @Timeout(value = 20, unit = TimeUnit.MINUTES)
+  void dataOfTheFirstReleaseOpensToo(boolean killed) throws Exception {
+    openDataOf(EarlierRelease.FIRST, killed);
+  }
+
+  private void openDataOf(EarlierRelease release, boolean killed) throws Exception {
     try (var node = new GofkaProcess(settings())) {
-      node.replaceJar(EarlierRelease.LATEST.jar());
+      node.replaceJar(release.jar());
       node.start();
       try (var queue = new ShareQueue(open).create(Map.of());
           var producer = KafkaClients.producer(open, Map.of("transactional.id", "billing"))) {

@@ -114,7 +114,7 @@ class RollingUpgradeIT {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void controllersAndBrokersOfTheirOwnAreUpgradedInAnyOrder() throws Exception {
-    Path before = EarlierRelease.LATEST.jar();
+    Path before = EarlierRelease.FIRST.jar();
     try (var cluster = Cluster.separate(NODES, NODES, SETTINGS)) {
       cluster.nodes().forEach(node -> ((GofkaProcess) node).replaceJar(before));
       cluster.start();

@@ -71,7 +71,7 @@ class TieredRestoreIT {
     return gofka(node, exitCode, line);
   }
 
-  private static String gofka(Broker node, int exitCode, String line) {
+  static String gofka(Broker node, int exitCode, String line) {
     CommandLineCalls calls = new CommandLineCalls();
     int code = calls.run(List.of((line + " -b " + node.bootstrap()).split(" ")));
     String printed = calls.out.toString() + calls.err;

@@ -7,7 +7,6 @@ import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bus.Address;
 import io.gofka.platform.bus.Announcement;
-import io.gofka.protocol.message.ClaimBucketResponse;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import java.util.List;
 import java.util.Map;
@@ -283,8 +282,11 @@ public final class LogAddresses {
    * Answered by TierVerticle. Errors: those of {@code Commands.BEGIN_ROUND}; KAFKA_STORAGE_ERROR;
    * POLICY_VIOLATION during another claim.
    */
-  public static final Address<ClaimBucket, ClaimBucketResponse> TIER_CLAIM =
-      new Address<>("tier.claim");
+  public static final Address<ClaimBucket, Void> TIER_CLAIM = new Address<>("tier.claim");
+
+  /** Changes nothing. The same errors. */
+  public static final Address<ClaimBucket, ClaimBucket.Preview> TIER_PREVIEW_CLAIM =
+      new Address<>("tier.preview-claim");
 
   private LogAddresses() {}
 }

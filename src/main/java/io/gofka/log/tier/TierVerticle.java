@@ -12,8 +12,7 @@ import io.gofka.log.message.LogShards;
 import io.gofka.log.message.MeasureTiers;
 import io.gofka.log.message.MeasureTiers.Partition;
 import io.gofka.log.message.MeasureTiers.Status;
-import io.gofka.log.tier.owner.BucketOwner;
-import io.gofka.log.tier.owner.OwnerHost;
+import io.gofka.log.tier.owner.OwnerShell;
 import io.gofka.metadata.command.Command;
 import io.gofka.metadata.command.CommandRequest;
 import io.gofka.metadata.command.Commands;
@@ -48,7 +47,7 @@ import org.slf4j.Logger;
 
 /**
  * What a broker with a bucket does once for all shards: it checks the bucket, sends their commits
- * together, runs the {@link BucketOwner}, and gives the status. Its stop closes the bucket.
+ * together, runs the {@link OwnerShell}, and gives the status. Its stop closes the bucket.
  */
 public final class TierVerticle extends VerticleBase {
   private static final Logger LOG = Loggers.of(TierVerticle.class);
@@ -70,7 +69,7 @@ public final class TierVerticle extends VerticleBase {
   private static final long CHECK_WAIT_MS = 3_000;
 
   /** One is for the check. */
-  private static final int THREADS = 1 + BucketOwner.THREADS;
+  private static final int THREADS = 1 + OwnerShell.THREADS;
 
   /** Above the bucket's deadlines, so that Vert.x doesn't warn. */
   private static final long MAX_WORK_MINUTES = 60;
@@ -86,7 +85,7 @@ public final class TierVerticle extends VerticleBase {
   private final LazyBucket bucket;
   private final Clock clock;
   private final RandomGenerator random;
-  private final BucketOwner owner;
+  private final OwnerShell owner;
   private final List<Asked> waiting = new ArrayList<>();
   private WorkerExecutor workers;
   private ClusterImage image = ClusterImage.EMPTY;
@@ -113,7 +112,7 @@ public final class TierVerticle extends VerticleBase {
     this.bucket = bucket;
     this.clock = clock;
     this.random = random;
-    this.owner = new BucketOwner(new Host(), brokerId, brokerEpoch);
+    this.owner = new OwnerShell(new Host(), brokerId, brokerEpoch);
   }
 
   @Override
@@ -124,7 +123,8 @@ public final class TierVerticle extends VerticleBase {
         .onSuccess(this::onImage)
         .compose(v -> handlers.serve(LogAddresses.TIER_UPDATE, this::update))
         .compose(v -> handlers.serve(LogAddresses.TIER_STATUS, this::status))
-        .compose(v -> handlers.serve(LogAddresses.TIER_CLAIM, owner::claim))
+        .compose(v -> handlers.serve(LogAddresses.TIER_CLAIM, asked -> owner.claim()))
+        .compose(v -> handlers.serve(LogAddresses.TIER_PREVIEW_CLAIM, owner::preview))
         .onSuccess(
             v -> {
               check();
@@ -230,7 +230,7 @@ public final class TierVerticle extends VerticleBase {
     }
   }
 
-  private final class Host implements OwnerHost {
+  private final class Host implements OwnerShell.Host {
     @Override
     public ClusterImage image() {
       return image;

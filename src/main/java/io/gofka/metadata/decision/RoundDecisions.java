@@ -12,6 +12,7 @@ import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.record.TierRecords;
 import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.BeginRoundReply;
+import io.gofka.protocol.message.BeginRoundReply.IssuedMark;
 import io.gofka.protocol.message.BucketMarkRecord;
 import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.FinishRoundReply;
@@ -41,7 +42,13 @@ final class RoundDecisions {
     checkLocation(image, command.location());
     long round = image.tiers().lineage().lastRound() + 1;
     records.add(new BucketMarkRecord().round(round).run(command.run()));
-    return new Decision<>(records, new BeginRoundReply().round(round));
+    BeginRoundReply reply = new BeginRoundReply().round(round);
+    image
+        .tiers()
+        .lineage()
+        .lastRounds()
+        .forEach((run, last) -> reply.earlierMarks().add(new IssuedMark().round(last).run(run)));
+    return new Decision<>(records, reply);
   }
 
   /** See {@link io.gofka.metadata.command.Commands#FINISH_ROUND}. */
@@ -137,7 +144,7 @@ final class RoundDecisions {
   private static void checkLocation(ClusterImage image, String location) {
     boolean isRegistered =
         image.brokers().values().stream()
-            .flatMap(broker -> BrokerBucket.in(broker.features()).stream())
+            .flatMap(broker -> BrokerBucket.resolvedIn(broker.features()).stream())
             .anyMatch(location::equals);
     if (!isRegistered || BrokerBucket.locationCount(image) != 1) {
       throw new ApiException(

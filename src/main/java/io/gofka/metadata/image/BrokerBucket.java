@@ -43,11 +43,24 @@ public final class BrokerBucket {
     return after(AT, features);
   }
 
+  /** The same in the form that doesn't depend on how the settings spell it. */
+  public static Optional<String> resolvedIn(Map<String, VersionRange> features) {
+    return after(RESOLVED, features).or(() -> in(features));
+  }
+
   private static Optional<String> after(String prefix, Map<String, VersionRange> features) {
     return features.keySet().stream()
         .filter(name -> name.startsWith(prefix))
         .map(name -> name.substring(prefix.length()))
         .findFirst();
+  }
+
+  /** The number of active brokers with a bucket and a lower id. */
+  public static long activeBefore(ClusterImage image, int brokerId) {
+    return image.brokers().values().stream()
+        .filter(broker -> broker.id() < brokerId && broker.isActive())
+        .filter(broker -> in(broker.features()).isPresent())
+        .count();
   }
 
   /** How many different locations the registered brokers with a bucket have. */

@@ -19,6 +19,7 @@ import io.gofka.protocol.message.AlterUserScramCredentialsRequest;
 import io.gofka.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.BeginRoundReply;
+import io.gofka.protocol.message.BeginRoundReply.IssuedMark;
 import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.FinishRoundCommand.ListedMark;
 import io.gofka.protocol.message.FinishRoundReply;
@@ -299,7 +300,10 @@ class CommandBytesTest {
                             .partition(2)
                             .errorCode(ErrorCode.FENCED_LEADER_EPOCH.code())
                             .errorMessage("e")))),
-        arguments("begin-round", Commands.BEGIN_ROUND, new BeginRoundReply().round(1)),
+        arguments(
+            "begin-round",
+            Commands.BEGIN_ROUND,
+            new BeginRoundReply().round(1).earlierMarks(List.of(new IssuedMark().round(2).run(3)))),
         arguments(
             "finish-round",
             Commands.FINISH_ROUND,

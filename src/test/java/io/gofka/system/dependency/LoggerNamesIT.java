@@ -11,6 +11,9 @@ import io.gofka.common.Loggers;
 import io.gofka.support.ClassesThatUse;
 import io.gofka.system.process.EarlierRelease;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,17 +22,24 @@ import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.slf4j.LoggerFactory;
 
 /** A level or an appender that a user has set for a logger of the last release still reaches it. */
 class LoggerNamesIT {
   @Test
   @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the release.
-  void everyLoggerOfTheReleaseHasKeptItsName() throws IOException {
+  void everyLoggerOfTheReleaseHasKeptItsName() throws IOException, ReflectiveOperationException {
     Set<String> names = new TreeSet<>();
-    try (var release = new JarFile(EarlierRelease.LATEST.classes().toFile())) {
-      askingForALogger(importer(LoggerFactory.class).importJar(release), LoggerFactory.class)
-          .forEach(writer -> names.add(writer.getName()));
+    Path classes = EarlierRelease.LATEST.classes();
+    URL[] ofRelease = {EarlierRelease.LATEST.jar().toUri().toURL()};
+    try (var release = new JarFile(classes.toFile());
+        var loader = new URLClassLoader(ofRelease, null)) {
+      var nameOf =
+          loader.loadClass(Loggers.class.getName()).getDeclaredMethod("nameOf", String.class);
+      nameOf.setAccessible(true);
+      for (JavaClass writer :
+          askingForALogger(importer(Loggers.class).importJar(release), Loggers.class).toList()) {
+        names.add((String) nameOf.invoke(null, writer.getName()));
+      }
     }
     assertTrue(names.size() > 100, "only " + names.size() + " loggers were found");
 

@@ -18,8 +18,12 @@ import org.junit.jupiter.api.Assumptions;
  * cache directory, so that it is built only once: {@code mvn clean} doesn't remove it.
  */
 public final class EarlierRelease {
-  /** 0.1.0, which users have: its promises hold for every later commit. */
+  /** 0.2.0, which users have: its promises hold for every later commit. */
   public static final EarlierRelease LATEST =
+      new EarlierRelease("1f3dcc46da3ec6e6b70a8481988c4e103bbbadd2");
+
+  /** 0.1.0, whose promises hold as well. */
+  public static final EarlierRelease FIRST =
       new EarlierRelease("d466293e754c1917ca96c9620efb4ddad04d6e5f");
 
   private static final Duration GIT_LIMIT = Duration.ofMinutes(1);

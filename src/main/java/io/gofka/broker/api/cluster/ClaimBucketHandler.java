@@ -8,11 +8,15 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.message.ClaimBucket;
 import io.gofka.log.message.LogAddresses;
+import io.gofka.metadata.image.DeleteDelay;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.platform.security.Operation;
 import io.gofka.protocol.ApiMessage;
 import io.gofka.protocol.message.ClaimBucketRequest;
 import io.gofka.protocol.message.ClaimBucketResponse;
+import io.gofka.protocol.message.ClaimBucketResponse.ForeignMark;
+import io.gofka.protocol.message.ClaimBucketResponse.LentFolder;
+import io.gofka.protocol.message.ClaimBucketResponse.UnusedUploads;
 import io.vertx.core.Future;
 
 /**
@@ -34,10 +38,34 @@ public final class ClaimBucketHandler implements ApiHandler<ClaimBucketRequest> 
     if (RemoteConfig.of(broker.config().get()).isEmpty()) {
       throw new ApiException(ErrorCode.INVALID_REQUEST, RestoreTopicHandler.NO_BUCKET);
     }
-    var asked =
-        new ClaimBucket(
-            request.validateOnly(), Math.max(0, Math.min(request.timeoutMs(), MAX_TIMEOUT_MS)));
-    return broker.bus().request(LogAddresses.TIER_CLAIM, asked).map(Reply::of);
+    var asked = new ClaimBucket(Math.max(0, Math.min(request.timeoutMs(), MAX_TIMEOUT_MS)));
+    return request.validateOnly()
+        ? broker.bus().request(LogAddresses.TIER_PREVIEW_CLAIM, asked).map(this::reply)
+        : broker
+            .bus()
+            .request(LogAddresses.TIER_CLAIM, asked)
+            .map(done -> Reply.of(new ClaimBucketResponse()));
+  }
+
+  private Reply reply(ClaimBucket.Preview preview) {
+    var response =
+        new ClaimBucketResponse()
+            .location(preview.location())
+            .deleteDelayMs(DeleteDelay.of(broker.image().get()).ms())
+            .newLocation(preview.isNewLocation())
+            .conflict(preview.hasConflict())
+            .unexamined(preview.unexamined());
+    for (ClaimBucket.OtherMark it : preview.marks()) {
+      response.marks().add(new ForeignMark().name(it.mark().toString()).writtenMs(it.writtenMs()));
+    }
+    for (var loan : preview.loans()) {
+      response.loans().add(new LentFolder().folder(loan.folder()).borrower(loan.borrower()));
+    }
+    for (ClaimBucket.Unused it : preview.unused()) {
+      var uploads = new UnusedUploads().folder(it.folder()).count(it.count());
+      response.unused().add(uploads.sizeBytes(it.sizeBytes()).latestMs(it.latestMs()));
+    }
+    return Reply.of(response);
   }
 
   @Override

@@ -1,15 +1,12 @@
 package io.gofka.log.tier.owner;
 
 import io.gofka.common.ApiException;
+import io.gofka.log.message.ClaimBucket;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TiersImage;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
-import io.gofka.protocol.message.ClaimBucketResponse;
-import io.gofka.protocol.message.ClaimBucketResponse.ForeignMark;
-import io.gofka.protocol.message.ClaimBucketResponse.LentFolder;
-import io.gofka.protocol.message.ClaimBucketResponse.UnusedUploads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,49 +25,36 @@ final class ClaimPreview {
    * @param image not older than the listing, so that it knows all own marks
    * @param hasTime false when the remaining folders are only to be counted
    */
-  static ClaimBucketResponse read(
+  static ClaimBucket.Preview read(
       Bucket bucket,
       MarkListing listing,
       ClusterImage image,
       String location,
       BooleanSupplier hasTime) {
     TiersImage tiers = image.tiers();
-    var answer =
-        new ClaimBucketResponse()
-            .location(location)
-            .newLocation(Rounds.isNewLocation(bucket, image, location))
-            .conflict(tiers.ownership().hasConflict());
-    listing.marksThat(mark -> !tiers.isOwn(mark)).stream()
-        .limit(MAX_SHOWN)
-        .forEach(
-            mark ->
-                answer
-                    .marks()
-                    .add(
-                        new ForeignMark()
-                            .name(mark.toString())
-                            .writtenMs(listing.marks().get(mark))));
-    listing.loans().stream()
-        .limit(MAX_SHOWN)
-        .forEach(
-            loan ->
-                answer
-                    .loans()
-                    .add(new LentFolder().folder(loan.folder()).borrower(loan.borrower())));
-    answer.conflict(answer.conflict() || !answer.marks().isEmpty());
+    List<ClaimBucket.OtherMark> foreign =
+        listing.marksThat(mark -> !tiers.isOwn(mark)).stream()
+            .limit(MAX_SHOWN)
+            .map(mark -> new ClaimBucket.OtherMark(mark, listing.marks().get(mark)))
+            .toList();
+    boolean hasConflict = tiers.ownership().hasConflict() || !foreign.isEmpty();
     Set<String> lent = listing.lentFolders();
-    Map<String, UnusedUploads> byFolder = new TreeMap<>();
+    Map<String, ClaimBucket.Unused> byFolder = new TreeMap<>();
+    int unexamined = 0;
     for (Sweep.Target target : targets(image)) {
-      if (answer.conflict() || lent.contains(target.topicFolder())) {
-        var unused =
-            byFolder.computeIfAbsent(
-                target.topicFolder(), folder -> new UnusedUploads().folder(folder));
-        if (!count(bucket, new Sweep(target), unused, hasTime)) {
-          answer.unexamined(answer.unexamined() + 1);
-        }
+      boolean isAtStake = hasConflict || lent.contains(target.topicFolder());
+      if (isAtStake && !count(bucket, new Sweep(target), byFolder, hasTime)) {
+        unexamined++;
       }
     }
-    return answer.unused(byFolder.values().stream().filter(it -> it.count() > 0).toList());
+    return new ClaimBucket.Preview(
+        location,
+        listing.isNewLocation(bucket, image, location),
+        hasConflict,
+        foreign,
+        listing.loans().stream().limit(MAX_SHOWN).toList(),
+        List.copyOf(byFolder.values()),
+        unexamined);
   }
 
   private static List<Sweep.Target> targets(ClusterImage image) {
@@ -96,16 +80,23 @@ final class ClaimPreview {
 
   /** Returns whether the whole folder is counted. */
   private static boolean count(
-      Bucket bucket, Sweep sweep, UnusedUploads sum, BooleanSupplier hasTime) {
+      Bucket bucket,
+      Sweep sweep,
+      Map<String, ClaimBucket.Unused> byFolder,
+      BooleanSupplier hasTime) {
     try {
       while (hasTime.getAsBoolean()) {
         for (Bucket.Entry object : sweep.nextPage(bucket)) {
           if (ObjectKey.parse(object.key())
               .filter(key -> key.kind() == ObjectKey.Kind.LOG)
               .isPresent()) {
-            sum.count(sum.count() + 1)
-                .sizeBytes(sum.sizeBytes() + object.sizeBytes())
-                .latestMs(Math.max(sum.latestMs(), object.modifiedTimestampMs()));
+            var upload =
+                new ClaimBucket.Unused(
+                    sweep.target().topicFolder(),
+                    1,
+                    object.sizeBytes(),
+                    object.modifiedTimestampMs());
+            byFolder.merge(upload.folder(), upload, ClaimBucket.Unused::plus);
           }
         }
         if (sweep.isDone()) {

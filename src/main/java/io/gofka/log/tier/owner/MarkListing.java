@@ -2,6 +2,9 @@ package io.gofka.log.tier.owner;
 
 import io.gofka.log.tier.format.LoanKey;
 import io.gofka.log.tier.format.MarkObject;
+import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.metadata.image.BucketOwnership;
+import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Mark;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
@@ -22,6 +25,7 @@ import java.util.stream.Collectors;
  */
 record MarkListing(Map<Mark, Long> marks, Set<LoanKey> loans) {
   private static final int MAX_OBJECTS = 50_000;
+  private static final int FOLDERS_TRIED = 10;
 
   /** On a worker. */
   static MarkListing read(Bucket bucket, String clusterId) {
@@ -48,6 +52,34 @@ record MarkListing(Map<Mark, Long> marks, Set<LoanKey> loans) {
 
   List<Mark> marksThat(Predicate<Mark> test) {
     return marks.keySet().stream().filter(test).toList();
+  }
+
+  /** Whether the cluster has objects, but not at the location of this listing. On a worker. */
+  boolean isNewLocation(Bucket bucket, ClusterImage image, String location) {
+    BucketOwnership ownership = image.tiers().ownership();
+    if (location.equals(ownership.location())
+        || !marksThat(mark -> mark.round() >= ownership.lastRound()).isEmpty()) {
+      return false;
+    }
+    if (ownership.lastMark().isPresent()) {
+      return true;
+    }
+    // Release 0.2.0 has left no marks, only uploads.
+    List<String> folders =
+        image.tiers().topics().values().stream()
+            .flatMap(topic -> topic.pointers().values().stream())
+            .flatMap(pointer -> ObjectKey.parse(pointer.manifest()).stream())
+            .map(ObjectKey::folder)
+            .limit(FOLDERS_TRIED)
+            .toList();
+    return !folders.isEmpty()
+        && folders.stream()
+            .allMatch(
+                folder ->
+                    bucket
+                        .list(folder + "/", Bucket.Depth.ALL, Bucket.NO_TOKEN)
+                        .objects()
+                        .isEmpty());
   }
 
   SortedSet<String> lentFolders() {

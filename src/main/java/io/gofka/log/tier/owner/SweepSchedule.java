@@ -1,6 +1,7 @@
 package io.gofka.log.tier.owner;
 
 import io.gofka.log.tier.format.ObjectKey;
+import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
@@ -53,7 +54,7 @@ final class SweepSchedule {
                 }
               }
             });
-    if (BucketOwner.brokersBefore(image, brokerId) == 0) {
+    if (BrokerBucket.activeBefore(image, brokerId) == 0) {
       emptying(image).map(Sweep.WholeFolder::new).forEach(targets::add);
     }
     byFolder

@@ -5,14 +5,15 @@
  * restart. So neither side wins: both upload, and each pauses the other's deletions.
  *
  * <ul>
- *   <li>{@link Rounds} puts this cluster's marks, and has the controllers judge all marks.
- *   <li>{@link Loans} blocks deletions in the other clusters' folders that restored topics read.
+ *   <li>{@link RoundsShell} puts this cluster's marks, and has the controllers judge all marks.
+ *   <li>{@link LoansShell} blocks deletions in the other clusters' folders that restored topics
+ *       read.
  *   <li>{@link SweepSchedule} says which folders may have objects that have waited for the delete
- *       delay, a {@link Sweep} finds their keys, and the {@link Sweeper} deletes them after one
+ *       delay, a {@link Sweep} finds their keys, and the {@link SweepShell} deletes them after one
  *       more round.
  *   <li>{@link ClaimPreview} shows what an operator's claim would give up.
  * </ul>
  *
- * <p>{@link BucketOwner} runs them for one broker.
+ * <p>{@link OwnerShell} runs them for one broker.
  */
 package io.gofka.log.tier.owner;

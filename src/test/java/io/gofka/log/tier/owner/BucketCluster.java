@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.log.message.ClaimBucket;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
@@ -21,7 +20,6 @@ import io.gofka.metadata.record.ImageUpdate;
 import io.gofka.metadata.record.Images;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.protocol.message.BeginRoundCommand;
-import io.gofka.protocol.message.ClaimBucketResponse;
 import io.gofka.protocol.message.ClusterRecord;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.DeleteTopicsRequest;
@@ -134,8 +132,8 @@ final class BucketCluster {
     bucket.clusters.remove(this);
   }
 
-  Future<ClaimBucketResponse> claim() {
-    return owner(2).claim(new ClaimBucket(false, 60_000));
+  Future<Void> claim() {
+    return owner(2).claim();
   }
 
   // ---- what users do
@@ -239,7 +237,7 @@ final class BucketCluster {
 
   // ---- what tests ask
 
-  BucketOwner owner(int brokerId) {
+  OwnerShell owner(int brokerId) {
     return brokers.get(brokerId).owner;
   }
 

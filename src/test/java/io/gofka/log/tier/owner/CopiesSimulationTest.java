@@ -9,29 +9,62 @@ import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.TieredTopicImage;
 import io.gofka.metadata.record.MetadataSnapshot;
 import io.gofka.platform.bucket.BucketException;
+import io.gofka.simulation.MutationProof;
+import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import io.gofka.support.Amount;
+import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * Clusters, their copies and a cluster that restores their topics share a {@link SharedBucket},
  * which fails the test when a needed object is deleted. No cluster is down for a whole delete
  * delay, unless it is given up.
  */
-class CopiesSimulationTest {
+@ExtendWith(QuietLogs.class)
+public class CopiesSimulationTest {
   private static final String ID = "original";
 
   @Test
   void noNeededObjectIsDeletedAndAllOthersAreInTheEnd() {
     Seeds.run(
         getClass(),
-        Integer.getInteger("gofka.sim.seeds", Amount.of(30, 3_000)),
+        Integer.getInteger("gofka.sim.seeds", Amount.of(15, 3_000)),
         seed -> new Run(seed).all());
+  }
+
+  @InLongRuns
+  @Test
+  void mutantsAreFound() {
+    var outcomes =
+        OwnerMutants.all().stream()
+            .map(
+                mutant ->
+                    MutationProof.hunt(
+                        mutant, getClass().getName(), Set.of("io.gofka.metadata", "io.gofka.log")))
+            .toList();
+    outcomes.forEach(System.out::println);
+    assertEquals(List.of(), outcomes.stream().filter(outcome -> !outcome.found()).toList());
+  }
+
+  /** For {@link MutationProof}. */
+  public static String firstFailure(long from, long count) {
+    try {
+      Seeds.run(
+          CopiesSimulationTest.class,
+          LongStream.range(from, from + count),
+          seed -> new Run(seed).all());
+      return "";
+    } catch (AssertionError found) {
+      return found.getMessage();
+    }
   }
 
   private static final class Run {

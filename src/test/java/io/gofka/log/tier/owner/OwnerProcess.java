@@ -14,11 +14,11 @@ import io.vertx.core.Promise;
 import java.util.function.Function;
 
 /**
- * One life of a simulated broker: a real {@link BucketOwner} whose image, calls and commands are
+ * One life of a simulated broker: a real {@link OwnerShell} whose image, calls and commands are
  * late.
  */
-final class OwnerProcess implements OwnerHost {
-  final BucketOwner owner;
+final class OwnerProcess implements OwnerShell.Host {
+  final OwnerShell owner;
   private final BucketCluster cluster;
   private final SharedBucket bucket;
   private final World world;
@@ -30,7 +30,7 @@ final class OwnerProcess implements OwnerHost {
     this.bucket = cluster.bucket;
     this.world = bucket.world;
     this.image = cluster.image;
-    this.owner = new BucketOwner(this, brokerId, 0);
+    this.owner = new OwnerShell(this, brokerId, 0);
     later(this::tick);
   }
 

@@ -4,36 +4,65 @@ import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.Loggers;
 import io.gofka.log.message.ClaimBucket;
+import io.gofka.metadata.command.Command;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.DeleteDelay;
+import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
-import io.gofka.protocol.message.ClaimBucketResponse;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 
 /**
- * Runs one broker's {@link Rounds}, {@link Loans} and {@link Sweeper}. Confined to one thread. Each
- * broker runs a round before its first upload. Later rounds are run by the first active broker, and
- * by the other brokers when they are overdue.
+ * Runs one broker's {@link RoundsShell}, {@link LoansShell} and {@link SweepShell}. Confined to one
+ * thread. Each broker runs a round before its first upload. Later rounds are run by the first
+ * active broker, and by the other brokers when they are overdue.
  */
-public final class BucketOwner {
-  private static final Logger LOG = Loggers.of(BucketOwner.class);
+public final class OwnerShell {
+  private static final Logger LOG = Loggers.of(OwnerShell.class);
 
   /** Also one each for rounds, loans and a claim's preview. */
-  public static final int THREADS = Sweeper.PARALLEL_DELETES + 3;
+  public static final int THREADS = SweepShell.PARALLEL_DELETES + 3;
 
   private static final long LONGEST_TICK_MS = 1_000;
   private static final long LONGEST_RETRY_MS = 5_000;
   private static final int MOST_ROUNDS_OVERDUE = 3;
   private static final long PROBLEM_LOG_INTERVAL_MS = 60_000;
+
+  /** What the shell needs of its broker. Futures complete on the shell's thread. */
+  public interface Host {
+    /** May be behind the controllers' answers. */
+    ClusterImage image();
+
+    /** Also for workers. */
+    long nowMs();
+
+    /** Must differ between a process and its copy. */
+    long randomLong();
+
+    /** Calls the bucket on a worker; at most {@link #THREADS} are needed at a time. */
+    <T> Future<T> call(Function<Bucket, T> work);
+
+    /** Asks the active controller. After a failure, the change may be made or not. */
+    <Q, R> Future<R> ask(Command<Q, R> command, Q asked);
+
+    default Future<Void> change(Consumer<Bucket> work) {
+      return call(
+          bucket -> {
+            work.accept(bucket);
+            return null;
+          });
+    }
+  }
 
   /** Work that is repeated, never twice at a time. */
   private final class Job {
@@ -61,27 +90,27 @@ public final class BucketOwner {
     }
   }
 
-  private final OwnerHost host;
+  private final Host host;
   private final int brokerId;
   private final long brokerEpoch;
-  private final Loans loans;
-  private final Rounds rounds;
+  private final LoansShell loans;
+  private final RoundsShell rounds;
   private final SweepSchedule schedule;
   private final Job marking = new Job();
   private final Job borrowing = new Job();
   private final Job sweeping = new Job();
   private boolean hadConflict;
-  private boolean isClaiming;
+  private Future<?> claiming = Future.succeededFuture();
 
   /**
    * @param brokerEpoch of this process; an earlier registration may have another bucket
    */
-  public BucketOwner(OwnerHost host, int brokerId, long brokerEpoch) {
+  public OwnerShell(Host host, int brokerId, long brokerEpoch) {
     this.host = host;
     this.brokerId = brokerId;
     this.brokerEpoch = brokerEpoch;
-    this.loans = new Loans(host);
-    this.rounds = new Rounds(host, brokerId, loans);
+    this.loans = new LoansShell(host);
+    this.rounds = new RoundsShell(host, brokerId, loans);
     this.schedule = new SweepSchedule(brokerId);
   }
 
@@ -99,7 +128,7 @@ public final class BucketOwner {
     }
     logConflict(image.tiers().ownership());
     long intervalMs = DeleteDelay.of(image).roundIntervalMs();
-    long rank = Math.min(brokersBefore(image, brokerId), MOST_ROUNDS_OVERDUE);
+    long rank = Math.min(BrokerBucket.activeBefore(image, brokerId), MOST_ROUNDS_OVERDUE);
     if (rank == 0) {
       borrowing.maybeRun(intervalMs, loans::renew);
     } else {
@@ -116,7 +145,7 @@ public final class BucketOwner {
       marking.maybeRun(Math.min(intervalMs, LONGEST_RETRY_MS), rounds::check);
     }
     if (rounds.hasMarked() && !hadConflict) {
-      sweeping.maybeRun(intervalMs, () -> new Sweeper(host, rounds, schedule).run());
+      sweeping.maybeRun(intervalMs, () -> new SweepShell(host, rounds, schedule).run());
     }
   }
 
@@ -125,14 +154,6 @@ public final class BucketOwner {
         .broker(brokerId)
         .filter(broker -> broker.epoch() >= brokerEpoch)
         .isPresent();
-  }
-
-  /** The number of active brokers with a bucket and a lower id. */
-  static long brokersBefore(ClusterImage image, int brokerId) {
-    return image.brokers().values().stream()
-        .filter(broker -> broker.id() < brokerId && broker.isActive())
-        .filter(broker -> BrokerBucket.in(broker.features()).isPresent())
-        .count();
   }
 
   private void logConflict(BucketOwnership ownership) {
@@ -196,32 +217,32 @@ public final class BucketOwner {
   }
 
   /** See {@link io.gofka.log.message.LogAddresses#TIER_CLAIM}. */
-  public Future<ClaimBucketResponse> claim(ClaimBucket asked) {
+  public Future<Void> claim() {
+    return exclusively(() -> rounds.claim().onSuccess(done -> marking.problem = "").mapEmpty());
+  }
+
+  /** Counts uploads for half of the request's time. */
+  public Future<ClaimBucket.Preview> preview(ClaimBucket asked) {
     String location = rounds.location();
-    if (isClaiming) {
+    return exclusively(() -> preview(location, host.nowMs() + asked.maxWaitMs() / 2));
+  }
+
+  private <T> Future<T> exclusively(Supplier<Future<T>> work) {
+    if (!claiming.isComplete()) {
       throw new ApiException(
           ErrorCode.POLICY_VIOLATION, "Another claim is running. Try again after it.");
     }
-    isClaiming = true;
-    Future<ClaimBucketResponse> answer =
-        asked.isPreview()
-            ? preview(location, host.nowMs() + asked.maxWaitMs() / 2)
-            : rounds
-                .claim()
-                .map(new ClaimBucketResponse().location(location))
-                .onSuccess(done -> marking.problem = "");
-    return answer
-        .andThen(done -> isClaiming = false)
-        .map(it -> it.deleteDelayMs(DeleteDelay.of(host.image()).ms()))
-        .recover(
-            cause ->
-                Future.failedFuture(
-                    cause instanceof BucketException
-                        ? new ApiException(ErrorCode.KAFKA_STORAGE_ERROR, cause.getMessage())
-                        : cause));
+    Future<T> answer = work.get();
+    claiming = answer;
+    return answer.recover(
+        cause ->
+            Future.failedFuture(
+                cause instanceof BucketException
+                    ? new ApiException(ErrorCode.KAFKA_STORAGE_ERROR, cause.getMessage())
+                    : cause));
   }
 
-  private Future<ClaimBucketResponse> preview(String location, long deadlineMs) {
+  private Future<ClaimBucket.Preview> preview(String location, long deadlineMs) {
     String clusterId = host.image().clusterId();
     return host.call(bucket -> MarkListing.read(bucket, clusterId))
         .compose(

@@ -18,11 +18,11 @@ import java.util.stream.Collectors;
  * Keeps a {@link LoanKey} for each folder that this cluster borrows. An owner's claim removes the
  * keys, so they are checked again and again.
  */
-final class Loans {
-  private final OwnerHost host;
+final class LoansShell {
+  private final OwnerShell.Host host;
   private List<String> returned = List.of();
 
-  Loans(OwnerHost host) {
+  LoansShell(OwnerShell.Host host) {
     this.host = host;
   }
 

@@ -13,8 +13,8 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.Lineage;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.VersionRange;
-import io.gofka.protocol.message.ClaimBucketResponse.UnusedUploads;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
+import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -23,9 +23,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Single situations. In each, the {@link SharedBucket} also refuses every early deletion. */
-class BucketOwnerTest {
+@ExtendWith(QuietLogs.class)
+class OwnerShellTest {
   private final World world = new World(1, false, 5_000_000);
   private final SharedBucket bucket = new SharedBucket(world);
   private final BucketCluster original = new BucketCluster(bucket, "original");
@@ -153,12 +155,11 @@ class BucketOwnerTest {
     passDelays(2);
     backup.upload("t", 10);
     passDelays(2);
-    var preview = backup.owner(1).claim(new ClaimBucket(true, 60_000));
+    var preview = backup.owner(1).preview(new ClaimBucket(60_000));
     passDelays(0.01);
     assertEquals(1, preview.result().marks().size());
     assertEquals(
-        List.of(new UnusedUploads().folder(backup.folder("t")).count(1).sizeBytes(1)),
-        preview.result().unused());
+        List.of(new ClaimBucket.Unused(backup.folder("t"), 1, 1, 0)), preview.result().unused());
     backup.claim();
     passDelays(1);
     assertEquals(0, bucket.deletedObjects);

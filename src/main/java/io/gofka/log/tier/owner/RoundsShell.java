@@ -3,16 +3,16 @@ package io.gofka.log.tier.owner;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.tier.format.MarkObject;
-import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.command.Commands;
 import io.gofka.metadata.image.BrokerBucket;
 import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.Lineage;
 import io.gofka.metadata.image.Mark;
-import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.protocol.message.BeginRoundCommand;
+import io.gofka.protocol.message.BeginRoundReply;
+import io.gofka.protocol.message.BeginRoundReply.IssuedMark;
 import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.FinishRoundCommand.ListedMark;
 import io.vertx.core.Future;
@@ -25,8 +25,7 @@ import java.util.Set;
  * broker puts it and lists all marks, and the controllers judge that listing. Then the broker
  * removes this cluster's older marks.
  */
-final class Rounds {
-  private static final int FOLDERS_TRIED = 10;
+final class RoundsShell {
 
   /** What a round has found. */
   record Verdict(boolean hasConflict, long claimRound, Set<String> lentFolders) {}
@@ -36,9 +35,9 @@ final class Rounds {
     CLAIM
   }
 
-  private final OwnerHost host;
+  private final OwnerShell.Host host;
   private final int brokerId;
-  private final Loans loans;
+  private final LoansShell loans;
   private Future<?> latest = Future.succeededFuture();
   private long run;
   private boolean hadConflict;
@@ -46,7 +45,7 @@ final class Rounds {
   private long seenRound = -1;
   private long seenAtMs;
 
-  Rounds(OwnerHost host, int brokerId, Loans loans) {
+  RoundsShell(OwnerShell.Host host, int brokerId, LoansShell loans) {
     this.host = host;
     this.brokerId = brokerId;
     this.loans = loans;
@@ -100,56 +99,41 @@ final class Rounds {
     ClusterImage image = host.image();
     String location = location();
     var begin = new BeginRoundCommand().location(location).run(run);
-    return host.call(bucket -> purpose == Purpose.CHECK && isNewLocation(bucket, image, location))
+    // The first listing also keeps an outage of the bucket from filling the metadata with marks.
+    return host.call(
+            bucket ->
+                purpose == Purpose.CHECK
+                    && MarkListing.read(bucket, image.clusterId())
+                        .isNewLocation(bucket, image, location))
         .compose(
             isNew ->
                 isNew
                     ? Future.failedFuture(newLocation(image, location))
                     : host.ask(Commands.BEGIN_ROUND, begin))
-        .map(issued -> new Mark(issued.round(), begin.run()))
         .compose(
-            mark -> putAndList(mark, purpose).compose(listing -> finish(mark, listing, purpose)));
+            issued -> {
+              Mark mark = new Mark(issued.round(), begin.run());
+              return putAndList(mark, lineage(issued).with(mark), purpose)
+                  .compose(listing -> finish(mark, listing, purpose));
+            });
+  }
+
+  /** Not the image's, which may lack the latest marks: a restore would take them for a copy's. */
+  private static Lineage lineage(BeginRoundReply issued) {
+    Lineage lineage = Lineage.EMPTY;
+    for (IssuedMark earlier : issued.earlierMarks()) {
+      lineage = lineage.with(new Mark(earlier.round(), earlier.run()));
+    }
+    return lineage;
   }
 
   String location() {
     return host.image()
         .broker(brokerId)
-        .flatMap(broker -> BrokerBucket.in(broker.features()))
+        .flatMap(broker -> BrokerBucket.resolvedIn(broker.features()))
         .orElseThrow(
             () ->
                 new ApiException(ErrorCode.BROKER_NOT_AVAILABLE, "this broker is not registered"));
-  }
-
-  /**
-   * Whether the cluster has objects, but not at this location. On a worker. The listing also keeps
-   * an outage of the bucket from filling the metadata with marks.
-   */
-  static boolean isNewLocation(Bucket bucket, ClusterImage image, String location) {
-    BucketOwnership ownership = image.tiers().ownership();
-    MarkListing listing = MarkListing.read(bucket, image.clusterId());
-    if (location.equals(ownership.location())
-        || !listing.marksThat(mark -> mark.round() >= ownership.lastRound()).isEmpty()) {
-      return false;
-    }
-    if (ownership.lastMark().isPresent()) {
-      return true;
-    }
-    // Release 0.2.0 has left no marks, only uploads.
-    List<String> folders =
-        image.tiers().topics().values().stream()
-            .flatMap(topic -> topic.pointers().values().stream())
-            .flatMap(pointer -> ObjectKey.parse(pointer.manifest()).stream())
-            .map(ObjectKey::folder)
-            .limit(FOLDERS_TRIED)
-            .toList();
-    return !folders.isEmpty()
-        && folders.stream()
-            .allMatch(
-                folder ->
-                    bucket
-                        .list(folder + "/", Bucket.Depth.ALL, Bucket.NO_TOKEN)
-                        .objects()
-                        .isEmpty());
   }
 
   private static BucketException newLocation(ClusterImage image, String location) {
@@ -164,9 +148,9 @@ final class Rounds {
                 image.clusterId()));
   }
 
-  private Future<MarkListing> putAndList(Mark mark, Purpose purpose) {
+  private Future<MarkListing> putAndList(Mark mark, Lineage lineage, Purpose purpose) {
     String clusterId = host.image().clusterId();
-    Lineage lineage = host.image().tiers().lineage().with(mark);
+
     return host.call(
         bucket -> {
           bucket.put(MarkObject.key(clusterId, mark), MarkObject.encode(lineage));

@@ -15,7 +15,7 @@ import java.util.List;
  * keys if that round finds no other cluster. A copy marks the bucket before its first upload, so
  * the round reveals each copy whose objects are in the batch.
  */
-final class Sweeper {
+final class SweepShell {
   static final int PARALLEL_DELETES = 16;
 
   /** A batch ends with the page that reaches one of these numbers. */
@@ -28,8 +28,8 @@ final class Sweeper {
 
   private record Chosen(Sweep.Target target, List<Bucket.Entry> objects, boolean isLastPage) {}
 
-  private final OwnerHost host;
-  private final Rounds rounds;
+  private final OwnerShell.Host host;
+  private final RoundsShell rounds;
   private final SweepSchedule schedule;
   private final long claimRound;
   private final long retryAfterMs;
@@ -38,7 +38,7 @@ final class Sweeper {
   private final Promise<Void> ended = Promise.promise();
   private Future<Void> outcome = Future.succeededFuture();
 
-  Sweeper(OwnerHost host, Rounds rounds, SweepSchedule schedule) {
+  SweepShell(OwnerShell.Host host, RoundsShell rounds, SweepSchedule schedule) {
     this.host = host;
     this.rounds = rounds;
     this.schedule = schedule;
@@ -86,7 +86,7 @@ final class Sweeper {
             });
   }
 
-  private void onVerdict(Rounds.Verdict verdict) {
+  private void onVerdict(RoundsShell.Verdict verdict) {
     // After a claim, the keys have to wait again.
     if (verdict.hasConflict() || verdict.claimRound() != claimRound) {
       ended.complete();

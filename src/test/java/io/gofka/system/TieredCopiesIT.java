@@ -219,9 +219,10 @@ class TieredCopiesIT {
     Await.until(
         () -> pattern + " in " + printed[0],
         LIMIT,
-        () ->
-            (printed[0] = TieredRestoreIT.gofka(node, 0, "tiered"))
-                .matches("(?s).*" + pattern + ".*"));
+        () -> {
+          printed[0] = TieredRestoreIT.gofka(node, 0, "tiered");
+          return printed[0].matches("(?s).*" + pattern + ".*");
+        });
   }
 
   private Stream<String> keys() {

@@ -38,9 +38,9 @@ public final class BrokerBucket {
     return all;
   }
 
-  /** The location in a broker's features; empty if it has no bucket. */
+  /** The location in a broker's features, resolved if possible; empty if it has no bucket. */
   public static Optional<String> in(Map<String, VersionRange> features) {
-    return after(AT, features);
+    return after(RESOLVED, features).or(() -> after(AT, features));
   }
 
   /** The same in the form that doesn't depend on how the settings spell it. */

@@ -199,6 +199,12 @@ class TierDecisionsTest {
   }
 
   @Test
+  void locationOfABrokerIncludesAnEndpointFromItsEnvironment() {
+    var features = BrokerBucket.addedTo(Features.supported(), "archive", "s3/archive");
+    assertEquals("s3/archive", BrokerBucket.in(features).orElseThrow());
+  }
+
+  @Test
   void resolvedLocationsAreComparedOnceAllBrokersHaveRegisteredThem() {
     create("t", ON);
     register(1, BrokerBucket.addedTo(Features.supported(), "archive", "s3/archive"));

@@ -117,6 +117,21 @@ final class TierHistory {
     return named;
   }
 
+  /** The keys of the pieces and metas whose records every replica has. */
+  List<String> replaceable() {
+    long from =
+        replicas.values().stream()
+            .mapToLong(seen -> seen.standing().logStartOffset())
+            .max()
+            .orElseThrow();
+    return checked.stream()
+        .filter(piece -> piece.baseOffset() >= from)
+        .flatMap(piece -> Stream.of(piece.key().toString(), piece.metaKey().toString()))
+        .filter(named::contains)
+        .sorted()
+        .toList();
+  }
+
   /** The last batch of a replica's branch. */
   Optional<Entry> last(SimulatedBroker broker) {
     return Optional.ofNullable(replicas.get(broker)).map(Seen::last);
@@ -356,9 +371,10 @@ final class TierHistory {
 
   private void checkPiece(Piece piece, ByteBuf bytes) {
     long end = piece.baseOffset();
-    require(uploaded.higherKey(end) == null, "an uploaded offset never changes", piece);
     for (RecordBatch batch : batches(bytes)) {
       Entry entry = committed(batch, "uploaded");
+      boolean isNew = uploaded.higherKey(end) == null;
+      require(isNew || isInBucket(entry), "an uploaded offset never changes", piece);
       Entry before = uploaded.get(end);
       boolean follows =
           batch.baseOffset() <= end

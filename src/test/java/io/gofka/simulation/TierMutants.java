@@ -13,8 +13,8 @@ final class TierMutants {
         new Mutant(
             "a tiered log deletes segments before their commit",
             "log/partition/LogRetention.java",
-            "Math.min(endOffset, log.tier().deletableEndOffset())",
-            "endOffset"),
+            "count == 0 || !isTiered()",
+            "count >= 0"),
         new Mutant(
             "a pointer is committed without a check of the leader epoch",
             "metadata/decision/TierDecisions.java",
@@ -22,10 +22,10 @@ final class TierMutants {
             "update.partition(), image.topicsById().get(update.topicId()).partitions()"
                 + ".get(update.partition()).leaderEpoch());"),
         new Mutant(
-            "objects of the next generation are orphans",
-            "log/tier/Orphans.java",
-            "} else if (key.generation() > pointer.generation()) {",
-            "} else if (key.generation() > pointer.generation() + 1) {"),
+            "a lost piece isn't uploaded again",
+            "log/tier/Repairs.java",
+            "!replaced.isEmpty()",
+            "replaced.size() < 0"),
         new Mutant(
             "records above the last stable offset are uploaded",
             "log/shard/PartitionUploads.java",

@@ -88,18 +88,21 @@ public final class TierSimulation {
     nemesis.start();
     world.runUntil(cluster.mix().faultPhaseMicros());
     Remains amidFaults = remains();
+    boolean wasWhole = workload.lostObject().isEmpty();
     world.trace("=== heal");
     nemesis.stop();
     new Liveness(cluster).healAll();
     writeUploadAndRead();
-    world.trace("=== new leaders list their folders, as the old ones would within a day");
+    world.trace("=== new leaders list their folders, as the old ones would within an hour");
     await("late calls land", () -> Optional.of("").filter(any -> workload.bucket().hasLateCalls()));
+    workload.loseObjects();
     workload.brokers().forEach(workload::crash);
+    await("lost objects are replaced", workload::lostObject);
     await(
         "at rest, the bucket has only what manifests name",
         () -> workload.missing().or(this::orphan));
     requireNoLeak();
-    if (amidFaults.batches().stream().noneMatch(List::isEmpty) && world.chance(0.6)) {
+    if (wasWhole && amidFaults.batches().stream().noneMatch(List::isEmpty) && world.chance(0.6)) {
       workload.count(Situation.RESTORED_AMID_UPLOADS);
       return amidFaults;
     }

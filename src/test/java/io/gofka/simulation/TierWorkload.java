@@ -52,6 +52,8 @@ final class TierWorkload extends ReplicationWorkload {
     COMMITTED_RECORDS_LOST,
     START_ABOVE_END,
     DISABLED,
+    MANIFEST_LOST,
+    PIECE_LOST,
     RESTORED_AMID_UPLOADS,
     RESTORED_AN_OPEN_TRANSACTION
   }
@@ -333,7 +335,7 @@ final class TierWorkload extends ReplicationWorkload {
       case 1 -> broker.stallMetadata(micros);
       case 2 -> strike(broker);
       case 3, 4 -> fallBehind(broker, micros);
-      default -> {}
+      default -> maybeLoseManifest(history((int) world.between(0, PARTITIONS - 1)));
     }
     if (deletesOften && world.chance(0.5)) {
       admin.deleteRecords((int) world.between(0, PARTITIONS - 1));
@@ -342,6 +344,38 @@ final class TierWorkload extends ReplicationWorkload {
       broker.stallMetadata(world.chance(0.5) ? 2 * micros : 0);
       switchTo(folder.isEmpty() ? Mode.TIERED : Mode.values()[(int) world.between(0, 2)]);
     }
+  }
+
+  private void maybeLoseManifest(TierHistory history) {
+    if (history.pointer().hasManifest() && world.chance(0.4)) {
+      lose(history.pointer().manifest(), Situation.MANIFEST_LOST);
+    }
+  }
+
+  /** Only such objects that any leader can replace. */
+  void loseObjects() {
+    for (TierHistory history : histories) {
+      history.replaceable().stream()
+          .filter(key -> world.chance(0.3))
+          .forEach(key -> lose(key, Situation.PIECE_LOST));
+      maybeLoseManifest(history);
+    }
+  }
+
+  private void lose(String key, Situation situation) {
+    world.trace("bucket: loses " + key);
+    count(situation);
+    bucket.objects().delete(key);
+  }
+
+  /** An object that a committed pointer needs and the bucket lacks. */
+  Optional<String> lostObject() {
+    Set<String> keys = Set.copyOf(bucket.objects().keys());
+    return histories.stream()
+        .flatMap(history -> history.named().stream())
+        .filter(key -> !keys.contains(key))
+        .sorted()
+        .findFirst();
   }
 
   /**

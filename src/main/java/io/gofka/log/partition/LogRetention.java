@@ -5,7 +5,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
-import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.disk.Disk;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -17,9 +16,9 @@ import java.util.Optional;
  * timestamps of their records, those beyond the maximum size, and those below the log's start. On
  * the thread of the log's owner.
  *
- * <p>A tiered log deletes only what the committed pointer allows: segments that are in the bucket,
- * by the local retention or to make room, and records below the pointer's start. The total
- * retention takes effect by raising that start.
+ * <p>A tiered log deletes only what {@link LogTier} allows: segments that are in the bucket, by the
+ * local retention or to make room, and records below the pointer's start. The total retention takes
+ * effect by raising that start.
  *
  * <p>During a compaction the log's start moves at once, but segments are deleted only afterwards.
  * The compaction is not interrupted for this; otherwise a log that takes long to clean would never
@@ -90,10 +89,7 @@ final class LogRetention {
 
   /** See {@link PartitionLog#enforceRetention}. */
   void enforce(long timestampMs) throws IOException {
-    Optional<TierPointer> pointer = log.tier().pointer();
-    if (pointer.isPresent()) {
-      log.syncAndDeleteBefore(Math.min(pointer.get().startOffset(), log.highWatermark()));
-    }
+    log.syncAndDeleteBefore(Math.min(log.tier().dueStartOffset(), log.highWatermark()));
     drop(countExpired(timestampMs, log.lastStableOffset()), timestampMs);
     drop(countExcess(log.lastStableOffset()), timestampMs);
     dropFirst(segments.countBelow(logStartOffset));
@@ -105,7 +101,7 @@ final class LogRetention {
    */
   void makeRoom(long timestampMs, long endOffset) {
     if (isTiered()) {
-      takeToMakeRoom(segments.countBelow(deletable(endOffset)));
+      takeToMakeRoom(removable(segments.countBelow(endOffset)));
     } else {
       takeToMakeRoom(countExpired(timestampMs, endOffset));
       takeToMakeRoom(countExcess(endOffset));
@@ -132,12 +128,12 @@ final class LogRetention {
     long keptMs = limit(config.retentionMs(), config.localRetentionMs());
     return keptMs < 0
         ? 0
-        : segments.countOlderThan(timestampMs - keptMs, deletable(endOffset), config.moves());
+        : removable(segments.countOlderThan(timestampMs - keptMs, endOffset, config.moves()));
   }
 
   private int countExcess(long endOffset) {
     long keptBytes = limit(log.config().retentionBytes(), log.config().localRetentionBytes());
-    return keptBytes < 0 ? 0 : segments.countBeyond(keptBytes, deletable(endOffset));
+    return keptBytes < 0 ? 0 : removable(segments.countBeyond(keptBytes, endOffset));
   }
 
   /** The one that applies to this disk; negative for none. */
@@ -148,8 +144,23 @@ final class LogRetention {
     return log.config().delete() ? total : -1;
   }
 
-  private long deletable(long endOffset) {
-    return isTiered() ? Math.min(endOffset, log.tier().deletableEndOffset()) : endOffset;
+  /**
+   * How many of the first {@code count} segments the bucket allows to go. What counts is where the
+   * log then begins: the segment before a gap stays until an upload covers the gap, which would
+   * otherwise look like lost records.
+   */
+  private int removable(int count) {
+    if (count == 0 || !isTiered()) {
+      return count;
+    }
+    int uploaded = Math.min(count, countBefore(log.tier().deletableEndOffset()));
+    long start =
+        uploaded < segments.count() ? segments.get(uploaded).baseOffset() : log.logEndOffset();
+    return Math.min(uploaded, countBefore(log.tier().requestStart(start)));
+  }
+
+  private int countBefore(long startOffset) {
+    return startOffset >= log.logEndOffset() ? segments.count() : segments.countBelow(startOffset);
   }
 
   private boolean isTiered() {

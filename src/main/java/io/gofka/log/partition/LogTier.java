@@ -1,15 +1,26 @@
 package io.gofka.log.partition;
 
+import io.gofka.log.segment.Segment;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.disk.DiskFile;
+import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * How a log relates to its partition's records in the bucket. Part of {@link PartitionLog}, on its
- * thread; it changes nothing.
+ * thread; it changes no file.
+ *
+ * <p>Uploaded records may leave the disk only just after the bucket has confirmed their objects. A
+ * removal that lacks the confirmation is noted here, so that the owner asks for it.
  */
 public final class LogTier {
   private final PartitionLog log;
   private Optional<TierPointer> pointer = Optional.empty();
+  private boolean needsConfirmations;
+  private long confirmedEndOffset;
+  private long wantedStartOffset;
+  private long leaderStartOffset;
 
   LogTier(PartitionLog log) {
     this.log = log;
@@ -21,7 +32,78 @@ public final class LogTier {
   }
 
   public void update(Optional<TierPointer> committed) {
+    if (!committed.map(LogTier::folder).equals(pointer.map(LogTier::folder))) {
+      confirmedEndOffset = 0;
+      wantedStartOffset = 0;
+    }
     pointer = committed;
+  }
+
+  private static String folder(TierPointer bucket) {
+    return bucket.manifest().substring(0, bucket.manifest().lastIndexOf('/') + 1);
+  }
+
+  /** False on a broker without a bucket, which can only trust the pointer. */
+  public void setNeedsConfirmations(boolean needs) {
+    needsConfirmations = needs;
+  }
+
+  /** The records before this offset stay only until the bucket confirms them. */
+  public OptionalLong unconfirmedEndOffset() {
+    return pointer.isPresent()
+            && wantedStartOffset > Math.max(log.logStartOffset(), confirmedOrDeletedEnd())
+        ? OptionalLong.of(wantedStartOffset)
+        : OptionalLong.empty();
+  }
+
+  /** The bucket has this log's records before the offset. */
+  public void confirm(long endOffset) {
+    confirmedEndOffset = endOffset;
+  }
+
+  /** That confirmation is used, or too old. */
+  public void withdraw(long endOffset) {
+    if (confirmedEndOffset == endOffset) {
+      confirmedEndOffset = 0;
+      wantedStartOffset = wantedStartOffset > endOffset ? wantedStartOffset : 0;
+    }
+  }
+
+  private long confirmedOrDeletedEnd() {
+    return needsConfirmations
+        ? Math.max(confirmedEndOffset, pointer.orElseThrow().startOffset())
+        : Long.MAX_VALUE;
+  }
+
+  /** How far the log's start may move towards {@code offset} now. */
+  long requestStart(long offset) {
+    if (pointer.isEmpty()) {
+      return offset;
+    }
+    long uploaded = Math.min(offset, deletableEndOffset());
+    wantedStartOffset = Math.max(wantedStartOffset, uploaded);
+    return Math.min(uploaded, confirmedOrDeletedEnd());
+  }
+
+  /**
+   * Returns how far a follower's start may move now; retention does the rest later. The leader may
+   * never have had the records before its start.
+   */
+  public long onLeaderStart(long offset) {
+    long allowed = requestStart(offset);
+    leaderStartOffset = allowed < offset ? offset : 0;
+    return allowed;
+  }
+
+  /** Another leader may have other records below that offset. */
+  public void forgetLeaderStart() {
+    leaderStartOffset = 0;
+  }
+
+  /** The start that the pointer and the leader demand, as far as it is allowed. */
+  long dueStartOffset() {
+    return Math.max(
+        pointer.map(TierPointer::startOffset).orElse(0L), requestStart(leaderStartOffset));
   }
 
   /**
@@ -42,6 +124,47 @@ public final class LogTier {
   }
 
   private boolean hasOtherHistory(TierPointer bucket) {
+    return hasOtherEpoch(bucket) && !endsInGapBetweenEpochs(bucket);
+  }
+
+  /**
+   * A replica that has copied a compacted log knows an epoch only from its first remaining batch.
+   * If the bucket ends in the gap before that batch, the epochs differ within one history.
+   */
+  private boolean endsInGapBetweenEpochs(TierPointer bucket) {
+    long last = bucket.endOffset() - 1;
+    return log.epochAt(last) < bucket.lastEpoch()
+        && log.epochStarts().stream()
+            .filter(start -> start.offset() > last)
+            .findFirst()
+            .filter(
+                start ->
+                    start.leaderEpoch() >= bucket.lastEpoch()
+                        && start.offset() < log.logEndOffset())
+            .filter(start -> isGap(last, start.offset()))
+            .isPresent();
+  }
+
+  /** Reads the disk, which only a new leader with another epoch than the bucket's needs. */
+  private boolean isGap(long fromOffset, long toOffset) {
+    try {
+      Segment segment = log.reader().segmentFor(fromOffset).frozen();
+      DiskFile file = segment.file();
+      try {
+        if (!segment.isIndexed()) {
+          segment.install(
+              segment.loadIndex(log.partition(), file, log.config().indexIntervalBytes()));
+        }
+        return segment.positionOf(fromOffset) == segment.positionOf(toOffset);
+      } finally {
+        file.release();
+      }
+    } catch (IOException unreadable) {
+      return true; // In doubt, the log keeps its records. The next read reports the disk's failure.
+    }
+  }
+
+  private boolean hasOtherEpoch(TierPointer bucket) {
     long last = bucket.endOffset() - 1;
     long end = log.logEndOffset();
     if (last < bucket.startOffset() || last >= end || end == log.logStartOffset()) {
@@ -53,11 +176,11 @@ public final class LogTier {
   }
 
   /**
-   * Segments of a tiered log may be deleted if they end at or before this offset. A log with
-   * another history keeps the records that reveal it.
+   * A tiered log begins at this offset at the latest. A log with another history keeps the records
+   * that reveal it.
    */
   long deletableEndOffset() {
     TierPointer bucket = pointer.orElseThrow();
-    return hasOtherHistory(bucket) ? bucket.startOffset() : bucket.nextOffset();
+    return hasOtherEpoch(bucket) ? bucket.startOffset() : bucket.nextOffset();
   }
 }

@@ -455,6 +455,15 @@ public final class FollowerReplica {
 
   // ---- within a session
 
+  /** A tiered log has caught up with the leader's start, for which DeleteRecords may be waiting. */
+  public List<Effect> onLogStartMoved(long nowMs) {
+    List<Effect> effects = new ArrayList<>();
+    if (state == State.FOLLOWING) {
+      acknowledge(nowMs, effects);
+    }
+    return effects;
+  }
+
   private void onPushed(Pushed pushed, long nowMs, List<Effect> effects) {
     boolean known = pushed.endOffset() <= nextOffset;
     if (!known && (pushed.fromOffset() != nextOffset || !pushed.records().isReadable())) {
@@ -496,6 +505,11 @@ public final class FollowerReplica {
 
   private void acknowledge(long nowMs, List<Effect> effects) {
     deadlineMs = OptionalLong.of(nowMs + ACK_AT_LEAST_EVERY_MS);
+    // A tiered log follows at once only as far as its pointer's start.
+    long deletedEnd =
+        log.pointer().isEmpty()
+            ? reportedLogStart
+            : Math.min(reportedLogStart, log.pointer().get().startOffset());
     effects.add(
         new Send(
             new Acked(
@@ -504,7 +518,7 @@ public final class FollowerReplica {
                 leaderEpoch,
                 session,
                 log.durableEndOffset(),
-                Math.max(reportedLogStart, log.logStartOffset()))));
+                Math.max(deletedEnd, log.logStartOffset()))));
   }
 
   private String name() {

@@ -12,6 +12,7 @@ import io.gofka.log.producer.ProducerState;
 import io.gofka.log.shard.LogShard;
 import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.log.tier.LastMetaSearch;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.EndTxnMarker;
@@ -41,6 +42,9 @@ final class ShardAdoptions {
 
   /** Pause of a new leader after a failure of the bucket or the disk. */
   private static final long RETRY_MS = 1_000;
+
+  /** Further pause after it has read every meta in vain. */
+  private static final long SEARCH_PAUSE_MS = 30_000;
 
   /** Minimum time between two log lines about the bucket, which fails for all partitions. */
   private static final long FAILURE_LOG_INTERVAL_MS = 60_000;
@@ -104,8 +108,33 @@ final class ShardAdoptions {
                 partition.id(),
                 failure.getMessage());
           }
-          failed.run();
+          boolean leads = partition.image().leader() == shard.brokerId();
+          boolean isCurrent =
+              shard.image().tiers().pointer(partition.id()).equals(Optional.of(pointer));
+          if (leads && isCurrent && host.uploads().isPresent() && !shard.isStopping()) {
+            searchLastMeta(partition, found, failed);
+          } else {
+            failed.run();
+          }
         });
+  }
+
+  private void searchLastMeta(
+      ShardPartition partition, Consumer<Optional<PieceMeta>> found, Runnable failed) {
+    host.uploads()
+        .orElseThrow()
+        .call(
+            new LastMetaSearch(shard.image().tiers(), partition.id()),
+            result -> {
+              if (result.meta().isPresent()) {
+                found.accept(result.meta());
+              } else if (result.isManifestLost()) {
+                host.after(SEARCH_PAUSE_MS, failed);
+              } else {
+                failed.run();
+              }
+            },
+            failure -> failed.run());
   }
 
   private void replaceLog(

@@ -176,6 +176,15 @@ final class ShardFollowing {
     }
   }
 
+  void onLogStartMoved(ShardPartition partition) {
+    partition
+        .followed()
+        .ifPresent(
+            followed ->
+                perform(partition, followed, followed.replica().onLogStartMoved(host.nowMs())));
+    flush();
+  }
+
   private void tick(ShardPartition partition, FollowedPartition followed) {
     if (isCurrent(partition, followed)) {
       perform(partition, followed, followed.replica().onTick(host.nowMs()));
@@ -224,7 +233,8 @@ final class ShardFollowing {
       } else if (effect instanceof FollowerReplica.HighWatermarkAdvanced advanced) {
         shard.onCommitted(partition, advanced.highWatermark());
       } else if (effect instanceof FollowerReplica.LogStartAdvanced advanced) {
-        deleteBefore(partition, advanced.logStartOffset());
+        deleteBefore(partition, partition.log().tier().onLeaderStart(advanced.logStartOffset()));
+        shard.maybeAskBucket(partition);
       } else {
         throw new IllegalStateException("unknown effect: " + effect);
       }

@@ -60,6 +60,11 @@ public final class ShardReplication {
     return following;
   }
 
+  /** Retention has moved the start of a tiered log; a follower tells its leader. */
+  public void onTieredStartMoved(ShardPartition partition) {
+    following.onLogStartMoved(partition);
+  }
+
   /** Starts the regular checks. */
   public void start() {
     host.after(settings.lagTimeMaxMs() / 2, this::tick);

@@ -335,6 +335,13 @@ public final class LogShard {
     }
   }
 
+  /** The partition's log may have kept records until the bucket confirms that it has them. */
+  public void maybeAskBucket(ShardPartition partition) {
+    if (uploads.isPresent()) {
+      uploads.get().confirmations().maybeAsk(partition);
+    }
+  }
+
   private List<ShardPartition> updatePointers(ImageChange change) {
     List<ShardPartition> changed =
         change.changedPointers().stream()
@@ -427,6 +434,9 @@ public final class LogShard {
   private ShardPartition newPartition(TopicIdPartition id, PartitionImage state) {
     var partition =
         new ShardPartition(id, brokerId, state, configs.apply(image, id.topic()), limits);
+    if (uploads.isPresent()) {
+      partition.requireConfirmations();
+    }
     partition.updatePointer(image.tiers().pointer(id));
     return partition;
   }

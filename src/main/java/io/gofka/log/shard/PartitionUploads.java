@@ -8,6 +8,8 @@ import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.replication.CopyThrottles.Side;
 import io.gofka.log.replication.LedPartition;
 import io.gofka.log.segment.Segment;
+import io.gofka.log.tier.ObjectCheck;
+import io.gofka.log.tier.PieceChain;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.PieceUpload;
 import io.gofka.log.tier.TierObjects;
@@ -16,12 +18,14 @@ import io.gofka.log.tier.TierStep.PutPiece;
 import io.gofka.log.tier.TieredPartition;
 import io.gofka.log.tier.TieredPartition.Figures;
 import io.gofka.log.tier.TieredPartition.Rules;
+import io.gofka.log.tier.TieredPartition.Sharing;
 import io.gofka.log.tier.TieredPartition.Waiting;
 import io.gofka.log.tier.UploadHost;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TiersImage;
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.config.ConfigResource;
@@ -109,7 +113,13 @@ final class PartitionUploads {
     List<Waiting> stable = waiting(log.lastStableOffset());
     List<Waiting> all = waiting(log.logEndOffset());
     rules
-        .next(log.logStartOffset(), stable, all, host.nowMs(), host.timestampMs())
+        .next(
+            log.logStartOffset(),
+            log.lastStableOffset(),
+            stable,
+            all,
+            host.nowMs(),
+            host.timestampMs())
         .ifPresent(this::carryOut);
   }
 
@@ -135,12 +145,27 @@ final class PartitionUploads {
             config.copyDisabled(),
             tier.pieceBytes(),
             Manifest.MAX_PIECES),
+        sharing(image.tiers()),
         host.nowMs());
   }
 
+  private Sharing sharing(TiersImage tiers) {
+    var history =
+        tiers.topic(partition.id().topicId()).orElseThrow().history(partition.id().partition());
+    return new Sharing(
+        tiers.ownership().lastMark(),
+        tiers.ownership().hasConflict(),
+        tier.whyUploadsWait(),
+        history.borrowedFolders());
+  }
+
   private List<Waiting> waiting(long endOffset) {
+    return waiting(Math.max(pointer.nextOffset(), gapEndOffset), endOffset);
+  }
+
+  private List<Waiting> waiting(long fromOffset, long endOffset) {
     PartitionLog log = partition.log();
-    long from = Math.max(Math.max(pointer.nextOffset(), gapEndOffset), log.logStartOffset());
+    long from = Math.max(fromOffset, log.logStartOffset());
     List<Waiting> waiting = new ArrayList<>();
     List<Segment> segments = log.reader().segmentsFrom(from);
     for (int i = 0; i < segments.size(); i++) {
@@ -165,16 +190,19 @@ final class PartitionUploads {
       call(
           bucket -> TierObjects.manifest(bucket, load.key()),
           manifest -> rules.onLoaded(manifest, host.nowMs()));
-    } else if (step instanceof TierStep.ListPage list) {
-      call(
-          bucket -> bucket.list(list.prefix(), Bucket.Depth.ALL, list.token()),
-          page -> rules.onListed(page, host.nowMs()));
+    } else if (step instanceof TierStep.Check check) {
+      call(bucket -> ObjectCheck.compare(bucket, check), this::onChecked);
+    } else if (step instanceof TierStep.FindPieces find) {
+      findPieces(find);
     } else if (step instanceof TierStep.PutMeta it) {
       change(bucket -> bucket.put(it.key().toString(), it.meta().encode(it.key())));
     } else if (step instanceof TierStep.PutManifest it) {
       change(bucket -> bucket.put(it.key().toString(), it.manifest().encode(it.key())));
-    } else if (step instanceof TierStep.Delete delete) {
-      change(bucket -> delete.keys().forEach(key -> bucket.delete(key.toString())));
+    } else if (step instanceof TierStep.Report report) {
+      ask(
+          update(pointer.startOffset())
+              .listedGeneration(report.listedGeneration())
+              .borrowedFolders(report.borrowedFolders()));
     } else if (step instanceof TierStep.RaiseStart raise) {
       ask(update(raise.startOffset()));
     } else {
@@ -188,19 +216,53 @@ final class PartitionUploads {
     }
   }
 
+  private void onChecked(ObjectCheck.Findings findings) {
+    rules.onChecked(findings, host.nowMs());
+    findings.losses().stream()
+        .map(ObjectCheck.Loss::sentence)
+        .findFirst()
+        .or(findings::manifestLoss)
+        .ifPresent(this::onLoss);
+  }
+
+  /** Logged at once, because a repair may end the problem before anybody has seen it. */
+  private void onLoss(String sentence) {
+    if (isActive()) {
+      shard.uploads().orElseThrow().logLoss(partition.id(), sentence);
+    }
+  }
+
+  /** On the workers for pieces, because it gets every meta. */
+  private void findPieces(TierStep.FindPieces find) {
+    onLoss("The object " + find.pointer().manifest() + " is missing or damaged.");
+    TiersImage tiers = shard.image().tiers();
+    tier.transfer(
+        unlessCancelled(
+            bucket -> new PieceChain(bucket, find.folder()).of(find.pointer(), tiers::isOwn)),
+        pieces -> answer(() -> rules.onPiecesFound(pieces, host.nowMs())),
+        this::onFailure);
+  }
+
   private <T> void call(UploadHost.Work<T> work, Consumer<T> event) {
-    // While the bucket hangs, calls wait long for a worker.
-    UploadHost.Work<T> unlessCancelled =
-        bucket -> {
-          if (isCancelled) {
-            throw new IOException("the call is cancelled");
-          }
-          return work.run(bucket);
-        };
-    tier.call(
-        unlessCancelled,
-        result -> answer(() -> event.accept(result)),
-        cause -> fail(sentence(cause)));
+    tier.call(unlessCancelled(work), result -> answer(() -> event.accept(result)), this::onFailure);
+  }
+
+  /** While the bucket hangs, calls wait long for a worker. */
+  private <T> UploadHost.Work<T> unlessCancelled(UploadHost.Work<T> work) {
+    return bucket -> {
+      if (isCancelled) {
+        throw new IOException("the call is cancelled");
+      }
+      return work.run(bucket);
+    };
+  }
+
+  private void onFailure(Throwable cause) {
+    if (TierObjects.isLost(cause)) {
+      answer(() -> rules.onLost(cause.getMessage(), host.nowMs()));
+    } else {
+      fail(sentence(cause));
+    }
   }
 
   private void change(Consumer<Bucket> change) {
@@ -254,14 +316,16 @@ final class PartitionUploads {
   // ---- a piece
 
   void onTurn() {
-    List<Waiting> waiting = isStillDue() ? waiting(put.stableOffset()) : List.of();
+    List<Waiting> waiting =
+        isStillDue() ? waiting(put.fromOffset(), put.stableOffset()) : List.of();
     pay(waiting.isEmpty() ? 0 : Math.min(waiting.get(0).sizeBytes(), put.maxBytes()));
   }
 
   private boolean isStillDue() {
     return isActive()
         && !partition.config().copyDisabled()
-        && put.fromOffset() == pointer.nextOffset()
+        && put.key().generation() > pointer.generation()
+        && put.fromOffset() >= pointer.startOffset()
         && put.fromOffset() >= partition.log().logStartOffset();
   }
 
@@ -291,7 +355,7 @@ final class PartitionUploads {
       endTurn(() -> fail(""));
       return;
     }
-    Consumer<Throwable> failed = cause -> endTurn(() -> fail(sentence(cause)));
+    Consumer<Throwable> failed = cause -> endTurn(() -> onFailure(cause));
     try {
       upload = new PieceUpload(put, partition.log(), host.timestampMs());
     } catch (IOException | ApiException cause) {
@@ -305,8 +369,8 @@ final class PartitionUploads {
     if (scanned.isPresent()) {
       answer(() -> rules.onPiecePut(scanned.get(), host.nowMs(), host.timestampMs()));
     } else {
-      gapEndOffset = put.stableOffset();
-      fail("");
+      gapEndOffset = Math.max(gapEndOffset, put.stableOffset());
+      answer(() -> rules.onGap(host.nowMs()));
     }
   }
 
@@ -349,11 +413,18 @@ final class PartitionUploads {
 
   void onReadFailed(long offset, String sentence) {
     failedRead = new FailedRead(offset, sentence, host.nowMs());
+    suspect(offset);
+  }
+
+  /** Has the manifest and the piece with this offset checked soon. */
+  void suspect(long offset) {
+    rules.suspect(offset, host.nowMs());
   }
 
   void onRead(long offset) {
     if (failedRead != null && failedRead.offset == offset) {
       failedRead = null;
+      rules.onRead(offset);
     }
   }
 

@@ -38,6 +38,7 @@ public final class ShardPartition {
   private PartitionImage image;
   private LogConfig config;
   private Optional<TierPointer> pointer = Optional.empty();
+  private boolean needsConfirmations;
   private final ShardLimits limits;
   private Optional<PartitionLog> log = Optional.empty();
   private Optional<LogDirectory> directory = Optional.empty();
@@ -82,6 +83,11 @@ public final class ShardPartition {
     log.ifPresent(open -> open.updateConfig(changed));
   }
 
+  /** On a broker with a bucket: see {@link ShardConfirmations}. */
+  void requireConfirmations() {
+    needsConfirmations = true;
+  }
+
   void updatePointer(Optional<TierPointer> committed) {
     pointer = committed;
     log.ifPresent(open -> open.tier().update(committed));
@@ -89,6 +95,9 @@ public final class ShardPartition {
 
   /** The role doesn't change here, but in {@link ShardReplication#update}. */
   void updateImage(PartitionImage changed) {
+    if (changed.leaderEpoch() != image.leaderEpoch()) {
+      log.ifPresent(open -> open.tier().forgetLeaderStart());
+    }
     image = changed;
   }
 
@@ -119,6 +128,7 @@ public final class ShardPartition {
     become(LogState.SERVING);
     opened.updateConfig(config);
     opened.tier().update(pointer);
+    opened.tier().setNeedsConfirmations(needsConfirmations);
   }
 
   /** Sets the log directory of the existing or future log. */
@@ -153,6 +163,7 @@ public final class ShardPartition {
     log = Optional.of(other);
     other.updateConfig(config);
     other.tier().update(pointer);
+    other.tier().setNeedsConfirmations(needsConfirmations);
     led.ifPresent(role -> other.becomeLeader(role.leaderEpoch()));
   }
 

@@ -58,10 +58,12 @@ final class ShardTidying {
     }
     if (partition.state() == LogState.WRITES_REFUSED) {
       makeRoom(partition, timestampMs);
+      shard.maybeAskBucket(partition);
       return;
     }
     shard.forgetDeletedTransactions(partition);
     PartitionLog log = partition.log();
+    long startOffset = log.logStartOffset();
     try {
       if (isTiered(partition) && !shard.directories().isUsable(partition.directory())) {
         log.makeRoom(timestampMs);
@@ -69,6 +71,10 @@ final class ShardTidying {
       log.enforceRetention(timestampMs);
       log.tidy(timestampMs, idleSinceMs);
       shard.work().runDiskTasks(partition);
+      shard.maybeAskBucket(partition);
+      if (isTiered(partition) && log.logStartOffset() > startOffset) {
+        shard.replication().onTieredStartMoved(partition);
+      }
     } catch (IOException failure) {
       shard.failures().onFailure(partition, failure);
     }

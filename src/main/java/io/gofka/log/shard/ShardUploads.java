@@ -36,6 +36,8 @@ final class ShardUploads {
   private final Map<ShardPartition, PartitionUploads> led = new LinkedHashMap<>();
   private final Set<PartitionUploads> queue = new LinkedHashSet<>();
   private final Set<PartitionUploads> inTurn = new LinkedHashSet<>();
+  private final ShardConfirmations confirmations;
+  private long logLossesFromMs = Long.MIN_VALUE;
   private boolean isTickDue;
   private long logProblemsFromMs = Long.MIN_VALUE;
 
@@ -44,6 +46,18 @@ final class ShardUploads {
     this.host = host;
     this.tier = tier;
     this.random = new SplittableRandom(host.unique().getLeastSignificantBits());
+    this.confirmations = new ShardConfirmations(shard, host, tier, random);
+  }
+
+  ShardConfirmations confirmations() {
+    return confirmations;
+  }
+
+  void logLoss(TopicIdPartition id, String sentence) {
+    if (host.nowMs() >= logLossesFromMs) {
+      logLossesFromMs = host.nowMs() + PROBLEM_LOG_INTERVAL_MS;
+      LOG.warn("{}: {} The leader uploads again what it still has.", id, sentence);
+    }
   }
 
   void update(ShardPartition partition) {

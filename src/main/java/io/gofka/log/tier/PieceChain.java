@@ -3,6 +3,7 @@ package io.gofka.log.tier;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.Bucket;
@@ -69,6 +70,14 @@ public final class PieceChain {
     return new Search(Long.MAX_VALUE, isWanted).chain(Optional.of(last), 0);
   }
 
+  /** The meta at the pointer's end, for a new leader that can't read the manifest. */
+  public Optional<PieceMeta> lastMeta(TierPointer pointer, Predicate<Mark> isWanted) {
+    return new Search(pointer.generation(), isWanted)
+        .last(ObjectKey.parse(pointer.manifest()).orElseThrow(), pointer)
+        .filter(stored -> stored.piece().endOffset() == pointer.endOffset())
+        .map(stored -> TierObjects.meta(bucket, stored.piece()));
+  }
+
   private NavigableMap<Long, List<StoredPiece>> byEnd(String partitionFolder) {
     return folders.computeIfAbsent(
         partitionFolder,
@@ -128,7 +137,7 @@ public final class PieceChain {
           .or(
               () ->
                   newest(
-                      manifest.folder(), end, hasEpoch.and(stored -> isBefore(stored, manifest))))
+                      manifest.folder(), end, hasEpoch.and(stored -> mayPrecede(stored, manifest))))
           .or(() -> nearest(manifest, end - 1));
     }
 
@@ -162,11 +171,11 @@ public final class PieceChain {
                   && stored.key().generation() > key.generation());
     }
 
-    /** The last piece up to the offset that is older than {@code later}, in that key's folder. */
+    /** The last piece up to the offset that may precede {@code later}, in that key's folder. */
     private Optional<StoredPiece> nearest(ObjectKey later, long maxEndOffset) {
       for (long end : byEnd(later.folder()).headMap(maxEndOffset, true).descendingKeySet()) {
         Optional<StoredPiece> found =
-            newest(later.folder(), end, stored -> isBefore(stored, later));
+            newest(later.folder(), end, stored -> mayPrecede(stored, later));
         if (found.isPresent()) {
           return replacement(found.get().key(), end).or(() -> found);
         }
@@ -174,8 +183,15 @@ public final class PieceChain {
       return Optional.empty();
     }
 
-    private boolean isBefore(StoredPiece stored, ObjectKey later) {
-      return stored.key().generation() < later.generation();
+    /**
+     * Older, or uploaded again. Another leader's piece of the same generation was never committed.
+     */
+    private boolean mayPrecede(StoredPiece stored, ObjectKey later) {
+      ObjectKey key = stored.key();
+      return key.generation() < later.generation()
+          || (stored.mark().isPresent()
+              && (key.generation() > later.generation()
+                  || key.leaderEpoch() == later.leaderEpoch()));
     }
 
     private Optional<StoredPiece> newest(

@@ -1,5 +1,6 @@
 package io.gofka.log.tier;
 
+import io.gofka.common.ApiException;
 import io.gofka.common.OffsetAndEpoch;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.disk.LogCorruptException;
@@ -13,6 +14,7 @@ import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.PutPiece;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -48,7 +50,8 @@ public final class PieceUpload {
     this.aborted = log.reader().aborted(put.fromOffset(), endOffset);
     this.epochStarts = log.epochStarts();
     this.memory = log.producers().memory().forWorker();
-    this.logProducers = put.previous().isEmpty() ? log.producers().encode() : new byte[0];
+    this.logProducers =
+        put.previous().isEmpty() || put.isPreviousLost() ? log.producers().encode() : new byte[0];
     this.segment = first.frozen();
     this.file = segment.file();
   }
@@ -95,8 +98,14 @@ public final class PieceUpload {
   private ProducerState producers(Bucket bucket) {
     if (put.previous().isPresent()) {
       Piece previous = put.previous().get();
-      return TierObjects.meta(bucket, previous)
-          .producerState(previous.metaKey(), timestampMs, memory);
+      try {
+        return TierObjects.meta(bucket, previous)
+            .producerState(previous.metaKey(), timestampMs, memory);
+      } catch (BucketException | ApiException failure) {
+        if (!put.isPreviousLost() || !TierObjects.isLost(failure)) {
+          throw failure;
+        }
+      }
     }
     ProducerState state = ProducerState.decode(logProducers, timestampMs, memory).orElseThrow();
     state.keepBefore(put.fromOffset());

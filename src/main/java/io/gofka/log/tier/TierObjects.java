@@ -23,7 +23,7 @@ public final class TierObjects {
 
   public static Manifest manifest(Bucket bucket, ObjectKey key) {
     ByteBuffer bytes = ByteBuffer.allocate(FIRST_GET_BYTES);
-    long size = bucket.get(key.toString(), 0, bytes);
+    long size = getStart(bucket, key, bytes);
     if (size > bytes.capacity()) {
       bytes = ByteBuffer.allocate((int) Math.min(size, Manifest.MAX_BYTES)).put(bytes.flip());
       bucket.get(key.toString(), bytes.position(), bytes);
@@ -34,8 +34,28 @@ public final class TierObjects {
 
   public static PieceMeta meta(Bucket bucket, Piece piece) {
     ByteBuffer bytes = ByteBuffer.allocate(piece.metaBytes());
-    bucket.get(piece.metaKey().toString(), 0, bytes);
+    getStart(bucket, piece.metaKey(), bytes);
     return checked(bucket, () -> PieceMeta.decode(piece, bytes.flip()));
+  }
+
+  /** Gets one byte of the piece's batches. */
+  static void checkSize(Bucket bucket, Piece piece) {
+    long size = getStart(bucket, piece.key(), ByteBuffer.allocate(1));
+    if (size != piece.sizeBytes()) {
+      throw Envelope.damaged(piece.key(), "it has " + size + " bytes, not " + piece.sizeBytes());
+    }
+  }
+
+  /** Servers refuse every range of an empty object. */
+  private static long getStart(Bucket bucket, ObjectKey key, ByteBuffer target) {
+    try {
+      return bucket.get(key.toString(), 0, target);
+    } catch (BucketException failure) {
+      if (failure.isShortObject()) {
+        throw Envelope.damaged(key, "it is empty");
+      }
+      throw failure;
+    }
   }
 
   /** Whether the failure shows that an object is missing or damaged, and not only out of reach. */

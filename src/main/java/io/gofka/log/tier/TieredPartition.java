@@ -2,26 +2,32 @@ package io.gofka.log.tier;
 
 import io.gofka.common.Backoff;
 import io.gofka.common.ClockMoves;
+import io.gofka.log.tier.ManifestDraft.Hole;
+import io.gofka.log.tier.ObjectCheck.Findings;
 import io.gofka.log.tier.PieceScan.Scanned;
+import io.gofka.log.tier.Repairs.Available;
+import io.gofka.log.tier.TierStep.Check;
 import io.gofka.log.tier.TierStep.Commit;
-import io.gofka.log.tier.TierStep.Delete;
-import io.gofka.log.tier.TierStep.ListPage;
+import io.gofka.log.tier.TierStep.FindPieces;
 import io.gofka.log.tier.TierStep.Load;
 import io.gofka.log.tier.TierStep.PutManifest;
 import io.gofka.log.tier.TierStep.PutMeta;
 import io.gofka.log.tier.TierStep.PutPiece;
 import io.gofka.log.tier.TierStep.RaiseStart;
+import io.gofka.log.tier.TierStep.Report;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.Manifest.Topic;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.log.tier.format.PieceMeta;
+import io.gofka.log.tier.format.PieceOrigin;
+import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
-import io.gofka.platform.bucket.Bucket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -32,7 +38,9 @@ import java.util.stream.Stream;
  *
  * <p>An upload puts piece, meta and manifest, and commits. A failed piece is given up, because
  * another scan may have other bytes. Each later step is repeated unchanged, the commit until the
- * image shows it. Uploads, retention and {@link Orphans} pause separately after their failures.
+ * image shows it. Uploads, retention and {@link FolderChecks} pause separately after their
+ * failures. {@link Repairs} come before new records, with the same steps. A leader deletes nothing
+ * in the bucket.
  */
 public final class TieredPartition {
   /** Only a piece with a single batch is larger. */
@@ -60,6 +68,19 @@ public final class TieredPartition {
       boolean isCopyDisabled,
       int pieceBytes,
       int maxPieces) {}
+
+  /**
+   * How the cluster shares the bucket with its copies and with other topics.
+   *
+   * @param mark the cluster's latest; empty while a node may run release 0.2.0
+   * @param whyUploadsWait see {@link UploadHost#whyUploadsWait}
+   * @param borrowedFolders of this partition, as the controllers know them
+   */
+  public record Sharing(
+      Optional<Mark> mark,
+      boolean hasConflict,
+      Optional<String> whyUploadsWait,
+      List<String> borrowedFolders) {}
 
   /**
    * The batches of one segment from the pointer's next offset on.
@@ -98,31 +119,32 @@ public final class TieredPartition {
   private final int leaderEpoch;
   private final ClockMoves moves;
   private final RandomGenerator random;
-  private final Orphans orphans;
+  private final FolderChecks checks;
+  private final Repairs repairs = new Repairs();
+  private final Backlog backlog = new Backlog();
   private final Retry uploads;
   private final Retry retention;
-  private final Retry sweeps;
-
-  /** Since when the records from an offset on have waited, at the longest. */
-  private final TreeMap<Long, Long> waitingSinceMs = new TreeMap<>();
+  private final Retry listings;
 
   // Each of these is null for none.
   private TierPointer pointer;
   private Topic topic;
   private Rules rules;
   private List<Waiting> waiting;
-  private List<Waiting> notUploaded;
   private Manifest manifest;
   private PutManifest proposed;
   private TierStep decided;
   private TierStep inFlight;
 
+  private Sharing sharing = new Sharing(Optional.empty(), false, Optional.empty(), List.of());
   private long bucketBytes;
   private long expiredOffset;
   private long checkAtMs = Long.MIN_VALUE;
   private long manifestAtMs = NEVER;
-  private long dueSinceMs = NEVER;
-  private boolean isSweepsTurn;
+  private List<String> borrowedFolders = List.of();
+  private long reportedGeneration;
+  private boolean isBorrowingReported;
+  private boolean hasProposedInConflict;
   private String obstacle = "";
 
   /**
@@ -133,13 +155,14 @@ public final class TieredPartition {
     this.leaderEpoch = leaderEpoch;
     this.moves = moves;
     this.random = random;
-    this.orphans = new Orphans(folder, leaderEpoch);
+    this.checks = new FolderChecks(folder, leaderEpoch);
     this.uploads = new Retry(random);
     this.retention = new Retry(random);
-    this.sweeps = new Retry(random);
+    this.listings = new Retry(random);
   }
 
-  public void onImage(TierPointer next, Topic nextTopic, Rules nextRules, long nowMs) {
+  public void onImage(
+      TierPointer next, Topic nextTopic, Rules nextRules, Sharing nextSharing, long nowMs) {
     if (!nextRules.equals(rules)) {
       expiredOffset = 0;
       checkAtMs = nowMs;
@@ -148,6 +171,9 @@ public final class TieredPartition {
     pointer = next;
     topic = nextTopic;
     rules = nextRules;
+    sharing = nextSharing;
+    hasProposedInConflict &= sharing.hasConflict();
+    checks.onPointer(next);
     if (before == null || !next.manifest().equals(before.manifest())) {
       boolean isOwn = proposed != null && proposed.key().toString().equals(next.manifest());
       Manifest known = isOwn ? proposed.manifest() : null;
@@ -165,9 +191,12 @@ public final class TieredPartition {
     proposed = null;
     decided = null;
     manifestAtMs = NEVER;
-    isSweepsTurn = committed != null;
+    borrowedFolders = foldersOfOthers(committed == null ? List.of() : committed.pieces());
+    isBorrowingReported = false;
+    obstacle = "";
     uploads.succeeded(nowMs);
-    orphans.onCommitted(pointer, Optional.ofNullable(committed), nowMs);
+    checks.onManifest(Optional.ofNullable(committed));
+    repairs.onManifest();
   }
 
   /**
@@ -179,18 +208,20 @@ public final class TieredPartition {
    */
   public Optional<TierStep> next(
       long localStartOffset,
+      long lastStableOffset,
       List<Waiting> stable,
       List<Waiting> all,
       long nowMs,
       long timestampMs) {
     waiting = stable;
-    noteWaiting(all, nowMs, timestampMs);
+    backlog.update(all, pointer.nextOffset(), rules, nowMs, timestampMs);
     if (inFlight != null) {
       return Optional.empty();
     }
-    Optional<TierStep> sweep = nowMs < sweeps.atMs ? Optional.empty() : orphans.next(nowMs);
     if (manifest != null && nowMs >= checkAtMs) {
-      expiredOffset = expiredOffset(timestampMs);
+      expiredOffset =
+          new TotalRetention(rules, moves)
+              .expiredOffset(pointer.startOffset(), manifest.pieces(), waiting, timestampMs);
       checkAtMs = nowMs + rules.retentionCheckMs();
     }
     long start = Math.max(pointer.startOffset(), expiredOffset);
@@ -199,15 +230,23 @@ public final class TieredPartition {
     if (start >= pointer.endOffset() || (hasHole && isHoleHarmless(nowMs))) {
       start = Math.max(start, localStartOffset);
     }
+    boolean isCheckDue = checks.isDue(nowMs) && nowMs >= listings.atMs;
     if (start > pointer.startOffset() && nowMs >= retention.atMs) {
       inFlight = new RaiseStart(start);
-    } else if (nowMs >= uploads.atMs && !(isSweepsTurn && sweep.isPresent())) {
-      inFlight =
-          decided != null && orphans.isChecked() ? decided : begin(localStartOffset, start, nowMs);
+    } else if (nowMs >= uploads.atMs
+        && !(isCheckDue && manifest != null && listings.problem.isEmpty())) {
+      Available available =
+          sharing.mark().isEmpty() || rules.isCopyDisabled()
+              ? Available.NOTHING
+              : new Available(localStartOffset, lastStableOffset);
+      if (decided != null) {
+        inFlight = sharing.whyUploadsWait().isEmpty() ? decided : null;
+      } else {
+        inFlight = begin(localStartOffset, start, available, nowMs);
+      }
     }
-    if (inFlight == null) {
-      inFlight = sweep.orElse(null);
-      isSweepsTurn = false;
+    if (inFlight == null && isCheckDue) {
+      inFlight = checks.begin();
     }
     return Optional.ofNullable(inFlight);
   }
@@ -215,71 +254,95 @@ public final class TieredPartition {
   /**
    * Whether this replica can have deleted more than the last leader before the topic was tiered:
    * then the bucket has no record that is newer than its first upload. Objects of the next
-   * generation may be a commit that restored metadata has lost, and fill the hole.
+   * generation may be a commit that restored metadata has lost, and fill the hole. Release 0.2.0,
+   * whose manifests have no mark, also leaves a hole at offsets without records.
    */
   private boolean isHoleHarmless(long nowMs) {
     return manifest != null
-        && orphans.hasNothingAhead(nowMs)
+        && manifest.mark().isPresent()
+        && !checks.isDue(nowMs)
+        && checks.highestGeneration() <= pointer.generation()
+        && manifest.pieces().get(0).key().generation() == 1
         && manifest.pieces().stream()
             .allMatch(piece -> piece.newestMs() <= manifest.pieces().get(0).uploadedMs());
   }
 
-  private void noteWaiting(List<Waiting> segments, long nowMs, long timestampMs) {
-    if (segments.isEmpty()) {
-      waitingSinceMs.clear();
-    } else if (waitingSinceMs.isEmpty()) {
-      // Only timestamps tell how long records have waited under earlier leaders.
-      long ageMs = notUploaded == null ? Math.max(0, timestampMs - segments.get(0).newestMs()) : 0;
-      waitingSinceMs.put(0L, nowMs - ageMs);
-    } else {
-      waitingSinceMs.headMap(waitingSinceMs.floorKey(pointer.nextOffset())).clear();
-    }
-    notUploaded = segments;
-    dueSinceMs = isDue(segments, nowMs) ? Math.min(dueSinceMs, nowMs) : NEVER;
+  /** Null if the manifest is loaded. */
+  private TierStep maybeLoad() {
+    return manifest == null ? new Load(ObjectKey.parse(pointer.manifest()).orElseThrow()) : null;
   }
 
-  /** Where the log begins without the oldest pieces and segments that retention gives up. */
-  private long expiredOffset(long timestampMs) {
+  /** Loads the committed manifest, or makes it again. */
+  private TierStep findManifest(Available available, long nowMs) {
+    if (pointer.startOffset() >= pointer.endOffset() && !uploads.problem.isEmpty()) {
+      return manifestAlone(); // All its records are deleted.
+    }
+    obstacle =
+        repairs.unfillable(pointer.startOffset(), available).map(this::unreadable).orElse("");
+    return repair(available)
+        .orElse(repairs.isSearchDue(nowMs) ? new FindPieces(folder, pointer) : maybeLoad());
+  }
+
+  private String unreadable(Hole hole) {
+    return "The object %s is missing or damaged, and can't be made again without offsets %s to %s. Put the objects back, make a replica with these records the leader, or delete the records before %s."
+        .formatted(pointer.manifest(), hole.fromOffset(), hole.toOffset() - 1, hole.toOffset());
+  }
+
+  /** The next step of the draft; empty without a draft, or if the leader can't complete it. */
+  private Optional<TierStep> repair(Available available) {
     long start = pointer.startOffset();
-    long bytes = bucketBytes + bytesOf(waiting);
-    for (Piece piece : manifest.pieces()) {
-      bytes -= piece.sizeBytes();
-      if (piece.endOffset() > start && isRetained(newestMs(piece), bytes, timestampMs)) {
-        return start;
-      }
-      start = Math.max(start, piece.endOffset());
+    if (repairs.draft().isEmpty() || repairs.unfillable(start, available).isPresent()) {
+      return Optional.empty();
     }
-    for (Waiting segment : waiting) {
-      bytes -= segment.sizeBytes();
-      if (isRetained(segment.newestMs(), bytes, timestampMs)) {
-        break;
-      }
-      start = Math.max(start, segment.endOffset());
+    ManifestDraft draft = repairs.draft().get();
+    List<Hole> holes = draft.holes(start);
+    List<Piece> pieces = draft.pieces(start);
+    if (holes.isEmpty()) {
+      decided = propose(newKey(Kind.MANIFEST), draft.endOffset(), draft.lastEpoch(), pieces);
+      return Optional.of(decided);
     }
-    return start;
+    if (pieces.size() >= rules.maxPieces() || (draft.endsInGap() && waiting.isEmpty())) {
+      return Optional.empty();
+    }
+    Hole hole = holes.get(0);
+    long to = draft.endsInGap() ? available.toOffset() : hole.toOffset();
+    return Optional.of(putPiece(hole.fromOffset(), to, hole.previous()));
   }
 
-  private long newestMs(Piece piece) {
-    return piece.newestMs() + (piece.maxTimestampMs() < 0 ? 0 : moves.totalMs(piece.uploadedMs()));
+  private PutPiece putPiece(long fromOffset, long toOffset, Optional<Piece> previous) {
+    boolean isLost = previous.filter(piece -> manifest == null || checks.isLost(piece)).isPresent();
+    return new PutPiece(
+        newKey(Kind.LOG), fromOffset, toOffset, rules.pieceBytes(), previous, isLost);
   }
 
-  private boolean isRetained(long newestMs, long laterBytes, long timestampMs) {
-    return (rules.retentionMs() < 0 || newestMs >= timestampMs - rules.retentionMs())
-        && (rules.retentionBytes() < 0 || laterBytes < rules.retentionBytes());
+  private boolean isReportDue() {
+    boolean isAhead =
+        checks.highestGeneration() > Math.max(pointer.generation() + 1, reportedGeneration);
+    boolean isBorrowingKnown =
+        manifest == null
+            || isBorrowingReported
+            || Set.copyOf(borrowedFolders).equals(Set.copyOf(sharing.borrowedFolders()));
+    return sharing.mark().isPresent() && (isAhead || !isBorrowingKnown);
   }
 
   /** The first step of the next generation; null if none is due. */
-  private TierStep begin(long localStartOffset, long retainedStart, long nowMs) {
-    if (manifest == null) {
-      // A manifest that can't be read is replaced once all its records are deleted.
-      boolean isNeeded = pointer.startOffset() < pointer.endOffset() || uploads.problem.isEmpty();
-      return isNeeded || !orphans.isChecked()
-          ? new Load(ObjectKey.parse(pointer.manifest()).orElseThrow())
-          : manifestAlone(nowMs);
-    }
+  private TierStep begin(
+      long localStartOffset, long retainedStart, Available available, long nowMs) {
     obstacle = "";
-    if (!orphans.isChecked()) {
-      return null;
+    if (isReportDue()) {
+      return new Report(
+          checks.highestGeneration(),
+          manifest == null ? sharing.borrowedFolders() : borrowedFolders);
+    }
+    if (!checks.isListed() || sharing.whyUploadsWait().isPresent()) {
+      return maybeLoad();
+    }
+    if (sharing.mark().isEmpty() && checks.highestGeneration() > pointer.generation() + 1) {
+      // Once the generations are level, a leader of release 0.2.0 would delete those objects.
+      obstacle =
+          "The folder %s has uploads of a copy of this cluster, or from after its backup. Uploads wait until all nodes are upgraded."
+              .formatted(folder);
+      return maybeLoad();
     }
     if (localStartOffset > Math.max(retainedStart, pointer.nextOffset())) {
       obstacle =
@@ -287,32 +350,48 @@ public final class TieredPartition {
                   + " records before %s are deleted. To keep the bucket's, first copy the topic's"
                   + " folder, and restore it under another name.")
               .formatted(pointer.nextOffset(), localStartOffset - 1, localStartOffset);
-      return null; // A commit would make orphans of the objects that may have them.
+      return maybeLoad(); // A commit would make garbage of the objects that may have them.
     }
-    if (!isDue(waiting, nowMs) && overdueMs(nowMs) >= HELD_MS) {
+    if (manifest == null) {
+      return findManifest(available, nowMs);
+    }
+    repairs.maybeBegin(manifest.pieces(), checks.lostPieces(), pointer, available, nowMs);
+    Optional<TierStep> repair = repair(available);
+    if (repair.isPresent()) {
+      return repair.get();
+    }
+    repairs.giveUp(nowMs);
+    return checks.isManifestLost() ? manifestAlone() : upload(retainedStart, nowMs);
+  }
+
+  private TierStep upload(long retainedStart, long nowMs) {
+    boolean isDue = backlog.isDue(waiting, rules, nowMs);
+    if (!isDue && overdueMs(nowMs) >= HELD_MS) {
       obstacle = "Uploads wait until an open transaction ends, or enough replicas are in sync.";
     }
     boolean isOutdated = isOutdated();
-    boolean isWanted = isOutdated || orphans.needsCommit();
+    // The remains of an upload become garbage only when their generation is committed.
+    // During a conflict they may be the other cluster's; one manifest then tells a restore so.
+    boolean hasRemains =
+        checks.highestGeneration() > pointer.generation() && !hasProposedInConflict;
+    boolean isWanted = isOutdated || hasRemains;
     // A restore from this folder would find the partition empty until it has a manifest here.
     long waitMs = isManifestBorrowed() ? 0 : MANIFEST_WAIT_MS;
     manifestAtMs = isWanted ? Math.min(manifestAtMs, nowMs + waitMs) : NEVER;
     if (isOutdated && nowMs >= manifestAtMs) {
-      return manifestAlone(nowMs); // First, so that retention frees space even if each piece fails.
+      return manifestAlone(); // First, so that retention frees space even if each piece fails.
     }
-    if (retainedStart <= pointer.nextOffset() && isDue(waiting, nowMs)) {
+    if (retainedStart <= pointer.nextOffset() && isDue) {
       List<Piece> kept = manifest.from(pointer.startOffset());
       obstacle = obstacle(kept.size());
       if (obstacle.isEmpty()) {
-        return new PutPiece(
-            newKey(Kind.LOG, nowMs),
+        return putPiece(
             pointer.nextOffset(),
             waiting.get(waiting.size() - 1).endOffset(),
-            rules.pieceBytes(),
             kept.isEmpty() ? Optional.empty() : Optional.of(kept.get(kept.size() - 1)));
       }
     }
-    return nowMs >= manifestAtMs ? manifestAlone(nowMs) : null;
+    return nowMs >= manifestAtMs ? manifestAlone() : null;
   }
 
   /** Whether a restore from this folder would miss something. */
@@ -326,33 +405,31 @@ public final class TieredPartition {
     return pointer.hasManifest() && !pointer.manifest().startsWith(folder + "/");
   }
 
-  private boolean isDue(List<Waiting> segments, long nowMs) {
-    return !rules.isCopyDisabled()
-        && !segments.isEmpty()
-        && (segments.get(0).isComplete()
-            || bytesOf(segments) >= rules.pieceBytes()
-            || oldestWaitingMs(nowMs) >= rules.uploadMs());
-  }
-
   private String obstacle(int pieces) {
     return pieces < rules.maxPieces()
         ? ""
         : "The partition has " + pieces + " uploads, which is the limit. Shorten its retention.";
   }
 
-  private TierStep manifestAlone(long nowMs) {
+  private TierStep manifestAlone() {
     List<Piece> kept = manifest == null ? List.of() : manifest.from(pointer.startOffset());
-    var next =
-        new Manifest(topic, pointer.startOffset(), pointer.endOffset(), pointer.lastEpoch(), kept);
-    proposed = new PutManifest(newKey(Kind.MANIFEST, nowMs), next);
-    decided = proposed;
+    decided = propose(newKey(Kind.MANIFEST), pointer.endOffset(), pointer.lastEpoch(), kept);
     return decided;
   }
 
-  private ObjectKey newKey(Kind kind, long nowMs) {
-    var key = new ObjectKey(folder, pointer.generation() + 1, leaderEpoch, random.nextInt(), kind);
-    orphans.mayExist(key, nowMs);
-    return key;
+  private PutManifest propose(ObjectKey key, long endOffset, int lastEpoch, List<Piece> pieces) {
+    hasProposedInConflict = sharing.hasConflict();
+    proposed =
+        new PutManifest(
+            key,
+            new Manifest(
+                topic, pointer.startOffset(), endOffset, lastEpoch, pieces, sharing.mark()));
+    return proposed;
+  }
+
+  private ObjectKey newKey(Kind kind) {
+    checks.onGeneration(pointer.generation() + 1);
+    return new ObjectKey(folder, pointer.generation() + 1, leaderEpoch, random.nextInt(), kind);
   }
 
   public void onLoaded(Manifest loaded, long nowMs) {
@@ -361,10 +438,32 @@ public final class TieredPartition {
     }
   }
 
-  public void onListed(Bucket.Page page, long nowMs) {
+  public void onChecked(Findings findings, long nowMs) {
+    checks.onChecked((Check) answered(), findings, nowMs);
+    listings.succeeded(nowMs);
+  }
+
+  public void onPiecesFound(List<Piece> pieces, long nowMs) {
+    if (((FindPieces) answered()).pointer().manifest().equals(pointer.manifest())) {
+      repairs.onPiecesFound(pieces, pointer, nowMs);
+    }
+  }
+
+  /** A read of the manifest, or of the piece with this offset, has failed. This answers no step. */
+  public void suspect(long offset, long nowMs) {
+    checks.suspect(offset, nowMs);
+  }
+
+  /** The piece with this offset has been read. This answers no step. */
+  public void onRead(long offset) {
+    checks.onRead(offset);
+  }
+
+  public void onGap(long nowMs) {
+    long fromOffset = ((PutPiece) inFlight).fromOffset();
+    repairs.draft().ifPresent(draft -> draft.onGap(fromOffset));
     answered();
-    orphans.onListed(page, nowMs);
-    sweeps.succeeded(nowMs);
+    uploads.succeeded(nowMs + FIRST_PAUSE_MS);
   }
 
   public void onPiecePut(Scanned scanned, long nowMs, long timestampMs) {
@@ -372,23 +471,31 @@ public final class TieredPartition {
     if (put.key().generation() <= pointer.generation()) {
       return;
     }
-    Piece piece = scanned.meta().piece(put.key(), put.fromOffset(), timestampMs);
+    Piece unmarked = scanned.meta().piece(put.key(), put.fromOffset(), timestampMs);
+    PieceMeta meta =
+        sharing
+            .mark()
+            .map(mark -> PieceOrigin.of(mark, unmarked, scanned.lastEpoch(), put.previous()))
+            .map(scanned.meta()::with)
+            .orElse(scanned.meta());
+    Piece piece = meta.piece(put.key(), put.fromOffset(), timestampMs);
+    decided = new PutMeta(piece.metaKey(), meta);
+    if (repairs.draft().isPresent()) {
+      repairs.draft().get().add(piece, scanned.lastEpoch());
+      return;
+    }
     List<Piece> pieces = new ArrayList<>(manifest.from(pointer.startOffset()));
     pieces.add(piece);
-    var next =
-        new Manifest(topic, pointer.startOffset(), piece.endOffset(), scanned.lastEpoch(), pieces);
-    proposed = new PutManifest(put.key().as(Kind.MANIFEST), next);
-    decided = new PutMeta(piece.metaKey(), scanned.meta());
-    if (!waitingSinceMs.isEmpty()) {
-      waitingSinceMs.putIfAbsent(put.stableOffset(), nowMs);
-    }
+    propose(put.key().as(Kind.MANIFEST), piece.endOffset(), scanned.lastEpoch(), pieces);
+    backlog.onPiecePut(put.stableOffset(), nowMs);
   }
 
   public void onDone(long nowMs) {
     TierStep step = answered();
-    if (step instanceof Delete delete) {
-      orphans.onDeleted(delete.keys());
-      sweeps.succeeded(nowMs);
+    if (step instanceof Report report) {
+      reportedGeneration = report.listedGeneration();
+      isBorrowingReported = report.borrowedFolders().equals(borrowedFolders);
+      uploads.succeeded(nowMs);
     } else if (step instanceof RaiseStart raise) {
       retention.succeeded(
           raise.startOffset() > pointer.startOffset() ? nowMs + IMAGE_WAIT_MS : nowMs);
@@ -406,6 +513,16 @@ public final class TieredPartition {
             key.generation(), key.toString(), it.startOffset(), it.endOffset(), it.lastEpoch()));
   }
 
+  /** As {@link #onFailed}, when the step has found an object missing or damaged. */
+  public void onLost(String problem, long nowMs) {
+    if (inFlight instanceof Load) {
+      repairs.onLoadFoundLoss();
+    } else if (inFlight instanceof PutPiece put) {
+      checks.suspect(put.fromOffset() - 1, nowMs);
+    }
+    onFailed(problem, nowMs);
+  }
+
   /**
    * @param problem a sentence for users
    */
@@ -415,11 +532,11 @@ public final class TieredPartition {
         || (step instanceof RaiseStart raise && raise.startOffset() <= pointer.startOffset())) {
       return; // The image has shown the outcome.
     }
-    if (step instanceof ListPage) {
-      orphans.onListingFailed();
+    if (step instanceof PutPiece && manifest != null) {
+      repairs.giveUp(nowMs);
     }
-    boolean isSweep = step instanceof ListPage || step instanceof Delete;
-    Retry retry = isSweep ? sweeps : step instanceof RaiseStart ? retention : uploads;
+    Retry retry =
+        step instanceof Check ? listings : step instanceof RaiseStart ? retention : uploads;
     retry.problem = problem;
     retry.atMs = nowMs + retry.backoff.nextMs();
   }
@@ -438,9 +555,15 @@ public final class TieredPartition {
     boolean waits = waiting != null && !rules.isCopyDisabled();
     return new Figures(
         bucketBytes,
-        waits ? bytesOf(notUploaded) : 0,
-        waits ? oldestWaitingMs(nowMs) : 0,
-        Stream.of(orphans.problem(), obstacle, uploads.problem, retention.problem, sweeps.problem)
+        waits ? backlog.sizeBytes() : 0,
+        waits ? backlog.oldestWaitingMs(nowMs) : 0,
+        Stream.of(
+                sharing.whyUploadsWait().orElse(""),
+                obstacle,
+                uploads.problem,
+                checks.problem(),
+                retention.problem,
+                listings.problem)
             .filter(problem -> !problem.isEmpty())
             .findFirst()
             .orElse(""));
@@ -448,7 +571,7 @@ public final class TieredPartition {
 
   /** How long an upload of the oldest waiting records has been due; 0 if none is. */
   public long overdueMs(long nowMs) {
-    return Math.min(nowMs - Math.min(dueSinceMs, nowMs), oldestWaitingMs(nowMs));
+    return backlog.overdueMs(nowMs);
   }
 
   /** The committed one; empty until it is loaded. */
@@ -458,21 +581,18 @@ public final class TieredPartition {
 
   /** The folders of other topics that still have records of this one. */
   public List<String> borrowedFolders() {
-    List<Piece> kept = manifest == null ? List.of() : manifest.from(pointer.startOffset());
+    return manifest == null || borrowedFolders.isEmpty()
+        ? borrowedFolders
+        : foldersOfOthers(manifest.from(pointer.startOffset()));
+  }
+
+  private List<String> foldersOfOthers(List<Piece> kept) {
     return Stream.concat(
             kept.stream().map(Piece::key), ObjectKey.parse(pointer.manifest()).stream())
         .map(ObjectKey::folder)
-        .takeWhile(other -> !other.equals(folder))
+        .filter(other -> !other.equals(folder))
         .distinct()
         .map(other -> other.substring(0, other.lastIndexOf('/')))
         .toList();
-  }
-
-  private static long bytesOf(List<Waiting> segments) {
-    return segments.stream().mapToLong(Waiting::sizeBytes).sum();
-  }
-
-  private long oldestWaitingMs(long nowMs) {
-    return waitingSinceMs.isEmpty() ? 0 : nowMs - waitingSinceMs.firstEntry().getValue();
   }
 }

@@ -3,8 +3,9 @@
  * lists. The controllers keep a pointer to the manifest that counts.
  *
  * <p>Start with {@link TieredPartition}, the rules of a leader: it hands out each {@link TierStep}
- * of uploads and retention, and those of {@link Orphans}, which finds the objects to delete. {@link
- * PieceScan} reads a piece before its upload.
+ * of uploads and retention, and of {@link Repairs}: {@link ObjectCheck} finds lost objects, and
+ * {@link PieceChain} the pieces of a lost manifest. {@link PieceScan} reads a piece before its
+ * upload.
  *
  * <p>Shards carry out the steps through an {@link UploadHost}, a piece as a {@link PieceUpload}.
  * {@link TierVerticle} has the broker's {@link LazyBucket}, sends the commits, and runs the marks

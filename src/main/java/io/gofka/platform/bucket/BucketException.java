@@ -8,15 +8,21 @@ package io.gofka.platform.bucket;
 public final class BucketException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final boolean missingObject;
-
-  public BucketException(String sentence) {
-    this(sentence, false);
+  private enum Kind {
+    MISSING_OBJECT,
+    SHORT_OBJECT,
+    OTHER
   }
 
-  private BucketException(String sentence, boolean missingObject) {
+  private final Kind kind;
+
+  public BucketException(String sentence) {
+    this(sentence, Kind.OTHER);
+  }
+
+  private BucketException(String sentence, Kind kind) {
     super(sentence);
-    this.missingObject = missingObject;
+    this.kind = kind;
   }
 
   public static BucketException missingObject(String key) {
@@ -24,7 +30,11 @@ public final class BucketException extends RuntimeException {
         "The object "
             + key
             + " is missing in the bucket: restore it, and remove any rule that expires objects.",
-        true);
+        Kind.MISSING_OBJECT);
+  }
+
+  public static BucketException shortObject(String sentence) {
+    return new BucketException(sentence, Kind.SHORT_OBJECT);
   }
 
   /** A message in the form that is equal for repetitions of the same failure. */
@@ -34,6 +44,11 @@ public final class BucketException extends RuntimeException {
 
   /** Whether the bucket has answered that it has no such object. Otherwise, that is unknown. */
   public boolean isMissingObject() {
-    return missingObject;
+    return kind == Kind.MISSING_OBJECT;
+  }
+
+  /** Whether the bucket has answered that the object ends before the position of a get. */
+  public boolean isShortObject() {
+    return kind == Kind.SHORT_OBJECT;
   }
 }

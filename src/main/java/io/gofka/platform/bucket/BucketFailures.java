@@ -21,9 +21,13 @@ record BucketFailures(RemoteConfig config, BucketAddress address, Optional<Bucke
   }
 
   BucketException ofAnswer(String action, String key, Refusal refusal) {
-    return refusal.code().equals("NoSuchKey")
-        ? BucketException.missingObject(key)
-        : new BucketException(explain(action, key, refusal).getMessage() + refusal.quoted());
+    if (refusal.code().equals("NoSuchKey")) {
+      return BucketException.missingObject(key);
+    }
+    String sentence = explain(action, key, refusal).getMessage() + refusal.quoted();
+    return refusal.code().equals("InvalidRange")
+        ? BucketException.shortObject(sentence)
+        : new BucketException(sentence);
   }
 
   private BucketException explain(String action, String key, Refusal refusal) {

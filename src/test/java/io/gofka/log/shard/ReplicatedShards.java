@@ -26,10 +26,12 @@ import io.gofka.log.replication.ReplicaSettings;
 import io.gofka.log.segment.LogSlice;
 import io.gofka.log.segment.Segment;
 import io.gofka.metadata.image.BrokerImage;
+import io.gofka.metadata.image.BucketOwnership;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.metadata.image.Images;
+import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
@@ -313,6 +315,14 @@ public final class ReplicatedShards {
   void tier(TopicIdPartition partition, String folder, TierPointer pointer) {
     var tiers = image.tiers().with(partition.topicId(), new TieredTopicImage(folder));
     show(Images.tiered(image.withTiers(tiers), partition, Optional.of(pointer)));
+  }
+
+  /** As after the first round of marks, which allows the current formats. */
+  void markBucket() {
+    var ownership =
+        new BucketOwnership(
+            "b", Optional.of(new Mark(1, 1)), 0, BucketOwnership.Claim.NONE, List.of(), List.of());
+    show(image.withTiers(image.tiers().withOwnership(ownership)));
   }
 
   private void show(ClusterImage next) {

@@ -5,13 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.tls.LogLines;
 import io.gofka.log.Batches;
 import io.gofka.log.message.AppendMirrored;
-import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.FindOffsets;
 import io.gofka.log.message.MeasureTiers;
@@ -22,182 +20,29 @@ import io.gofka.log.message.ReadRecords.Form;
 import io.gofka.log.message.ReadRecords.IsolationLevel;
 import io.gofka.log.message.ReadRecords.PartitionRead;
 import io.gofka.log.message.ReadResult;
-import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.tier.TierObjects;
-import io.gofka.log.tier.format.Manifest;
-import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.MirroredTopicImage.State;
 import io.gofka.metadata.image.TierPointer;
-import io.gofka.platform.bucket.BucketException;
-import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.DiskFile;
-import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shards that upload to a bucket in memory. Broker 1 leads, and is alone in the ISR. */
-class UploadsTest {
-  private static final String DOWN = "The bucket can't be reached.";
-  private static final long NOW = ManualShardHost.NOW;
-
-  private final MemoryBucket bucket =
-      new MemoryBucket() {
-        @Override
-        public synchronized void put(String key, Source source, long at, int length, byte[] md5)
-            throws IOException {
-          if (isBucketDown) {
-            throw new BucketException(DOWN);
-          }
-          super.put(key, source, at, length, md5);
-        }
-      };
-  private final List<ManualUploadHost> hosts = new ArrayList<>();
-  private boolean isBucketDown;
-  private ReplicatedShards cluster;
-  private ManualUploadHost first;
-  private TopicIdPartition id;
-
-  @BeforeEach
-  void start() throws IOException {
-    cluster = new ReplicatedShards(2);
-    for (int broker : List.of(1, 2)) {
-      ManualShardHost host = cluster.broker(broker).host();
-      hosts.add(new ManualUploadHost(host, bucket, this::decide));
-      host.uploads = Optional.of(hosts.get(broker - 1));
-      host.readFrom(bucket, 1 << 20);
-    }
-    first = hosts.get(0);
-    cluster.start();
-    id = create("clicks");
-  }
-
-  @AfterEach
-  void stop() {
-    cluster.stop();
-  }
-
-  private TopicIdPartition create(String topic) {
-    TopicIdPartition created = cluster.lead(topic, 1, 0, 1);
-    cluster.configure(topic, Map.of("gofka.remote.upload.ms", "1"));
-    cluster.tier(created, "cluster/" + topic, TierPointer.EMPTY);
-    cluster.settle();
-    return created;
-  }
-
-  private void configure(String... pairs) {
-    Map<String, String> settings = new HashMap<>(Map.of("gofka.remote.upload.ms", "1"));
-    for (int i = 0; i < pairs.length; i += 2) {
-      settings.put(pairs[i], pairs[i + 1]);
-    }
-    cluster.configure(id.topic(), settings);
-  }
-
-  private void decide(TierUpdate update) {
-    TopicIdPartition asked = shard(1).image().topic(update.topicId()).orElseThrow().partition(0);
-    if (update.leaderEpoch() != cluster.state(asked).leaderEpoch()) {
-      throw new ApiException(ErrorCode.FENCED_LEADER_EPOCH, "another leader");
-    }
-    TierPointer old = pointer(asked);
-    TierPointer next =
-        update.generation() != old.generation() + 1
-            ? old
-            : new TierPointer(
-                update.generation(),
-                update.manifest(),
-                old.startOffset(),
-                update.endOffset(),
-                update.lastEpoch());
-    cluster.tier(asked, Optional.of(next.withStartAtLeast(update.startOffset())));
-  }
-
-  private LogShard shard(int broker) {
-    return cluster.broker(broker).shard();
-  }
-
-  private PartitionLog log() {
-    return cluster.broker(1).log(id);
-  }
-
-  private TierPointer pointer(TopicIdPartition partition) {
-    return shard(1).image().tiers().pointer(partition).orElseThrow();
-  }
-
-  private void commit() {
-    for (ManualUploadHost host : hosts) {
-      while (!host.updates.isEmpty()) {
-        host.updates.remove().run();
-        cluster.settle();
-      }
-    }
-  }
-
-  private void transfer() {
-    for (ManualUploadHost host : hosts) {
-      while (!host.transfers.isEmpty()) {
-        host.transfers.remove().run();
-        cluster.settle();
-      }
-    }
-  }
-
-  /** One commit for each partition in a second, at most. */
-  private void runFor(int seconds) {
-    for (int i = 0; i < seconds; i++) {
-      cluster.advance(1_000);
-      transfer();
-      commit();
-    }
-  }
-
-  private void append(TopicIdPartition partition, int batches) {
-    for (int i = 0; i < batches; i++) {
-      cluster.append(partition, 1, "x".repeat(100));
-      cluster.settle();
-    }
-  }
-
-  private Manifest manifest() {
-    return TierObjects.manifest(bucket, ObjectKey.parse(pointer(id).manifest()).orElseThrow());
-  }
-
-  private byte[] uploaded() {
-    var all = new ByteArrayOutputStream();
-    manifest().pieces().forEach(piece -> all.writeBytes(bucket.bytes(piece.key().toString())));
-    return all.toByteArray();
-  }
-
-  private MeasureTiers.Partition status() {
-    return shard(1).uploads().orElseThrow().measure().get(0);
-  }
-
-  private List<Deleted> deleteBefore(long offset) {
-    List<Deleted> answer = new ArrayList<>();
-    var deletion = new DeleteRecordsBefore.Deletion(id, offset);
-    shard(1)
-        .queries()
-        .deleteRecords(new DeleteRecordsBefore(List.of(deletion), 5_000), answer::addAll);
-    return answer;
-  }
-
+/** Uploads, their status, and the deletion of records. */
+class UploadsTest extends UploadingShards {
   /** It follows its leader's local start, also before its image says that the topic is tiered. */
   @Test
   void followerOfATopicThatMayBeTieredLeavesEarlierOffsetsToTheLeader() {
@@ -267,10 +112,10 @@ class UploadsTest {
   }
 
   @Test
-  void missingObjectIsTheProblemUntilItIsReadButNoFailureOfUploads() {
+  void damagedObjectIsTheProblemUntilItIsReadButNoFailureOfUploads() {
     String key = uploadThree();
     byte[] bytes = bucket.bytes(key);
-    bucket.delete(key);
+    bucket.put(key, new byte[bytes.length]);
     try (LogLines lines = new LogLines(ShardUploads.class)) {
       assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fetch(0));
       assertEquals(ErrorCode.NONE, fetch(1));
@@ -302,7 +147,7 @@ class UploadsTest {
   @Test
   void failedReadIsForgottenFiveMinutesAfterTheLastOne() {
     String key = uploadThree();
-    bucket.delete(key);
+    bucket.put(key, new byte[bucket.bytes(key).length]);
     for (int i = 0; i < 2; i++) {
       assertEquals(ErrorCode.KAFKA_STORAGE_ERROR, fetch(0));
       cluster.advance(290_000);
@@ -333,6 +178,7 @@ class UploadsTest {
     append(id, 1);
     runFor(2);
     bucket.delete(pointer(id).manifest());
+    isBucketDown = true;
     cluster.lead(id.topic(), 1, 1, 1);
     runFor(2);
     assertFalse(status().isManifestRead());
@@ -458,13 +304,13 @@ class UploadsTest {
   }
 
   @Test
-  void totalRetentionRaisesTheStartAndFreesTheBucket() {
+  void totalRetentionRaisesTheStartAndEmptiesTheManifest() {
     append(id, 3);
     runFor(3);
     configure("retention.ms", "1000");
     runFor(125);
     assertEquals(3, pointer(id).startOffset());
-    assertEquals(List.of(pointer(id).manifest()), bucket.keys());
+    assertEquals(List.of(), manifest().pieces());
   }
 
   @Test

@@ -8,8 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.ClockMoves;
 import io.gofka.log.tier.PieceScan.Scanned;
 import io.gofka.log.tier.TierStep.Commit;
-import io.gofka.log.tier.TierStep.Delete;
-import io.gofka.log.tier.TierStep.ListPage;
 import io.gofka.log.tier.TierStep.Load;
 import io.gofka.log.tier.TierStep.PutManifest;
 import io.gofka.log.tier.TierStep.PutMeta;
@@ -23,8 +21,10 @@ import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.log.tier.format.PieceMeta.Chunk;
+import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.platform.bucket.MemoryBucket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,9 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 
 /** A bucket, a controller and a log in which each record is one batch of ten bytes. */
 final class TierModel {
@@ -49,6 +47,10 @@ final class TierModel {
   Rules rules = new Rules(-1, -1, 1000, 3_600_000, false, 40, 100);
   TierPointer pointer = TierPointer.EMPTY;
   ClockMoves moves = ClockMoves.NONE;
+  Optional<Mark> mark = Optional.of(new Mark(1, 1));
+  boolean hasConflict;
+  Optional<String> whyUploadsWait = Optional.empty();
+  List<String> borrowedFolders = List.of();
   int epoch;
   long localStart;
   long nowMs;
@@ -88,7 +90,12 @@ final class TierModel {
       seen = pointer;
       itsStart = localStart;
       stable = timestamps.size();
-      core.onImage(seen, topic, rules, nowMs);
+      core.onImage(
+          seen,
+          topic,
+          rules,
+          new TieredPartition.Sharing(mark, hasConflict, whyUploadsWait, borrowedFolders),
+          nowMs);
     }
 
     private long segmentEnd(long offset) {
@@ -102,7 +109,7 @@ final class TierModel {
         int bytes = (int) (end - at) * RECORD_BYTES;
         waiting.add(new Waiting(end, bytes, timestamps.get(end - 1), end == segmentEnd(at)));
       }
-      return core.next(itsStart, waiting, waiting, nowMs, WALL_MS + nowMs);
+      return core.next(itsStart, stable, waiting, waiting, nowMs, WALL_MS + nowMs);
     }
 
     private Scanned scan(PutPiece put) {
@@ -118,14 +125,14 @@ final class TierModel {
       if (step instanceof PutPiece put) {
         assertEquals(
             put.fromOffset(), put.previous().map(Piece::endOffset).orElse(put.fromOffset()));
-        put(put.key(), new byte[scan(put).meta().chunks().get(0).sizeBytes()]);
+        int size = scan(put).meta().chunks().get(0).sizeBytes();
+        put(put.key(), ByteBuffer.allocate(size).putLong(put.fromOffset()).array());
       } else if (step instanceof PutMeta put) {
         put(put.key(), put.meta().encode(put.key()));
       } else if (step instanceof PutManifest put) {
         put(put.key(), put.manifest().encode(put.key()));
-      } else if (step instanceof Delete delete) {
-        delete.keys().forEach(key -> assertEquals(folder, key.folder()));
-        delete.keys().forEach(key -> bucket.remove(key.toString()));
+      } else if (step instanceof TierStep.Report report) {
+        borrowedFolders = report.borrowedFolders();
       } else if (step instanceof RaiseStart raise && itsEpoch == epoch) {
         pointer = pointer.withStartAtLeast(raise.startOffset());
       } else if (step instanceof Commit commit
@@ -142,17 +149,15 @@ final class TierModel {
         if (bucket.containsKey(load.key().toString())) {
           core.onLoaded(manifest(load.key().toString()), nowMs);
         } else {
-          core.onFailed("The manifest is missing.", nowMs);
+          core.onLost("The manifest is missing.", nowMs);
         }
-      } else if (step instanceof ListPage list) {
-        List<Bucket.Entry> page =
-            bucket.navigableKeySet().tailSet(list.token(), false).stream()
-                .filter(key -> key.startsWith(list.prefix()))
-                .limit(20)
-                .map(key -> new Bucket.Entry(key, 0, 0))
-                .toList();
-        String token = page.size() < 20 ? Bucket.NO_TOKEN : page.get(19).key();
-        core.onListed(new Bucket.Page(page, List.of(), token), nowMs);
+      } else if (step instanceof TierStep.Check check) {
+        core.onChecked(ObjectCheck.compare(objects(), check), nowMs);
+      } else if (step instanceof TierStep.FindPieces find) {
+        core.onPiecesFound(
+            new PieceChain(objects(), folder)
+                .of(find.pointer(), it -> mark.equals(Optional.of(it))),
+            nowMs);
       } else if (step instanceof PutPiece put) {
         core.onPiecePut(scan(put), nowMs, WALL_MS + nowMs);
       } else {
@@ -210,12 +215,9 @@ final class TierModel {
     assertEquals(pointer.nextOffset(), covered);
   }
 
-  void assertNoOrphans() {
-    Set<String> named = new TreeSet<>(List.of(pointer.manifest()));
-    for (Piece piece : committed().pieces()) {
-      named.addAll(List.of(piece.key().toString(), piece.metaKey().toString()));
-    }
-    named.removeIf(key -> !key.startsWith(folder + "/"));
-    assertEquals(named, bucket.subMap(folder + "/", folder + "0").keySet());
+  Bucket objects() {
+    Bucket copy = new MemoryBucket(() -> WALL_MS);
+    bucket.forEach(copy::put);
+    return copy;
   }
 }

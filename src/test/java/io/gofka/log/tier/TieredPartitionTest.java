@@ -13,11 +13,12 @@ import io.gofka.log.tier.TierStep.RaiseStart;
 import io.gofka.log.tier.TieredPartition.Figures;
 import io.gofka.log.tier.TieredPartition.Rules;
 import io.gofka.log.tier.format.Manifest.Topic;
+import io.gofka.log.tier.format.Piece;
+import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.TierPointer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -32,7 +33,7 @@ class TieredPartitionTest {
 
   @BeforeEach
   void leaderListsItsFolderFirst() {
-    assertEquals("ListPage", kinds(leader.run()));
+    assertEquals("Check", kinds(leader.run()));
   }
 
   private static String kinds(List<TierStep> steps) {
@@ -69,7 +70,7 @@ class TieredPartitionTest {
     assertEquals(UPLOAD, written(5));
     assertEquals(UPLOAD, written(1));
     assertEquals("", written(1));
-    assertEquals("ListPage Delete", kinds(leader.runAfter(HOUR_MS - 1)));
+    assertEquals("Check", kinds(leader.runAfter(HOUR_MS - 1)));
     assertEquals(new Figures(100, 10, HOUR_MS - 1, ""), figures());
     assertEquals(UPLOAD, kinds(leader.runAfter(1)));
     assertEquals(new Figures(110, 0, 0, ""), figures());
@@ -145,7 +146,7 @@ class TieredPartitionTest {
   }
 
   @Test
-  void retentionByTimeRaisesTheStartThenAManifestFollowsAndThenTheObjectsGo() {
+  void retentionByTimeRaisesTheStartAndThenAManifestFollows() {
     rules(HOUR_MS, -1, false, 100);
     written(4);
     model.nowMs += MINUTE_MS * 30;
@@ -153,10 +154,7 @@ class TieredPartitionTest {
     leader.runAfter(MINUTE_MS * 30);
     assertEquals(List.of(new RaiseStart(4)), leader.runAfter(1000));
     assertEquals("PutManifest Commit", kinds(leader.runAfter(MINUTE_MS)));
-    assertEquals("", kinds(leader.runAfter(MINUTE_MS - 1)));
-    assertEquals("Delete", kinds(leader.runAfter(1)));
-    assertEquals(3, model.bucket.size());
-    model.assertNoOrphans();
+    assertEquals(1, model.committed().pieces().size());
   }
 
   @Test
@@ -166,7 +164,7 @@ class TieredPartitionTest {
     model.moves = timestampMs -> timestampMs > TierModel.WALL_MS ? 2 * HOUR_MS : 0;
     leader.run();
     rules(HOUR_MS, -1, false, 100);
-    assertEquals(List.of(), leader.runAfter(HOUR_MS));
+    assertEquals("Check", kinds(leader.runAfter(HOUR_MS)));
     assertEquals(List.of(new RaiseStart(4)), leader.runAfter(1000));
   }
 
@@ -203,7 +201,6 @@ class TieredPartitionTest {
       }
     }
     assertEquals(4, model.committed().startOffset());
-    model.assertNoOrphans();
   }
 
   @Test
@@ -218,7 +215,7 @@ class TieredPartitionTest {
     written(4);
     model.localStart = 10;
     leader = model.elect(10);
-    assertEquals("Load ListPage RaiseStart " + UPLOAD, written(10));
+    assertEquals("Load Check RaiseStart " + UPLOAD, written(10));
     assertEquals(10, model.pointer.startOffset());
   }
 
@@ -246,7 +243,7 @@ class TieredPartitionTest {
     model.pointer = backup;
     model.localStart = 10;
     leader = model.elect(10);
-    assertEquals("Load ListPage", written(6));
+    assertEquals("Load Check", written(6));
     leader.runAfter(HOUR_MS);
     leader.runAfter(HOUR_MS);
     assertEquals(backup, model.pointer);
@@ -281,60 +278,50 @@ class TieredPartitionTest {
   }
 
   @Test
-  void nextGenerationIsDeletedOnlyAfterACommitAndOtherKeysNever() {
+  void remainsOfTheNextGenerationGetACommitAndOtherKeysDoNot() {
     written(4);
-    Set<String> others = Set.of("c/t-1/0/notes.txt", "c/t-1/0/sub/9-0-00000000.log");
-    others.forEach(key -> model.bucket.put(key, new byte[0]));
+    model.bucket.put("c/t-1/0/notes.txt", new byte[0]);
+    model.bucket.put("c/t-1/0/sub/9-0-00000000.log", new byte[0]);
     model.bucket.put("c/t-1/0/2-0-00000000.log", new byte[0]);
-    assertEquals("ListPage", kinds(leader.runAfter(Orphans.LIST_INTERVAL_MS)));
+    assertEquals("Check", kinds(leader.runAfter(MINUTE_MS)));
     assertEquals("PutManifest Commit", kinds(leader.runAfter(MINUTE_MS)));
-    assertEquals("Delete", kinds(leader.runAfter(MINUTE_MS)));
-    assertTrue(model.bucket.keySet().containsAll(others));
-    model.bucket.keySet().removeAll(others);
-    model.assertNoOrphans();
+    assertEquals("", kinds(leader.runAfter(MINUTE_MS)));
   }
 
   @Test
-  void deposedLeadersPutThatLandsAfterTheFirstListingIsFoundByASecondOne() {
-    written(4);
-    leader = model.elect(10);
-    leader.run();
-    model.bucket.put("c/t-1/0/2-0-00000000.log", new byte[0]);
-    written(4);
-    assertEquals("ListPage Delete", kinds(leader.runAfter(MINUTE_MS)));
-    assertEquals("Delete", kinds(leader.runAfter(MINUTE_MS)));
-    model.assertNoOrphans();
-    assertEquals("", kinds(leader.runAfter(HOUR_MS)));
+  void nothingIsPutWhileUploadsWait() {
+    model.whyUploadsWait = Optional.of("The bucket has no mark.");
+    assertEquals("", written(4));
+    assertEquals("The bucket has no mark.", figures().problem());
+    model.whyUploadsWait = Optional.empty();
+    assertEquals(UPLOAD, kinds(leader.run()));
   }
 
   @Test
-  void orphansBeyondTheLimitAreFoundByAnotherListing() {
-    written(4);
-    for (int i = 0; i < Orphans.MAX_KEYS + 5; i++) {
-      model.bucket.put("c/t-1/0/1-0-%08x.log".formatted(i), new byte[0]);
-    }
-    leader.runAfter(Orphans.LIST_INTERVAL_MS);
-    leader.runAfter(MINUTE_MS);
-    assertEquals(3 + 5, model.bucket.size());
-    leader.runAfter(MINUTE_MS);
-    model.assertNoOrphans();
-  }
-
-  @Test
-  void borrowedObjectsAreNeverDeleted() {
+  void borrowedFolderIsReportedAndCheckedUntilItsRecordsAreDeleted() {
     written(8);
-    leader.runAfter(MINUTE_MS);
-    Set<String> borrowed = Set.copyOf(model.bucket.keySet());
     model.folder = "d/t-2/0";
+    model.localStart = 8;
     leader = model.elect(10);
-    assertEquals("Load ListPage PutManifest Commit " + UPLOAD, written(2));
-    model.assertNothingIsLost();
-    model.pointer = model.pointer.withStartAtLeast(10);
-    for (int minute = 0; minute < 3; minute++) {
-      leader.runAfter(MINUTE_MS);
-    }
-    assertEquals(borrowed.size() + 1, model.bucket.size());
-    assertTrue(model.bucket.keySet().containsAll(borrowed));
+    written(2);
+    assertEquals(List.of("c/t-1"), model.borrowedFolders);
+    model.bucket.remove(model.committed().pieces().get(1).key().toString());
+    leader.runAfter(HOUR_MS);
+    assertTrue(figures().problem().contains("offsets 4 to 7"), figures().problem());
+    model.pointer = model.pointer.withStartAtLeast(8);
+    leader.run();
+    leader.runAfter(MINUTE_MS);
+    assertEquals(List.of(), model.borrowedFolders);
+  }
+
+  @Test
+  void holeThatAnOlderReleaseMayHaveLeftAtAGapDeletesNothing() {
+    model.mark = Optional.empty();
+    written(4);
+    model.localStart = 10;
+    leader = model.elect(10);
+    written(10);
+    assertEquals(0, model.pointer.startOffset());
   }
 
   @Test
@@ -343,37 +330,98 @@ class TieredPartitionTest {
     var restored = model.committed();
     model.folder = "d/t-2/0";
     leader = model.elect(10);
-    assertEquals("Load ListPage PutManifest Commit", kinds(leader.run()));
+    assertEquals("Load Check Report PutManifest Commit", kinds(leader.run()));
     assertTrue(model.pointer.manifest().startsWith("d/t-2/0/2-"));
     assertEquals(restored, model.committed());
   }
 
   @Test
-  void metadataFromABackupStopsUploadsAndDeletions() {
+  void bucketThatIsAheadIsReportedBeforeUploadsGoOnOnceAllNodesAreUpgraded() {
     written(4);
     TierPointer backup = model.pointer;
     written(6);
     model.pointer = backup;
+    model.mark = Optional.empty();
     leader = model.elect(10);
-    assertEquals("Load ListPage", kinds(leader.run()));
-    assertEquals("ListPage", kinds(leader.runAfter(HOUR_MS)));
-    assertTrue(figures().problem().contains("newer than the controllers' generation 1"));
+    assertEquals("Load Check", kinds(leader.run()));
+    assertTrue(figures().problem().endsWith("Uploads wait until all nodes are upgraded."));
+    model.mark = Optional.of(new Mark(2, 2));
+    assertEquals(new TierStep.Report(3, List.of()), leader.run().get(0));
+    assertEquals(10, model.pointer.endOffset());
   }
 
   @Test
-  void missingManifestIsReplacedOnlyWhenItsRecordsAreDeleted() {
+  void duringAConflictOnlyOneManifestFollowsTheOtherClustersUploads() {
     written(4);
-    model.bucket.remove(model.pointer.manifest());
-    leader = model.elect(10);
-    assertEquals("Load ListPage", written(4));
-    assertEquals("Load ListPage", kinds(leader.runAfter(HOUR_MS)));
-    assertEquals("The manifest is missing.", figures().problem());
+    model.hasConflict = true;
+    model.bucket.put("c/t-1/0/9-0-00000000.log", new byte[0]);
+    for (int i = 0; i < 5; i++) {
+      leader.runAfter(MINUTE_MS);
+    }
+    assertEquals(2, model.pointer.generation());
+  }
 
-    model.pointer = model.pointer.withStartAtLeast(4);
+  /** The last manifest came without a piece, and no record is local. */
+  private List<Piece> loseManifestAndElect() {
+    model.topic = new Topic("t", 3, 3, Map.of());
+    leader.run();
     leader.runAfter(MINUTE_MS);
-    leader.runAfter(MINUTE_MS);
-    leader.runAfter(MINUTE_MS);
-    assertEquals(8, model.pointer.endOffset());
-    model.assertNoOrphans();
+    List<Piece> pieces = model.committed().pieces();
+    model.bucket.remove(model.pointer.manifest());
+    model.localStart = model.pointer.endOffset();
+    leader = model.elect(10);
+    for (int i = 0; i < 3; i++) {
+      leader.runAfter(1_000);
+    }
+    return pieces;
+  }
+
+  /** Offsets 4 to 7, with other records, in a higher leader epoch. */
+  private void uploadBesideACopy(Optional<Mark> copysMark) {
+    written(4);
+    TierPointer copied = model.pointer;
+    Optional<Mark> own = model.mark;
+    written(4);
+    TierPointer original = model.pointer;
+    model.pointer = copied;
+    model.mark = copysMark;
+    model.timestamps.set(7, 1L);
+    model.elect(10).run();
+    model.pointer = original;
+    model.mark = own;
+    leader = model.elect(10);
+  }
+
+  @Test
+  void lostManifestIsMadeAgainWithoutTheUploadsOfACopy() {
+    uploadBesideACopy(Optional.of(new Mark(2, 9)));
+    assertEquals(loseManifestAndElect(), model.committed().pieces());
+  }
+
+  @Test
+  void lostManifestIsMadeAgainFromPiecesWithoutMarks() {
+    model.mark = Optional.empty();
+    written(10);
+    assertEquals(loseManifestAndElect(), model.committed().pieces());
+    assertEquals(Optional.empty(), model.committed().mark());
+  }
+
+  @Test
+  void twoPiecesWithoutMarksForTheSameOffsetsAreNotChosenBetween() {
+    model.mark = Optional.empty();
+    uploadBesideACopy(Optional.empty());
+    written(2);
+    loseManifestAndElect();
+    assertTrue(figures().problem().contains("without offsets 4 to 7"), figures().problem());
+  }
+
+  @Test
+  void lostManifestIsMadeAgainWithItsBorrowedPieces() {
+    written(8);
+    model.folder = "d/t-2/0";
+    model.mark = Optional.of(new Mark(1, 5));
+    leader = model.elect(10);
+    written(2);
+    assertEquals(loseManifestAndElect(), model.committed().pieces());
   }
 }

@@ -47,7 +47,7 @@ public class MemoryBucket implements Bucket {
   public synchronized long get(String key, long position, ByteBuffer target) {
     byte[] bytes = stored(key).bytes();
     if (position >= bytes.length) {
-      throw new BucketException("The object " + key + " is shorter than expected.");
+      throw BucketException.shortObject("The object " + key + " is shorter than expected.");
     }
     target.put(bytes, (int) position, Math.min(target.remaining(), bytes.length - (int) position));
     return bytes.length;

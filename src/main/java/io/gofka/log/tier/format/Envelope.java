@@ -53,7 +53,7 @@ public final class Envelope {
     }
   }
 
-  static ApiException damaged(ObjectKey key, String why) {
+  public static ApiException damaged(ObjectKey key, String why) {
     return new ApiException(
         ErrorCode.KAFKA_STORAGE_ERROR,
         "The object " + key + DAMAGED + why + ". Put it back from a backup of the bucket.");

@@ -140,9 +140,21 @@ final class ChunkCache {
     if (waiting.size() >= MAX_WAITING) {
       throw Download.failure("Too many readers are waiting for the bucket.");
     }
-    entries.put(new Key(entry.source, entry.endOffset), entry);
+    register(entry);
     waiting.add(entry);
     return entry;
+  }
+
+  /**
+   * A piece that was uploaded again may be cut elsewhere, and old entries would hide this entry.
+   */
+  private void register(Entry entry) {
+    Key key = new Key(entry.source, entry.endOffset);
+    entries
+        .subMap(new Key(entry.source, entry.baseOffset), false, key, false)
+        .values()
+        .removeIf(old -> old.baseOffset > entry.baseOffset);
+    entries.put(key, entry);
   }
 
   /** The download that may begin; its space is reserved. */
@@ -164,7 +176,7 @@ final class ChunkCache {
     }
     entry.isAhead = true;
     ahead.add(entry);
-    entries.put(new Key(entry.source, entry.endOffset), entry);
+    register(entry);
     return true;
   }
 
@@ -237,7 +249,8 @@ final class ChunkCache {
     forget(entry);
   }
 
-  private void forget(Entry entry) {
+  /** {@link #find} no longer gives it; its space is freed when that is needed. */
+  void forget(Entry entry) {
     entries.remove(new Key(entry.source, entry.endOffset), entry);
     ahead.remove(entry);
     lent.remove(entry);

@@ -351,6 +351,14 @@ public final class RemoteReads {
         },
         failure -> {
           cache.onFailed(entry, sentence(failure), host.nowMs());
+          if (cache == chunks) {
+            // The piece may have been uploaded again, under a key that the cached meta doesn't
+            // have.
+            indexes
+                .find(entry.source, entry.endOffset - 1, host.nowMs())
+                .filter(meta -> meta.loaded().isPresent())
+                .ifPresent(indexes::forget);
+          }
           onEnded(entry);
         });
   }

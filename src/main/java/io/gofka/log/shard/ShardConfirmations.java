@@ -1,0 +1,165 @@
+package io.gofka.log.shard;
+
+import io.gofka.common.Backoff;
+import io.gofka.common.Loggers;
+import io.gofka.log.partition.PartitionLog;
+import io.gofka.log.tier.ObjectCheck;
+import io.gofka.log.tier.ObjectCheck.Confirmation;
+import io.gofka.log.tier.TierObjects;
+import io.gofka.log.tier.UploadHost;
+import io.gofka.metadata.image.TierPointer;
+import io.gofka.metadata.image.TieredTopicImage;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.random.RandomGenerator;
+import org.slf4j.Logger;
+
+/**
+ * Asks the bucket for the objects of uploaded records just before a replica removes these records.
+ * Each replica asks for itself, because a follower may have the last copy. Without an answer, the
+ * records stay.
+ */
+final class ShardConfirmations {
+  private static final Logger LOG = Loggers.of(ShardConfirmations.class);
+
+  /** Uploads need the same workers. */
+  private static final int MAX_CALLS = 2;
+
+  /** Of a confirmation whose removal has to wait for a write. */
+  private static final long VALID_MS = 5_000;
+
+  private static final long FIRST_PAUSE_MS = 1_000;
+  private static final long LONGEST_PAUSE_MS = 30_000;
+  private static final long LOG_INTERVAL_MS = 60_000;
+
+  private record Request(ShardPartition partition, Backoff backoff) {}
+
+  private final LogShard shard;
+  private final ShardHost host;
+  private final UploadHost tier;
+  private final RandomGenerator random;
+
+  /** Queued, being asked for, or pausing. */
+  private final Set<ShardPartition> pending = new HashSet<>();
+
+  private final Queue<Request> queue = new ArrayDeque<>();
+  private int calls;
+  private long logFromMs = Long.MIN_VALUE;
+
+  ShardConfirmations(LogShard shard, ShardHost host, UploadHost tier, RandomGenerator random) {
+    this.shard = shard;
+    this.host = host;
+    this.tier = tier;
+    this.random = random;
+  }
+
+  /** Does nothing unless the log has kept records for lack of a confirmation. */
+  void maybeAsk(ShardPartition partition) {
+    if (isWaiting(partition) && pending.add(partition)) {
+      enqueue(new Request(partition, new Backoff(FIRST_PAUSE_MS, LONGEST_PAUSE_MS, random)));
+    }
+  }
+
+  private boolean isWaiting(ShardPartition partition) {
+    return !shard.isStopping()
+        && partition.isOpen()
+        && partition.log().tier().unconfirmedEndOffset().isPresent();
+  }
+
+  private void enqueue(Request request) {
+    queue.add(request);
+    proceed();
+  }
+
+  private void proceed() {
+    while (calls < MAX_CALLS && !queue.isEmpty()) {
+      Request request = queue.remove();
+      if (isWaiting(request.partition)) {
+        ask(request);
+      } else {
+        pending.remove(request.partition);
+      }
+    }
+  }
+
+  private void ask(Request request) {
+    ShardPartition partition = request.partition;
+    PartitionLog log = partition.log();
+    TierPointer pointer = log.tier().pointer().orElseThrow();
+    Optional<String> folder = folderOf(partition);
+    long from = Math.max(log.logStartOffset(), pointer.startOffset());
+    long to = log.tier().unconfirmedEndOffset().orElseThrow();
+    calls++;
+    tier.call(
+        bucket -> ObjectCheck.confirm(bucket, pointer, from, to),
+        confirmation -> {
+          if (folder.equals(folderOf(partition))) {
+            onAnswer(partition, log, confirmation);
+          }
+          boolean hasRemoved = log.logStartOffset() > from;
+          end(request, hasRemoved && confirmation.loss().isEmpty());
+        },
+        failure -> {
+          if (TierObjects.isLost(failure)) {
+            suspect(partition, from);
+          }
+          warn(partition, from, failure.getMessage());
+          end(request, false);
+        });
+  }
+
+  private Optional<String> folderOf(ShardPartition partition) {
+    return shard.image().tiers().topic(partition.id().topicId()).map(TieredTopicImage::folder);
+  }
+
+  private void onAnswer(ShardPartition partition, PartitionLog log, Confirmation confirmation) {
+    if (shard.isStopping()) {
+      return;
+    }
+    long end = confirmation.endOffset();
+    log.tier().confirm(end);
+    shard.tidying().tidy(partition);
+    if (partition.appends().isWriting()) {
+      host.after(VALID_MS, () -> log.tier().withdraw(end));
+    } else {
+      log.tier().withdraw(end);
+    }
+    if (confirmation.loss().isPresent()) {
+      suspect(partition, end);
+      String advice =
+          partition.leads()
+              ? ""
+              : " If the leader lacks these records, make this broker the leader.";
+      warn(partition, end, confirmation.loss().get().sentence() + advice);
+    }
+  }
+
+  private void suspect(ShardPartition partition, long offset) {
+    shard.uploads().flatMap(all -> all.of(partition.id())).ifPresent(led -> led.suspect(offset));
+  }
+
+  private void warn(ShardPartition partition, long offset, String why) {
+    if (!shard.isStopping() && host.nowMs() >= logFromMs) {
+      logFromMs = host.nowMs() + LOG_INTERVAL_MS;
+      LOG.warn(
+          "{}: uploaded records from offset {} on stay on this disk. {}",
+          partition.id(),
+          offset,
+          why);
+    }
+  }
+
+  private void end(Request request, boolean hasAdvanced) {
+    calls--;
+    if (hasAdvanced || !isWaiting(request.partition)) {
+      request.backoff.reset();
+      queue.add(request);
+    } else {
+      host.after(request.backoff.nextMs(), () -> enqueue(request));
+    }
+    proceed();
+  }
+}

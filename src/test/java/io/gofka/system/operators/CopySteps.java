@@ -1,0 +1,230 @@
+package io.gofka.system.operators;
+
+import io.gofka.system.operators.Step.CopyUse;
+import io.gofka.system.operators.Step.Ending;
+import io.gofka.system.operators.Violation.Rule;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.TestFolders;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Copies a cluster's disks, and starts the copy with the same bucket. A step returns false if it is
+ * skipped.
+ *
+ * <p>The copy of a single node runs beside the original. The copy of three nodes would connect to
+ * the original's controllers, so it takes turns with the original at the same addresses.
+ */
+final class CopySteps {
+  private static final String ALARM = "tiered claim";
+
+  /** Long enough for a copy that ignores the original to delete objects. */
+  private static final Duration HARM_TIME = Duration.ofMillis(2L * Scenario.Setup.SHORT_DELAY_MS);
+
+  private final Deployment deployment;
+  private final Site main;
+  private final WriteSteps writes;
+  private final Path disks = TestFolders.create("operators-copy");
+  private final Map<String, TopicModel> copiedTopics = new TreeMap<>();
+  private final Set<String> copiedFolders = new HashSet<>();
+  private boolean hasCopy;
+  private boolean isStagingRunning;
+  private boolean isCopyUsed;
+  private boolean areObjectsLost;
+
+  CopySteps(Deployment deployment, WriteSteps writes) {
+    this.deployment = deployment;
+    this.main = deployment.main;
+    this.writes = writes;
+  }
+
+  boolean copyDisks() throws Exception {
+    List<TopicModel> tiered =
+        deployment.mainTopics().stream().filter(it -> it.settings().isTiered()).toList();
+    if (hasCopy || tiered.isEmpty() || deployment.mirror == Deployment.MirrorState.COPYING) {
+      return false;
+    }
+    writes.endTransaction(true);
+    tiered.forEach(it -> copiedFolders.add(main.folder(it.name)));
+    String marks = main.admin().describeCluster().clusterId().get() + "/marks";
+    main.awaitReplicas();
+    main.end(Ending.STOP);
+    main.saveDisks(Files.createDirectories(disks));
+    deployment.mainTopics().forEach(it -> copiedTopics.put(it.name, it.copy()));
+    Set<String> seen = new HashSet<>(deployment.objects(marks));
+    // The first new mark may have been committed before the stop.
+    int enough = seen.size() + 3;
+    main.start();
+    if (Deployment.PROTECTS_BUCKET && deployment.setup.hasShortDelay()) {
+      // The original must reach the bucket within the delay. A slow machine can't promise that
+      // later.
+      Await.until(
+          "the original marks the bucket",
+          Site.LIMIT,
+          () -> {
+            seen.addAll(deployment.objects(marks));
+            return seen.size() >= enough;
+          });
+    }
+    hasCopy = true;
+    return true;
+  }
+
+  /** The copied disks may name objects that no longer exist. */
+  void onObjectsLost() {
+    areObjectsLost = hasCopy;
+  }
+
+  boolean useCopy(Step.UseCopy step) throws Exception {
+    // After the copy's claim, only the delay protects the original.
+    boolean mayClaim = Deployment.PROTECTS_BUCKET && !deployment.setup.hasShortDelay();
+    if (!copiedTopics.containsKey(step.topic()) || (step.use() == CopyUse.CLAIM && !mayClaim)) {
+      return false;
+    }
+    deployment.hasConflict = true;
+    deployment.sharedFolders.addAll(copiedFolders);
+    isCopyUsed = true;
+    if (main.nodes.size() > 1) {
+      useInTurn(step);
+    } else {
+      if (!isStagingRunning) {
+        deployment.staging.loadDisks(disks);
+        deployment.staging.start();
+        isStagingRunning = true;
+      }
+      use(deployment.staging, step);
+    }
+    awaitAlarm(main);
+    return true;
+  }
+
+  private void useInTurn(Step.UseCopy step) throws Exception {
+    writes.endTransaction(true);
+    Path original = TestFolders.create("operators-original");
+    main.awaitReplicas();
+    main.end(Ending.STOP);
+    main.saveDisks(original);
+    main.loadDisks(disks);
+    main.start();
+    use(main, step);
+    main.end(Ending.KILL);
+    main.saveDisks(disks);
+    main.loadDisks(original);
+    TestFolders.delete(original);
+    main.start();
+  }
+
+  private void use(Site copy, Step.UseCopy step) throws Exception {
+    TopicModel topic = copiedTopics.get(step.topic());
+    // Before the copy's start, the original was free to delete objects after the delay.
+    boolean isWhole =
+        Deployment.PROTECTS_BUCKET && !deployment.setup.hasShortDelay() && !areObjectsLost;
+    switch (step.use()) {
+      case NOTHING -> {}
+      case WRITE -> writes.write(copy, topic, Step.Write.ordinary(topic.name));
+      case DELETE_TOPIC -> {
+        copy.gofka("topics delete --yes " + topic.name);
+        copiedTopics.remove(topic.name);
+      }
+      case DELETE_RECORDS -> {
+        copy.attempt("records delete --yes --before latest " + topic.name);
+        copiedTopics.remove(topic.name);
+      }
+      case SHORTEN_RETENTION -> configure(copy, topic, "retention.ms=1 local.retention.ms=-2");
+      case DISABLE_TIERING ->
+          configure(copy, topic, "remote.storage.enable=false remote.log.delete.on.disable=true");
+      case CLAIM -> copy.gofka("tiered claim --yes");
+    }
+    if (isWhole) {
+      for (TopicModel each : copiedTopics.values()) {
+        TopicSteps.awaitUploads(copy, each);
+        new TopicCheck(copy, each).run();
+      }
+    } else {
+      awaitAlarm(copy);
+      long start = System.nanoTime();
+      Await.until(
+          "the delete delay has passed",
+          Site.LIMIT,
+          () -> System.nanoTime() - start > HARM_TIME.toNanos());
+    }
+  }
+
+  private static void configure(Site copy, TopicModel topic, String settings) throws Exception {
+    copy.alter(Site.topic(topic.name), Scenario.pairs(settings));
+    copy.awaitMetadata();
+    topic.onConfigured(copy.settings(topic.name));
+  }
+
+  /** With a long delay, the alarm may take a minute, which no run waits for. */
+  private void awaitAlarm(Site site) {
+    if (Deployment.PROTECTS_BUCKET && deployment.setup.hasShortDelay()) {
+      site.awaitCommand("tiered", it -> it.out().contains(ALARM));
+    }
+  }
+
+  void checkNoFalseAlarm() {
+    if (!deployment.hasConflict) {
+      String status = main.gofka("tiered");
+      Violation.unless(
+          !status.contains(ALARM), Rule.WRONG_ANSWER, "an alarm without a copy: " + status);
+    }
+  }
+
+  /** A backup is whole only within the delete delay. */
+  boolean restoreBackup() throws Exception {
+    if (!hasCopy
+        || isCopyUsed
+        || areObjectsLost
+        || !Deployment.PROTECTS_BUCKET
+        || deployment.setup.hasShortDelay()
+        || deployment.mirror == Deployment.MirrorState.COPYING) {
+      return false;
+    }
+    writes.endTransaction(false);
+    main.end(Ending.KILL);
+    main.loadDisks(disks);
+    deployment.mainTopics().forEach(it -> deployment.topics.remove(it.name));
+    deployment.topics.putAll(copiedTopics);
+    deployment.sharedFolders.addAll(copiedFolders);
+    deployment.hasConflict = true;
+    discardCopy();
+    main.start();
+    return true;
+  }
+
+  boolean claim() {
+    if (!Deployment.PROTECTS_BUCKET || !deployment.hasConflict) {
+      return false;
+    }
+    discardCopy();
+    // The bucket may store the last mark of a killed copy after the first claim.
+    Await.until(
+        () -> "the claim ends the alarm: " + main.attempt("tiered"),
+        Site.LIMIT,
+        () -> {
+          main.gofka("tiered claim --yes");
+          main.awaitMetadata();
+          return !main.gofka("tiered").contains(ALARM);
+        });
+    deployment.hasConflict = false;
+    return true;
+  }
+
+  void discardCopy() {
+    deployment.staging.close();
+    TestFolders.delete(disks);
+    copiedTopics.clear();
+    copiedFolders.clear();
+    hasCopy = false;
+    isStagingRunning = false;
+    isCopyUsed = false;
+    areObjectsLost = false;
+  }
+}

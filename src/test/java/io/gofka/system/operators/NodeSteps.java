@@ -1,0 +1,88 @@
+package io.gofka.system.operators;
+
+import io.gofka.system.operators.Step.Ending;
+import io.gofka.system.process.Await;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.common.TopicPartition;
+
+/** Restarts nodes and moves replicas. A step returns false if it is skipped. */
+final class NodeSteps {
+  private final Deployment deployment;
+  private final Site main;
+  private final WriteSteps writes;
+
+  NodeSteps(Deployment deployment, WriteSteps writes) {
+    this.deployment = deployment;
+    this.main = deployment.main;
+    this.writes = writes;
+  }
+
+  boolean restart(Ending ending) {
+    main.awaitReplicas();
+    main.end(ending);
+    main.start();
+    return true;
+  }
+
+  boolean failover(TopicModel topic, Step.Failover step) throws Exception {
+    if (deployment.home(topic.name).partitions(topic.name).get(0).replicas().size() < 3) {
+      return false;
+    }
+    main.awaitReplicas();
+    main.end(List.of(main.nodes.get(step.node() - 1)), step.ending());
+    writes.write(main, topic, Step.Write.ordinary(topic.name));
+    new TopicCheck(main, topic).run();
+    main.start();
+    electLeaders();
+    return true;
+  }
+
+  boolean reassign(TopicModel topic, Step.Reassign step) throws Exception {
+    int size = main.nodes.size();
+    if (size == 1 || (deployment.isAtSource(topic.name) && !deployment.isMirrored(topic.name))) {
+      return false;
+    }
+    List<Integer> replicas =
+        IntStream.range(0, step.replicas())
+            .mapToObj(i -> (step.leader() - 1 + i) % size + 1)
+            .toList();
+    Await.until(
+        "all partitions exist",
+        Site.LIMIT,
+        () -> main.partitions(topic.name).size() == topic.partitions().size());
+    Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
+    topic
+        .partitions()
+        .keySet()
+        .forEach(it -> moves.put(it, Optional.of(new NewPartitionReassignment(replicas))));
+    main.admin().alterPartitionReassignments(moves).all().get();
+    main.awaitMetadata();
+    Await.until(
+        () -> "the reassignment ends; " + main.attempt("tiered " + topic.name),
+        Site.LIMIT,
+        () -> main.admin().listPartitionReassignments().reassignments().get().isEmpty());
+    topic.onReplicaAdded();
+    electLeaders();
+    return true;
+  }
+
+  boolean balance() {
+    if (main.nodes.size() == 1) {
+      return false;
+    }
+    main.awaitCommand("cluster balance", it -> it.exitCode() == 0);
+    deployment.topics.values().forEach(TopicModel::onReplicaAdded);
+    main.awaitMetadata();
+    return true;
+  }
+
+  private void electLeaders() {
+    main.awaitCommand("cluster elect-leaders", it -> it.exitCode() == 0);
+    main.awaitMetadata();
+  }
+}

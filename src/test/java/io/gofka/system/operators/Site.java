@@ -1,0 +1,280 @@
+package io.gofka.system.operators;
+
+import io.gofka.cli.CommandLineCalls;
+import io.gofka.system.operators.Step.Ending;
+import io.gofka.system.operators.Violation.Rule;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Broker;
+import io.gofka.system.process.BrokerSettings;
+import io.gofka.system.process.Cluster;
+import io.gofka.system.process.Patience;
+import io.gofka.system.process.S3Server;
+import io.gofka.system.process.TestFolders;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
+import org.apache.kafka.common.errors.InvalidRequestException;
+
+/** One cluster as its operator reaches it: processes, Kafka's admin client and the command line. */
+final class Site implements AutoCloseable {
+  static final Duration LIMIT = Duration.ofSeconds(45);
+
+  /** A dynamic setting whose exact value doesn't matter. */
+  private static final String COUNTER = "max.connections";
+
+  record Printed(int exitCode, String out, String err) {}
+
+  final List<Broker> nodes;
+  private Admin admin;
+  private int counter = 1_000_000;
+
+  Site(S3Server server, BrokerSettings settings, int size) {
+    nodes =
+        size == 1
+            ? List.of(server.node(settings))
+            : List.copyOf(Cluster.combined(size, settings, server::node).nodes());
+  }
+
+  private List<Broker> running() {
+    return nodes.stream().filter(Broker::isRunning).toList();
+  }
+
+  String bootstrap() {
+    return running().stream().map(Broker::bootstrap).collect(Collectors.joining(","));
+  }
+
+  Admin admin() {
+    if (admin == null) {
+      admin =
+          Admin.create(
+              Map.of(
+                  "bootstrap.servers",
+                  bootstrap(),
+                  "retry.backoff.ms",
+                  "20",
+                  "enable.metrics.push",
+                  "false",
+                  "default.api.timeout.ms",
+                  "" + Patience.of(LIMIT).toMillis()));
+    }
+    return admin;
+  }
+
+  /** Starts the nodes that don't run. */
+  void start() {
+    List<Broker> stopped = nodes.stream().filter(node -> !node.isRunning()).toList();
+    stopped.forEach(Broker::launch);
+    stopped.forEach(Broker::awaitReady);
+    awaitMetadata();
+    awaitReplicas();
+  }
+
+  void end(Ending ending) {
+    end(running(), ending);
+  }
+
+  void end(List<Broker> some, Ending ending) {
+    if (admin != null) {
+      admin.close(Duration.ZERO);
+      admin = null;
+    }
+    if (ending == Ending.KILL) {
+      some.forEach(Broker::kill);
+    } else {
+      some.forEach(Broker::terminate);
+      some.forEach(Broker::stop);
+    }
+  }
+
+  /** Waits until each broker knows all changes so far: it shows a change that was made later. */
+  void awaitMetadata() {
+    String value = "" + ++counter;
+    Await.until(
+        "a controller takes a change", LIMIT, () -> alter(broker(""), Map.of(COUNTER, value)));
+    Await.until(
+        "all brokers have the latest metadata",
+        LIMIT,
+        () -> {
+          var brokers =
+              admin().describeCluster().nodes().get().stream()
+                  .map(it -> broker(it.idString()))
+                  .toList();
+          return brokers.size() == nodes.size()
+              && admin().describeConfigs(brokers).all().get().values().stream()
+                  .allMatch(it -> value.equals(it.get(COUNTER).value()));
+        });
+  }
+
+  void awaitReplicas() {
+    Await.until(
+        "all replicas are in sync",
+        LIMIT,
+        () ->
+            admin()
+                .describeTopics(admin().listTopics().names().get())
+                .allTopicNames()
+                .get()
+                .values()
+                .stream()
+                .flatMap(it -> it.partitions().stream())
+                .allMatch(it -> it.leader() != null && it.isr().size() == it.replicas().size()));
+  }
+
+  static ConfigResource broker(String id) {
+    return new ConfigResource(ConfigResource.Type.BROKER, id);
+  }
+
+  static ConfigResource topic(String name) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, name);
+  }
+
+  /** Returns false if the cluster refuses the combination of settings. */
+  boolean alter(ConfigResource resource, Map<String, String> settings) throws Exception {
+    List<AlterConfigOp> changes = new ArrayList<>();
+    settings.forEach(
+        (name, value) ->
+            changes.add(
+                new AlterConfigOp(
+                    new ConfigEntry(name, value),
+                    value.equals(Step.DEFAULT)
+                        ? AlterConfigOp.OpType.DELETE
+                        : AlterConfigOp.OpType.SET)));
+    return succeeds(
+        admin().incrementalAlterConfigs(Map.of(resource, changes)).all(),
+        InvalidConfigurationException.class,
+        InvalidRequestException.class);
+  }
+
+  /** Returns false after one of the given errors, and throws any other. */
+  static boolean succeeds(Future<?> answer, Class<?>... errors) throws Exception {
+    try {
+      answer.get();
+      return true;
+    } catch (ExecutionException failed) {
+      if (List.of(errors).contains(failed.getCause().getClass())) {
+        return false;
+      }
+      throw failed;
+    }
+  }
+
+  TopicSettings settings(String name) throws Exception {
+    Map<String, String> values = new TreeMap<>();
+    admin()
+        .describeConfigs(List.of(topic(name)))
+        .all()
+        .get()
+        .get(topic(name))
+        .entries()
+        .forEach(it -> values.put(it.name(), it.value()));
+    return new TopicSettings(values);
+  }
+
+  List<TopicPartitionInfo> partitions(String topic) throws Exception {
+    return admin().describeTopics(List.of(topic)).allTopicNames().get().get(topic).partitions();
+  }
+
+  long offset(TopicPartition partition, OffsetSpec spec) throws Exception {
+    return admin().listOffsets(Map.of(partition, spec)).partitionResult(partition).get().offset();
+  }
+
+  void awaitOffset(TopicPartition partition, OffsetSpec spec, long least) {
+    Await.until(
+        () ->
+            "%s of %s reaches %s; %s"
+                .formatted(
+                    spec.getClass().getSimpleName(),
+                    partition,
+                    least,
+                    attempt("tiered " + partition.topic())),
+        LIMIT,
+        () -> offset(partition, spec) >= least);
+  }
+
+  /** A tiered topic's folder in the bucket. */
+  String folder(String topic) {
+    return new JsonObject(gofka("tiered --json " + topic))
+        .getJsonArray("topics")
+        .getJsonObject(0)
+        .getString("folder");
+  }
+
+  /** Runs a command that may fail. */
+  Printed attempt(String line) {
+    var calls = new CommandLineCalls();
+    String options = " --bootstrap " + bootstrap() + " --timeout " + Patience.of(LIMIT).toSeconds();
+    int exitCode = calls.run(List.of((line + options).split(" ")));
+    return new Printed(exitCode, calls.out.toString(), calls.err.toString());
+  }
+
+  /** Runs a command that must succeed, and returns its output. */
+  String gofka(String line) {
+    Printed printed = attempt(line);
+    Violation.unless(printed.exitCode == 0, Rule.COMMAND_FAILED, "gofka " + line + ": " + printed);
+    return printed.out;
+  }
+
+  /** Repeats a command until its result is as expected. */
+  void awaitCommand(String line, Predicate<Printed> isExpected) {
+    Printed[] last = {null};
+    Await.until(
+        () -> "another result of gofka " + line + " than " + last[0],
+        LIMIT,
+        () -> {
+          last[0] = attempt(line);
+          return isExpected.test(last[0]);
+        });
+  }
+
+  /** Copies the data directories of the stopped nodes. */
+  void saveDisks(Path folder) throws IOException {
+    for (int i = 0; i < nodes.size(); i++) {
+      replace(folder.resolve("node-" + i), nodes.get(i).dataDir());
+    }
+  }
+
+  void loadDisks(Path folder) throws IOException {
+    for (int i = 0; i < nodes.size(); i++) {
+      replace(nodes.get(i).dataDir(), folder.resolve("node-" + i));
+    }
+  }
+
+  private static void replace(Path target, Path source) throws IOException {
+    TestFolders.delete(target);
+    try (Stream<Path> paths = Files.walk(source)) {
+      for (Path path : paths.toList()) {
+        Files.copy(
+            path, target.resolve(source.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
+      }
+    }
+  }
+
+  /**
+   * Examines the nodes' logs, and deletes their disks. The site can start again, as a new cluster.
+   */
+  @Override
+  public void close() {
+    end(Ending.KILL);
+    nodes.forEach(Broker::close);
+  }
+}

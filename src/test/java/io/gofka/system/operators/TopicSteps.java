@@ -1,0 +1,187 @@
+package io.gofka.system.operators;
+
+import io.gofka.system.operators.Violation.Rule;
+import io.gofka.system.process.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.errors.InvalidPartitionsException;
+import org.apache.kafka.common.errors.PolicyViolationException;
+import org.apache.kafka.common.errors.TopicExistsException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+
+/** What the admin API does to topics. A step returns false if it is skipped or refused. */
+final class TopicSteps {
+  /** Several rounds of the cleaner. */
+  private static final Duration COMPACTION_TIME = Duration.ofMillis(500);
+
+  private final Deployment deployment;
+  private final RestoreSteps restores;
+  private final MirrorSteps mirrors;
+
+  TopicSteps(Deployment deployment, RestoreSteps restores, MirrorSteps mirrors) {
+    this.deployment = deployment;
+    this.restores = restores;
+    this.mirrors = mirrors;
+  }
+
+  boolean create(Step.Create step) throws Exception {
+    if (deployment.topics.containsKey(step.topic())) {
+      return false;
+    }
+    Site site = deployment.home(step.topic());
+    site.start();
+    Map<String, String> settings = new TreeMap<>(step.settings());
+    settings.values().removeIf(Step.DEFAULT::equals);
+    var topic =
+        new NewTopic(step.topic(), step.partitions(), (short) site.nodes.size()).configs(settings);
+    // Here and below, the client may repeat a request that has been carried out.
+    Site.succeeds(site.admin().createTopics(List.of(topic)).all(), TopicExistsException.class);
+    site.awaitMetadata();
+    deployment.topics.put(
+        step.topic(), new TopicModel(step.topic(), step.partitions(), site.settings(step.topic())));
+    return true;
+  }
+
+  boolean configure(TopicModel topic, Map<String, String> changes) throws Exception {
+    Site site = deployment.home(topic.name);
+    Optional<RestoreSteps.Uploads> uploads =
+        changes.containsKey("remote.storage.enable") ? restores.uploads(topic) : Optional.empty();
+    boolean isAccepted = site.alter(Site.topic(topic.name), changes);
+    site.awaitMetadata();
+    TopicSettings next = site.settings(topic.name);
+    Map<String, String> expected = new TreeMap<>(topic.settings().values());
+    if (isAccepted) {
+      expected.putAll(changes);
+    }
+    expected.forEach(
+        (name, value) ->
+            Violation.unless(
+                Step.DEFAULT.equals(value) || Objects.equals(value, next.values().get(name)),
+                Rule.WRONG_ANSWER,
+                name + " is " + next.values().get(name) + ", not " + value));
+    mirrors.awaitSettings(topic, next);
+    if (!next.isTiered()) {
+      uploads.ifPresent(it -> restores.onGivenUp(it, topic));
+    }
+    topic.onConfigured(next);
+    return isAccepted;
+  }
+
+  boolean configureBrokers(Map<String, String> changes) throws Exception {
+    if (!deployment.main.alter(Site.broker(""), changes)) {
+      return false;
+    }
+    deployment.main.awaitMetadata();
+    for (TopicModel topic : deployment.mainTopics()) {
+      topic.onConfigured(deployment.main.settings(topic.name));
+    }
+    return true;
+  }
+
+  boolean addPartition(TopicModel topic) throws Exception {
+    Site site = deployment.home(topic.name);
+    topic.addPartition();
+    var more = NewPartitions.increaseTo(topic.partitions().size());
+    Site.succeeds(
+        site.admin().createPartitions(Map.of(topic.name, more)).all(),
+        InvalidPartitionsException.class);
+    site.awaitMetadata();
+    return true;
+  }
+
+  boolean deleteRecords(TopicModel topic, int percent) throws Exception {
+    Site site = deployment.home(topic.name);
+    for (var partition : topic.partitions().entrySet()) {
+      long before = partition.getValue().endOffset() * percent / 100;
+      site.awaitOffset(partition.getKey(), OffsetSpec.latest(), before);
+      var answer =
+          site.admin()
+              .deleteRecords(Map.of(partition.getKey(), RecordsToDelete.beforeOffset(before)))
+              .all();
+      if (!topic.settings().deletes() && !Site.succeeds(answer, PolicyViolationException.class)) {
+        return false;
+      }
+      answer.get();
+      partition.getValue().onRecordsDeleted(before);
+    }
+    return true;
+  }
+
+  boolean delete(TopicModel topic) throws Exception {
+    if (deployment.isMirrored(topic.name)) {
+      mirrors.copyAgain();
+      return true;
+    }
+    Site site = deployment.home(topic.name);
+    Optional<RestoreSteps.Uploads> uploads = restores.uploads(topic);
+    Site.succeeds(
+        site.admin().deleteTopics(List.of(topic.name)).all(),
+        UnknownTopicOrPartitionException.class);
+    site.awaitMetadata();
+    uploads.ifPresent(it -> restores.onGivenUp(it, topic));
+    deployment.topics.remove(topic.name);
+    return true;
+  }
+
+  boolean read(TopicModel topic) throws Exception {
+    new TopicCheck(deployment.home(topic.name), topic).run();
+    if (deployment.isMirrored(topic.name)) {
+      mirrors.checkCopy();
+    }
+    return true;
+  }
+
+  boolean settle(TopicModel topic) throws Exception {
+    Site site = deployment.home(topic.name);
+    TopicSettings settings = topic.settings();
+    awaitUploads(site, topic);
+    topic
+        .partitions()
+        .forEach(
+            (partition, model) -> {
+              if (model.canExpireWholly(System.currentTimeMillis())) {
+                if (settings.retention().isShort()) {
+                  site.awaitOffset(partition, OffsetSpec.earliest(), model.endOffset());
+                } else if (settings.uploadsSoon()
+                    && settings.deletes()
+                    && settings.localRetention().isShort()) {
+                  site.awaitOffset(partition, OffsetSpec.earliestLocal(), model.endOffset());
+                }
+              }
+            });
+    if (settings.compacts()) {
+      new TopicCheck(site, topic).repeatFor(COMPACTION_TIME);
+    }
+    return read(topic);
+  }
+
+  static void awaitUploads(Site site, TopicModel topic) {
+    if (topic.settings().uploadsSoon()) {
+      topic
+          .partitions()
+          .forEach(
+              (partition, model) ->
+                  Await.until(
+                      () ->
+                          "the upload of "
+                              + partition
+                              + "; "
+                              + site.attempt("tiered " + topic.name),
+                      Site.LIMIT,
+                      () -> {
+                        topic.allowCleanup();
+                        long end = model.requiredEndOffset(model.stableEndOffset());
+                        return site.offset(partition, OffsetSpec.latestTiered()) + 1 >= end
+                            || site.offset(partition, OffsetSpec.earliest()) >= end;
+                      }));
+    }
+  }
+}

@@ -92,8 +92,8 @@ final class ReplicationMutants {
           new Mutant(
               "a follower acknowledges what it has not appended yet",
               FOLLOWER,
-              "log.durableEndOffset(),\n                Math.max(reportedLogStart",
-              "nextOffset,\n                Math.max(reportedLogStart"),
+              "log.durableEndOffset(),\n                Math.max(deletedEnd",
+              "nextOffset,\n                Math.max(deletedEnd"),
           new Mutant(
               "a follower cuts its log at its high watermark",
               FOLLOWER,

@@ -3,6 +3,7 @@ package io.gofka.simulation;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.log.shard.SimulatedShard;
 import io.gofka.log.shard.SimulatedShard.Standing;
+import io.gofka.log.tier.PieceChain;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Manifest;
 import io.gofka.log.tier.format.ObjectKey;
@@ -350,7 +351,7 @@ final class TierHistory {
     named.add(pointer.manifest());
     Manifest manifest;
     try {
-      manifest = TierObjects.manifest(objects, ObjectKey.parse(pointer.manifest()).orElseThrow());
+      manifest = readManifest(objects);
       for (Piece piece : manifest.pieces()) {
         named.addAll(List.of(piece.key().toString(), piece.metaKey().toString()));
         if (checked.add(piece)) {
@@ -367,6 +368,17 @@ final class TierHistory {
             && manifest.startOffset() <= pointer.startOffset(),
         "the manifest has all records of its pointer",
         manifest);
+  }
+
+  /** A restore may end with a piece whose manifest was never put. */
+  private Manifest readManifest(MemoryBucket objects) {
+    ObjectKey key = ObjectKey.parse(pointer.manifest()).orElseThrow();
+    if (key.folder().startsWith(workload.folder()) || objects.keys().contains(key.toString())) {
+      return TierObjects.manifest(objects, key);
+    }
+    List<Piece> pieces = new PieceChain(objects, key.folder()).of(pointer, mark -> false);
+    var topic = new Manifest.Topic(ReplicationWorkload.TOPIC, 1, 1, Map.of());
+    return new Manifest(topic, pointer.startOffset(), pointer.endOffset(), -1, pieces);
   }
 
   private void checkPiece(Piece piece, ByteBuf bytes) {

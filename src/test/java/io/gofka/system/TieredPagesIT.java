@@ -39,6 +39,14 @@ class TieredPagesIT {
       var damaged = uploaded(node, new TieredTopic("damaged", admin, bucket));
       String page = Browser.pageOf(node);
 
+      damaged.set("gofka.remote.upload.ms", "3600000");
+      KafkaClients.send(node.bootstrap(), damaged.partition(), List.of("waits", "waits too"));
+      BROWSER.open(page + "/topics/damaged");
+      BROWSER.see("3 records");
+      BROWSER.open(page + "/topics/damaged#delete");
+      BROWSER.type("Name", "damaged");
+      BROWSER.see("with gofka tiered restore damaged. 2 records aren’t uploaded, and are lost.");
+
       server.pause();
       BROWSER.open(page + "/topics/clicks");
       BROWSER.see("Last uploaded");

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.cli.CommandLineCalls;
+import io.gofka.log.tier.format.LoanKey;
 import io.gofka.log.tier.format.ObjectKey;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.platform.bucket.Bucket;
@@ -16,21 +17,27 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.Ports;
 import io.gofka.system.process.S3Server;
+import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** {@code gofka tiered} and a restore after all disks are lost, with SeaweedFS. */
+/** {@code gofka tiered} and a restore after a deletion or the loss of all disks, with SeaweedFS. */
 @InLongRuns
 class TieredRestoreIT {
   private static final BrokerSettings SETTINGS = BrokerSettings.named("tiered-restore");
@@ -121,11 +128,171 @@ class TieredRestoreIT {
   }
 
   private void assertReads(String topic, int count) {
+    assertReads(topic, 0, count);
+  }
+
+  private void assertReads(String topic, int start, int end) {
     assertEquals(
-        IntStream.range(0, count).mapToObj(i -> Map.entry((long) i, RECORDS.get(i))).toList(),
-        KafkaClients.readAll(node.bootstrap(), new TopicPartition(topic, 0), count).stream()
+        IntStream.range(start, end).mapToObj(i -> Map.entry((long) i, RECORDS.get(i))).toList(),
+        KafkaClients.readAll(node.bootstrap(), new TopicPartition(topic, 0), end - start).stream()
             .map(record -> Map.entry(record.offset(), record.value()))
             .toList());
+  }
+
+  /** Of partition 0. */
+  private static List<ObjectKey> keys(Bucket bucket, String folder) {
+    return bucket.list(folder + "/0/", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
+        .map(it -> ObjectKey.parse(it.key()).orElseThrow())
+        .toList();
+  }
+
+  private JsonObject listed() {
+    return new JsonObject(gofka(0, "tiered restore --json"))
+        .getJsonArray("folders")
+        .getJsonObject(0);
+  }
+
+  @Test
+  void deletedAndDisabledTopicsAreTakenBackWithoutTheirDeletedRecords() throws Exception {
+    String folder = createAndUpload();
+    gofka(0, "configs set topic clicks gofka.remote.upload.ms=1h");
+    TopicPartition first = new TopicPartition("clicks", 0);
+    TopicPartition second = new TopicPartition("clicks", 1);
+    KafkaClients.send(node.bootstrap(), first, values("lost", 7));
+    KafkaClients.send(node.bootstrap(), second, values("lost", 5));
+    try (Admin admin = KafkaClients.admin(node.bootstrap())) {
+      KafkaClients.get(
+          admin
+              .deleteRecords(
+                  Map.of(
+                      first,
+                      RecordsToDelete.beforeOffset(40),
+                      second,
+                      RecordsToDelete.beforeOffset(3)))
+              .all());
+    }
+
+    assertPrints(
+        0,
+        "topics delete clicks --yes",
+        "restored for 1 d with `gofka tiered restore clicks`. 9 records aren't uploaded");
+    assertPrints(0, "tiered restore", "TIME LEFT.*clicks +" + folder + " .* ago +(1 d|23 h)");
+    createAndUpload();
+    assertPrints(1, "tiered restore clicks", "Choose another name with --as");
+    gofka(
+        0,
+        "configs set topic clicks remote.storage.enable=false remote.log.delete.on.disable=true");
+    assertPrints(1, "tiered restore clicks", "'clicks' has 2 folders");
+
+    assertPrints(
+        0, "tiered restore " + folder + " --as deleted -c gofka.remote.upload.ms=1", "60 records");
+    assertEquals(folder, upload("deleted", 100, 200));
+    assertReads("deleted", 40, 200);
+    TopicPartition withoutUpload = new TopicPartition("deleted", 1);
+    KafkaClients.send(node.bootstrap(), withoutUpload, List.of("new"));
+    assertEquals(3, KafkaClients.readAll(node.bootstrap(), withoutUpload, 1).get(0).offset());
+    gofka(0, "tiered restore clicks --as disabled");
+    assertReads("disabled", 100);
+    assertPrints(0, "tiered restore", "The bucket has no uploads");
+  }
+
+  @Test
+  void lostManifestsAreMadeAgain() throws Exception {
+    String folder = createAndUpload();
+    upload("clicks", 100, 200);
+    loseTheCluster(SETTINGS.allowingInLog("manifest"));
+    deleteManifests(folder);
+
+    assertPrints(
+        0,
+        "tiered restore clicks -c gofka.remote.upload.ms=1",
+        "200 records.*has lost its manifest.*settings are lost");
+    assertReads("clicks", 200);
+    String own = upload("clicks", 200, 300);
+
+    gofka(0, "topics delete clicks --yes");
+    deleteManifests(own);
+    assertPrints(0, "tiered restore " + own, "300 records.*has lost its manifest");
+    assertReads("clicks", 300);
+  }
+
+  private void deleteManifests(String folder) {
+    try (Bucket bucket = server.open(Map.of())) {
+      keys(bucket, folder).stream()
+          .filter(it -> it.kind() == Kind.MANIFEST)
+          .forEach(it -> bucket.delete(it.toString()));
+    }
+  }
+
+  @Test
+  void partitionWithAHoleBeginsAfterItAndBorrowsItsFolder() throws Exception {
+    String folder = createAndUpload();
+    upload("clicks", 100, 200);
+    try (Bucket bucket = server.open(Map.of())) {
+      ObjectKey middle =
+          keys(bucket, folder).stream()
+              .filter(it -> it.kind() == Kind.LOG)
+              .max(Comparator.comparingLong(ObjectKey::generation))
+              .orElseThrow();
+      upload("clicks", 200, 300);
+      loseTheCluster(SETTINGS);
+      bucket.delete(middle.toString());
+
+      assertPrints(
+          0,
+          "tiered restore clicks",
+          "only offsets 200 to 299.*left out.*seems to be still running");
+      assertEquals(
+          List.of(folder),
+          bucket.list("", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
+              .flatMap(it -> LoanKey.parse(it.key()).stream())
+              .map(LoanKey::folder)
+              .toList());
+    }
+    assertReads("clicks", 200, 300);
+
+    String own = status("clicks").getString("folder");
+    gofka(0, "topics delete clicks --yes");
+    gofka(0, "tiered restore " + own);
+    assertReads("clicks", 200, 300);
+  }
+
+  @Test
+  void uploadsOfAClusterAndOfItsCopyStayApart() throws Exception {
+    createAndUpload();
+    node.stop();
+    try (Broker original = node;
+        Broker copy = server.node(SETTINGS)) {
+      TestFolders.copy(original.dataDir(), copy.dataDir());
+      node = copy;
+      copy.start();
+      for (int end = 101; end <= 105; end++) {
+        KafkaClients.send(copy.bootstrap(), new TopicPartition("clicks", 0), List.of("staging"));
+        awaitUpload("clicks", end);
+      }
+      copy.kill();
+      node = original;
+      original.start();
+      upload("clicks", 100, 101);
+      node = server.node(SETTINGS);
+      node.start();
+
+      assertPrints(1, "tiered restore clicks", "Choose --history .* or --history");
+      Set<List<String>> endings = new HashSet<>();
+      for (Object id : listed().getJsonArray("histories")) {
+        int count =
+            new JsonObject(gofka(0, "tiered restore clicks --json --as " + id + " --history " + id))
+                .getInteger("records");
+        var records =
+            KafkaClients.readAll(node.bootstrap(), new TopicPartition(id.toString(), 0), count);
+        endings.add(KafkaClients.valuesOf(records).subList(100, count));
+      }
+      assertEquals(Set.of(RECORDS.subList(100, 101), Collections.nCopies(5, "staging")), endings);
+
+      gofka(original, 0, "tiered claim --yes");
+      assertPrints(0, "tiered restore clicks", "101 records");
+      assertReads("clicks", 101);
+    }
   }
 
   @Test
@@ -164,10 +331,7 @@ class TieredRestoreIT {
     upload("clicks", 100, 200);
     loseTheCluster(SETTINGS);
     try (Bucket bucket = server.open(Map.of())) {
-      List<ObjectKey> keys =
-          bucket.list(folder + "/0/", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
-              .map(it -> ObjectKey.parse(it.key()).orElseThrow())
-              .toList();
+      List<ObjectKey> keys = keys(bucket, folder);
       long last = keys.stream().mapToLong(ObjectKey::generation).max().orElseThrow();
       keys.stream()
           .filter(it -> it.kind() == (it.generation() == last ? Kind.LOG : Kind.MANIFEST))

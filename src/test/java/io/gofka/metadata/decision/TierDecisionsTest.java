@@ -18,21 +18,26 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.image.BrokerBucket;
+import io.gofka.metadata.image.ClusterImage;
+import io.gofka.metadata.image.DeletedFolder;
 import io.gofka.metadata.image.MirroredWrites;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.metadata.image.TiersImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.record.Images;
+import io.gofka.metadata.record.TierRecords;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.ConfigResource;
 import io.gofka.platform.config.TopicConfig;
 import io.gofka.protocol.message.AlterConfigsRequest;
 import io.gofka.protocol.message.AlterConfigsResponse;
+import io.gofka.protocol.message.BeginRoundCommand;
 import io.gofka.protocol.message.CreatePartitionsRequest;
 import io.gofka.protocol.message.CreateTopicsRequest;
 import io.gofka.protocol.message.CreateTopicsResponse;
 import io.gofka.protocol.message.DeleteTopicsRequest;
+import io.gofka.protocol.message.FinishRoundCommand;
 import io.gofka.protocol.message.RestoreTopicCommand;
 import io.gofka.protocol.message.RestoreTopicCommand.RestoredConfig;
 import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
@@ -312,6 +317,42 @@ class TierDecisionsTest {
                 new RestoredConfig().key("retention.ms").value("-1"),
                 new RestoredConfig().key("leader.replication.throttled.replicas").value("0:9")))
         .partitions(List.of(new RestoredPartition(), old));
+  }
+
+  @Test
+  void folderIsTakenBackWithTheControllersPointersUntilItIsEmptied() {
+    create("t", ON);
+    errors(commit(1, 10), raise(4), raise(3).partition(0));
+    String folder = folder("t");
+    List<TierPointer> kept = List.of(pointer("t", 0), pointer("t", 1));
+    set("t", OFF, MAY_DELETE);
+    var uploaded = new RestoredPartition().manifest(kept.get(1).manifest()).generation(1);
+    var command =
+        new RestoreTopicCommand()
+            .name("back")
+            .folder(folder)
+            .takesBack(true)
+            .partitions(List.of(new RestoredPartition(), uploaded));
+    controller.refused(
+        POLICY_VIOLATION, command); // Before the first mark, any broker may empty it.
+    controller.ask(new BeginRoundCommand().location("archive"));
+    controller.ask(new FinishRoundCommand().location("archive").round(1));
+
+    ClusterImage restorable = controller.image;
+    controller.image =
+        Images.apply(restorable, TierRecords.deletedFolder(folder, DeletedFolder.EMPTYING));
+    controller.refused(POLICY_VIOLATION, command);
+    controller.ask(new UpdateTiersCommand().emptiedFolders(List.of(folder)));
+    controller.refused(POLICY_VIOLATION, command);
+
+    controller.image = restorable;
+    controller.ask(command);
+    assertEquals(folder, folder("back"));
+    assertEquals(kept, List.of(pointer("back", 0), pointer("back", 1)));
+    assertEquals(1, controller.image.topic("back").orElseThrow().partitions().get(1).leaderEpoch());
+    assertEquals(Map.of(), tiers().deletedFolders());
+    assertEquals(Set.of(), tiers().borrowedFolders());
+    controller.refused(POLICY_VIOLATION, command.name("twice"));
   }
 
   private TierUpdate raise(long start) {

@@ -258,6 +258,24 @@ class TieredRestoreIT {
   }
 
   @Test
+  void restoredTopicOutlivesItsDeletionInTheOldCluster() throws Exception {
+    loseTheCluster(SETTINGS.with("gofka.remote.delete.delay.ms", "1000"));
+    createAndUpload();
+    gofka(0, "topics create unlent -c remote.storage.enable=true -c gofka.remote.upload.ms=1");
+    String unlent = upload("unlent", 0, 1);
+    try (Broker owner = node;
+        Bucket bucket = server.open(Map.of())) {
+      node = server.node(SETTINGS);
+      node.start();
+      assertPrints(0, "tiered restore clicks", "seems to be still running");
+
+      gofka(owner, 0, "topics delete clicks unlent --yes");
+      Await.until("the other folder is emptied", LIMIT, () -> keys(bucket, unlent).isEmpty());
+      assertReads("clicks", 100);
+    }
+  }
+
+  @Test
   void uploadsOfAClusterAndOfItsCopyStayApart() throws Exception {
     createAndUpload();
     node.stop();

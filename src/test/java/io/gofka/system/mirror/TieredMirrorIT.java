@@ -4,6 +4,7 @@ import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.cli.CommandLineCalls;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
@@ -25,7 +26,7 @@ class TieredMirrorIT {
   private static final int ROUND = 33;
 
   @Test
-  void tieredTopicIsCopiedUploadedAndPromoted() throws Exception {
+  void tieredTopicIsCopiedUploadedPromotedAndRestored() throws Exception {
     Broker kafka =
         ApacheKafkaProcess.withLocalTieredStorage(
             MirrorFixture.SOURCE
@@ -65,6 +66,14 @@ class TieredMirrorIT {
       List<Side.Seen> all = both.target.read("orders", "read_committed");
       assertEquals(copied, all.subList(0, 27));
       assertEquals(47, all.size());
+
+      get(both.target.admin().deleteTopics(List.of("orders")).all());
+      var calls = new CommandLineCalls();
+      assertEquals(
+          0,
+          calls.run(List.of("tiered", "restore", "orders", "-b", gofka.bootstrap())),
+          calls.err::toString);
+      assertEquals(all, both.target.read("orders", "read_committed"));
     }
   }
 

@@ -54,7 +54,9 @@ public record Borrowing(String clusterId, FoundFolder.Plan plan) implements Wait
           key.folder().equals(plan.command().folder())
               && plan.described().uploadedMs() > timestampMs - RECENT_MS;
       return Optional.of(
-          ("Warning: %s%s has no marks in the bucket, as with release 0.2.0. While it runs, its retention and the deletion of its topic also destroy the restored records. Stop it for good, or upgrade it.")
+          ("Warning: %s%s has no marks in the bucket, as with release 0.2.0. While it runs, its"
+                  + " retention and the deletion of its topic also destroy the restored records."
+                  + " Stop it for good, or upgrade it.")
               .formatted(
                   owner,
                   hasUploaded

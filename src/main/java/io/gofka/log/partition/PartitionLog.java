@@ -624,10 +624,12 @@ public final class PartitionLog {
     List<Segment> unflushed = segments.notBefore(flushedOffset());
     List<DiskTask> plan = new ArrayList<>();
     plan.addAll(durability.repair(unflushed, syncFailed, logEndOffset()));
-    if (snapshots.coveredEndOffset(producers) < active().baseOffset()) {
+    // Recovery takes a gap before a snapshot for a loss, until an index records the gap.
+    long snapshotOffset = batchesEndOffset();
+    if (snapshots.coveredEndOffset(producers) < Math.min(snapshotOffset, active().baseOffset())) {
       // A roll has failed. Its snapshot must precede the leader epochs, which store the log's
       // start.
-      plan.add(snapshots.take(logEndOffset(), producers.encode()));
+      plan.add(snapshots.take(snapshotOffset, producers.encode()));
     }
     plan.addAll(recoveryPoint.proveAgain(unflushed));
     plan.addAll(retention.deleteAgain());

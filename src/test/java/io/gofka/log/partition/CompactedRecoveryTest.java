@@ -26,6 +26,8 @@ import java.util.Random;
 import java.util.UUID;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compaction leaves gaps in the offsets; whether a gap is one of those, or a loss. */
 class CompactedRecoveryTest {
@@ -58,7 +60,10 @@ class CompactedRecoveryTest {
   }
 
   private void append(String value) throws IOException {
-    ByteBuf bytes = Batches.plain(NOW, value);
+    append(Batches.plain(NOW, value));
+  }
+
+  private void append(ByteBuf bytes) throws IOException {
     LogAppend append = log.begin(Batches.view(bytes), bytes.readableBytes(), 0, NOW);
     append.write();
     log.commit(append, NOW, 0);
@@ -196,6 +201,29 @@ class CompactedRecoveryTest {
       follower.open(NOW);
       assertEquals(offset + 1, follower.log.logEndOffset());
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+  void crashInTheRepairOfARollOverALargeGapKeepsTheRecords(int doneTasks) throws IOException {
+    append(Batches.produced(7, 0, 0, NOW, "idempotent"));
+    List<Long> offsets = offsets();
+    stop();
+    open(COMPACTED);
+    ByteBuf far = Batches.plain(NOW, "far");
+    Batches.view(far).get(0).assign(3L * Integer.MAX_VALUE, 0);
+    assertTrue(log.mustAnnounceGaps(Batches.view(far), 0));
+    Cleanings.runDiskTasks(log);
+    log.beginCopied(Batches.view(far), NOW).close();
+    far.release();
+    log.takeDiskTasks().forEach(DiskTask::discard); // The disk has failed.
+
+    for (DiskTask task : log.repair(false).stream().limit(doneTasks).toList()) {
+      task.run();
+    }
+    disk.kill();
+    open(COMPACTED);
+    assertEquals(offsets, offsets());
   }
 
   @Test

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 public final class BucketAddress {
   private static final String ENDPOINT_SETTING = "gofka.remote.endpoint";
 
-  /** These hosts of Amazon S3 all lead to the same buckets. */
-  private static final String AMAZON_HOST = "(.*\\.)?s3(-fips)?\\.(.*\\.)?amazonaws\\.com";
+  /** These hosts of Amazon S3 all lead to the same objects. A host with a bucket's name doesn't. */
+  private static final String AMAZON_HOST =
+      "(bucket\\.vpce-[^.]+\\.)?s3(-fips)?\\.(.*\\.)?amazonaws\\.com";
 
   private final RemoteConfig config;
   private final Variables variables;

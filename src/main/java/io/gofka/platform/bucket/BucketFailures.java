@@ -21,7 +21,7 @@ record BucketFailures(RemoteConfig config, BucketAddress address, Optional<Bucke
   }
 
   BucketException ofAnswer(String action, String key, Refusal refusal) {
-    if (refusal.code().equals("NoSuchKey")) {
+    if (refusal.code().equals("NoSuchKey") && (action.equals("get") || action.equals("delete"))) {
       return BucketException.missingObject(key);
     }
     String sentence = explain(action, key, refusal).getMessage() + refusal.quoted();
@@ -43,6 +43,10 @@ record BucketFailures(RemoteConfig config, BucketAddress address, Optional<Bucke
     }
     return switch (refusal.code()) {
       case "NoSuchBucket" -> because("doesn't exist", "create it, or correct gofka.remote.bucket");
+      case "NoSuchKey" ->
+          because(
+              "answers a " + action + " with NoSuchKey",
+              "give the server without the bucket's name in " + address.endpointSource());
       case "InvalidAccessKeyId", "AuthorizationQueryParametersError" ->
           because("doesn't know the access key", "correct AWS_ACCESS_KEY_ID");
       case "SignatureDoesNotMatch" ->

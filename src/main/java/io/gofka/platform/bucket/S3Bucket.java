@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -295,19 +296,25 @@ final class S3Bucket implements Bucket {
     }
   }
 
+  /** If all regions refuse, a refused signature says more than a wrong region. */
   private <T> T inItsRegion(Function<S3Client, T> request) {
-    List<S3Client> untried = candidates;
-    for (int i = 0; ; i++) {
+    List<AwsServiceException> refusals = new ArrayList<>(0);
+    for (S3Client client : candidates) {
       try {
-        T answer = request.apply(untried.get(i));
-        candidates = List.of(untried.get(i));
+        T answer = request.apply(client);
+        candidates = List.of(client);
         return answer;
       } catch (AwsServiceException refused) {
-        if (i == untried.size() - 1 || !refusal(refused).mayBeWrongRegion()) {
+        if (!refusal(refused).mayBeWrongRegion()) {
           throw refused;
         }
+        refusals.add(refused);
       }
     }
+    throw refusals.stream()
+        .filter(refused -> !refusal(refused).isWrongRegion())
+        .findFirst()
+        .orElse(refusals.get(0));
   }
 
   private Refusal refusal(AwsServiceException refused) {

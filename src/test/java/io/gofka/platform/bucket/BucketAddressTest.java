@@ -24,7 +24,9 @@ class BucketAddressTest {
     "https://S3.example:443/,'',S3.example:443/archive/P/,s3.example/archive/P/",
     "http://s3.example:8080,http://other,s3.example:8080/archive/P/,s3.example:8080/archive/P/",
     "'',https://s3.example,archive/P/,s3.example/archive/P/",
-    "'',https://s3.eu-west-1.amazonaws.com,archive/P/,archive/P/"
+    "'',https://s3.eu-west-1.amazonaws.com,archive/P/,archive/P/",
+    "'',https://bucket.vpce-1a-2b.s3.eu-west-1.vpce.amazonaws.com,archive/P/,archive/P/",
+    "https://b.s3.amazonaws.com,'',b.s3.amazonaws.com/archive/P/,b.s3.amazonaws.com/archive/P/"
   })
   void onlyTheResolvedLocationIgnoresSpellingAndSeesTheEnvironment(
       String setting, String variable, String configured, String resolved) {

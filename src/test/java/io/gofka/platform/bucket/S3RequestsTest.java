@@ -12,11 +12,13 @@ import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
 import io.gofka.system.process.S3Server;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProviderChain;
 import software.amazon.awssdk.auth.credentials.SystemPropertyCredentialsProvider;
+import software.amazon.awssdk.auth.credentials.WebIdentityTokenFileCredentialsProvider;
 
 /** What servers and proxies receive, and how their refusals are shown. */
 class S3RequestsTest {
@@ -141,6 +144,61 @@ class S3RequestsTest {
 
     server.answers = request -> elsewhere;
     putFails("is not in the region eu-west-2: set gofka.remote.region");
+  }
+
+  @Test
+  void wrongSecretKeyIsNotCalledAWrongRegion() {
+    environment.put("AWS_REGION", "eu-west-2");
+    server.answers =
+        request ->
+            region(request).equals("eu-west-2")
+                ? refusal(403, "SignatureDoesNotMatch", "Check your key.")
+                : refusal(301, "PermanentRedirect", "Use another endpoint.");
+    putFails("correct AWS_SECRET_ACCESS_KEY", "Check your key.");
+  }
+
+  /** With the bucket's name in the endpoint, a server takes a listing for a download. */
+  @Test
+  void refusedListingIsNoMissingObject() {
+    server.answers = request -> refusal(404, "NoSuchKey", "No such key.");
+    try (Bucket bucket = open()) {
+      var refused =
+          assertThrows(
+              BucketException.class, () -> bucket.list("t/", Bucket.Depth.ALL, Bucket.NO_TOKEN));
+      assertFalse(refused.isMissingObject());
+      assertTrue(refused.getMessage().contains(ENDPOINT), refused.getMessage());
+      bucket.delete("k");
+    }
+  }
+
+  @Test
+  void roleIsAssumedThroughTheProxy() throws IOException {
+    S3Server.keepSdkOnThisMachine();
+    Properties before = (Properties) System.getProperties().clone();
+    try {
+      System.setProperty("https.proxyHost", "127.0.0.1");
+      System.setProperty("https.proxyPort", server.address().split(":")[1]);
+      System.setProperty("aws.region", "eu-west-2");
+      System.setProperty(
+          "aws.endpointUrlSts", "http://sts." + server.address().replace("127.0.0.1", "localhost"));
+      S3Connections.useForCredentials();
+      settings.put("gofka.remote.credentials", "aws");
+      String error = "<Error><Code>AccessDenied</Code><Message>Not trusted.</Message></Error>";
+      server.answers =
+          request -> MockServer.answer(403, "", "<ErrorResponse>" + error + "</ErrorResponse>");
+      try (var role =
+          WebIdentityTokenFileCredentialsProvider.builder()
+              .roleArn("arn:aws:iam::111122223333:role/kafka")
+              .webIdentityTokenFile(Files.writeString(folder.resolve("token"), "hush"))
+              .build()) {
+        chain = role;
+        assertFalse(putFails("Not trusted.").contains("hush"));
+      }
+      assertTrue(
+          server.last().line().startsWith("POST http://sts.localhost"), server.last().line());
+    } finally {
+      System.setProperties(before);
+    }
   }
 
   @ParameterizedTest

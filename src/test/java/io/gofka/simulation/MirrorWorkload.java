@@ -318,6 +318,13 @@ final class MirrorWorkload extends ReplicationWorkload {
     }
   }
 
+  /** A log's new start is on disk, and may lie inside a batch that has to be there, too. */
+  void maybeLoseUnsyncedCopy() {
+    if (copiesUnsynced && world.chance(0.5)) {
+      blackOutSoon();
+    }
+  }
+
   private void strikeAtStep(SimulatedBroker broker) {
     if (!isHealed()) {
       count(faultSituation);
@@ -330,6 +337,16 @@ final class MirrorWorkload extends ReplicationWorkload {
         crash(broker);
       }
     }
+  }
+
+  private void blackOutSoon() {
+    world.after(
+        world.about(100 * World.MILLIS),
+        () -> {
+          if (!isHealed()) {
+            blackOut();
+          }
+        });
   }
 
   private void blackOut() {
@@ -350,13 +367,7 @@ final class MirrorWorkload extends ReplicationWorkload {
       MirroredTopicImage old = before.topic(topic.topicId()).orElse(topic);
       history.onChanged(old, topic);
       if (old.isReadOnly() && !topic.isReadOnly() && hasBlackouts && world.chance(0.5)) {
-        world.after(
-            world.about(100 * World.MILLIS),
-            () -> {
-              if (!isHealed()) {
-                blackOut();
-              }
-            });
+        blackOutSoon();
       }
     }
   }

@@ -234,7 +234,7 @@ final class SimulatedFetcher {
               AppendResult::error)
           .onComplete(done -> appending.remove(one.id));
     } else if (step instanceof MoveStart move) {
-      return moveStart(one, move);
+      return moveStart(one, move).onSuccess(moved -> workload.maybeLoseUnsyncedCopy());
     } else if (step instanceof End) {
       workload.maybeStrikeWithin(Situation.FAULT_DURING_THE_END);
       var ending = new EndMirroring(List.of(new EndMirroring.Ending(one.id, one.epoch)), timeoutMs);

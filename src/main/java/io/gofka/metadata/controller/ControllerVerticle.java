@@ -121,6 +121,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
   private final QuorumWatchShell watch;
   private final LeaderReturns returns;
   private final StopPermits permits = new StopPermits();
+  private final DepartedControllers departed = new DepartedControllers();
   private final Deque<PendingProposal> pendingProposals = new ArrayDeque<>();
   private final Promise<Void> loaded = Promise.promise();
   private final Promise<Void> clusterNamed = Promise.promise();
@@ -351,6 +352,7 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
             });
     putPartitionsInOrder(); // The previous controller may have failed during an update.
     brokers.onActive();
+    departed.onActive();
     permits.onActive(log.nowMs());
     returns.onActive(log.nowMs());
   }
@@ -539,7 +541,19 @@ public final class ControllerVerticle extends VerticleBase implements Replicated
     brokers.onTick();
     watch.onTick();
     maybeReturnLeaders();
+    maybeClearDepartedControllers();
     maybeTakeSnapshot();
+  }
+
+  private void maybeClearDepartedControllers() {
+    if (!leading) {
+      return;
+    }
+    try {
+      propose(departed.onTick(machine.decided().controllers().values(), log::state, log.nowMs()));
+    } catch (ApiException refused) {
+      LOG.debug("The features of departed controllers are cleared later", refused);
+    }
   }
 
   private void startRebalancing() {

@@ -20,12 +20,14 @@ import io.gofka.metadata.command.ProbeNode;
 import io.gofka.metadata.command.ProbeNode.Outcome;
 import io.gofka.metadata.command.RegisterBroker;
 import io.gofka.metadata.command.RegisterBroker.Registration;
+import io.gofka.metadata.command.RegisterController;
 import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.BrokerImage.Endpoint;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.image.ImageAddresses.CurrentImage;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.metadata.image.VersionRange;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.node.MetadataVerticle;
 import io.gofka.metadata.record.Images;
@@ -57,6 +59,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -583,6 +587,28 @@ class ActiveControllerTest {
             .voterDirectoryId(MemoryReplicatedLog.DIRECTORY);
     return assertThrows(ApiException.class, () -> ask(Commands.REMOVE_RAFT_VOTER, remove))
         .errorCode();
+  }
+
+  @Test
+  void removedControllerOfAnEarlierReleaseStopsHoldingBackFeaturesButAVoterDoesNot()
+      throws Exception {
+    log.lead("n1");
+    var earlier = new TreeMap<>(Features.supported());
+    earlier.put(Features.GOFKA_VERSION, new VersionRange((short) 0, (short) 2));
+    for (String nodeId : List.of("n1", "removed")) {
+      ask(
+          Commands.REGISTER_CONTROLLER,
+          new RegisterController(
+              nodeId, OptionalInt.empty(), new UUID(1, 1), List.of(), Optional.empty(), earlier));
+    }
+    assertEquals(Set.of("n1", "removed"), Features.nodesWithoutMarks(image()));
+    ClusterImage later =
+        awaitImageWhileTimePasses(
+            image -> {
+              log.elapse(1_000);
+              return !Features.nodesWithoutMarks(image).contains("removed");
+            });
+    assertEquals(Set.of("n1"), Features.nodesWithoutMarks(later));
   }
 
   @Test

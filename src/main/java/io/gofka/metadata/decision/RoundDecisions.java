@@ -42,6 +42,11 @@ final class RoundDecisions {
     checkLocation(image, command.location());
     long round = image.tiers().lineage().lastRound() + 1;
     records.add(new BucketMarkRecord().round(round).run(command.run()));
+    BucketOwnership ownership = image.tiers().ownership();
+    if (command.claim() && ownership.lastMark().isPresent()) {
+      // Other rounds may miss the removed marks and loans before the claim ends, if it ever ends.
+      records.add(TierRecords.ownership(ownership.withClaimAfter(round - 1)));
+    }
     BeginRoundReply reply = new BeginRoundReply().round(round);
     image
         .tiers()

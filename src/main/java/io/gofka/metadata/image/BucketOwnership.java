@@ -79,6 +79,12 @@ public record BucketOwnership(
     return Math.max(sinceQuietMs, lastClaim.quietMs());
   }
 
+  /** The waits of all objects begin again. A conflict stays. */
+  public BucketOwnership withClaimAfter(long round) {
+    return new BucketOwnership(
+        location, lastMark, quietMs, new Claim(round, quietMs), foreignSigns, lentFolders);
+  }
+
   public BucketOwnership withForeignSigns(List<String> signs) {
     return new BucketOwnership(location, lastMark, quietMs, lastClaim, signs, lentFolders);
   }

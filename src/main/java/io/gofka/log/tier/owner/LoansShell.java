@@ -8,11 +8,13 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Keeps a {@link LoanKey} for each folder that this cluster borrows. An owner's claim removes the
@@ -49,17 +51,22 @@ final class LoansShell {
     return host.change(
             bucket -> {
               putMissing(bucket, held, image.clusterId());
-              ended.forEach(
-                  folder -> bucket.delete(new LoanKey(folder, image.clusterId()).toString()));
+              keys(ended, image.clusterId()).forEach(key -> bucket.delete(key.toString()));
             })
         .onSuccess(done -> returned = ended);
+  }
+
+  /** A folder that was copied to the top of the bucket has no owner to tell. */
+  private static Stream<LoanKey> keys(Collection<String> folders, String clusterId) {
+    return folders.stream()
+        .map(folder -> new LoanKey(folder, clusterId))
+        .filter(key -> !key.owner().isEmpty());
   }
 
   /** An owner whose folder can't be written must not cost the other owners their keys. */
   private static void putMissing(Bucket bucket, Set<String> folders, String clusterId) {
     Map<String, List<LoanKey>> byOwner =
-        folders.stream()
-            .map(folder -> new LoanKey(folder, clusterId))
+        keys(folders, clusterId)
             .collect(Collectors.groupingBy(LoanKey::owner, TreeMap::new, Collectors.toList()));
     List<String> problems = new ArrayList<>();
     byOwner.forEach(

@@ -137,10 +137,9 @@ public final class OwnerShell {
     if (!Features.nodesWithoutMarks(image).isEmpty()) {
       return;
     }
-    boolean isDue =
-        !rounds.hasMarked()
-            || !marking.problem.isEmpty()
-            || rounds.idleMs() >= (1 + rank) * intervalMs;
+    // A round that only fails to remove older marks adds a mark, so its retry waits, too.
+    long dueAfterMs = marking.problem.isEmpty() ? (1 + rank) * intervalMs : intervalMs / 2;
+    boolean isDue = !rounds.hasMarked() || rounds.idleMs() >= dueAfterMs;
     if (isDue && !rounds.isRunning()) {
       marking.maybeRun(Math.min(intervalMs, LONGEST_RETRY_MS), rounds::check);
     }

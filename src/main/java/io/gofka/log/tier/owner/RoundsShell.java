@@ -98,7 +98,7 @@ final class RoundsShell {
   private Future<Verdict> round(Purpose purpose) {
     ClusterImage image = host.image();
     String location = location();
-    var begin = new BeginRoundCommand().location(location).run(run);
+    var begin = new BeginRoundCommand().location(location).run(run).claim(purpose == Purpose.CLAIM);
     // The first listing also keeps an outage of the bucket from filling the metadata with marks.
     return host.call(
             bucket ->

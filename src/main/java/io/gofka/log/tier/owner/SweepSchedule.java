@@ -54,7 +54,9 @@ final class SweepSchedule {
                 }
               }
             });
-    if (BrokerBucket.activeBefore(image, brokerId) == 0) {
+    BucketOwnership ownership = image.tiers().ownership();
+    if (BrokerBucket.activeBefore(image, brokerId) == 0
+        && ownership.hasWaited(ownership.lastClaim().quietMs(), delay)) {
       emptying(image).map(Sweep.WholeFolder::new).forEach(targets::add);
     }
     byFolder

@@ -13,6 +13,11 @@ import io.gofka.metadata.decision.Features;
 import io.gofka.metadata.image.Lineage;
 import io.gofka.metadata.image.Mark;
 import io.gofka.metadata.image.VersionRange;
+import io.gofka.metadata.record.MetadataSnapshot;
+import io.gofka.platform.bucket.BucketException;
+import io.gofka.protocol.message.FinishRoundCommand;
+import io.gofka.protocol.message.RestoreTopicCommand;
+import io.gofka.protocol.message.RestoreTopicCommand.RestoredPartition;
 import io.gofka.protocol.message.UpdateTiersCommand.TierUpdate;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
@@ -174,7 +179,7 @@ class OwnerShellTest {
     bucket.deletedObjects = 0;
     original.start(); // Its leader sweeps again as soon as it has marked.
     bucket.beforeListing(
-        original.folder("t"),
+        original.folder("t") + "/0/",
         () -> {
           bucket.put(MarkObject.key("original", new Mark(1, 7)), new byte[1]);
           bucket.put(original.folder("t") + "/0/1-0-00000007.log", new byte[1]);
@@ -200,6 +205,106 @@ class OwnerShellTest {
     passDelays(2);
     assertEquals(other.needed(), bucket.uploads());
     assertEquals(Map.of(), other.image.tiers().loans());
+  }
+
+  @Test
+  void claimThatIsInterruptedAfterRemovingALoanLeavesTheBorrowerTheWholeDelay() {
+    fill();
+    BucketCluster other = new BucketCluster(bucket, "other");
+    other.restore("t", original, original.folder("t"));
+    original.delete("t");
+    passDelays(2);
+    other.stop();
+    bucket.beforeDeletion =
+        key -> {
+          if (key.contains("/loans/")) {
+            original.kill(2);
+          }
+        };
+    var claimed = original.claim();
+    passDelays(0.9);
+    assertFalse(claimed.isComplete());
+    assertEquals(List.of(), original.image.tiers().ownership().lentFolders());
+    other.start();
+    passDelays(2);
+    assertEquals(0, bucket.deletedObjects);
+  }
+
+  @Test
+  void folderThatIsBeingEmptiedAlsoWaitsAfterAClaim() {
+    fill();
+    bucket.beforeListing(
+        original.folder("t") + "/",
+        () -> bucket.put(MarkObject.key("original", new Mark(1, 7)), new byte[1]));
+    original.delete("t");
+    passDelays(2);
+    assertTrue(original.hasConflict());
+    original.claim();
+    passDelays(1);
+    assertEquals(0, bucket.deletedObjects);
+    passDelays(0.3);
+    assertEquals(Set.of(), bucket.uploads());
+  }
+
+  @Test
+  void claimThatArrivesTwiceDoesNotSettleALaterConflict() {
+    fill();
+    original.claim();
+    passDelays(0.01);
+    Mark mark = original.image.tiers().ownership().lastMark().orElseThrow();
+    startedCopy();
+    passDelays(0.1);
+    var repeated =
+        new FinishRoundCommand()
+            .location("archive/")
+            .round(mark.round())
+            .run(mark.run())
+            .claim(true);
+    assertThrows(ApiException.class, () -> original.decide(repeated));
+    assertTrue(original.hasConflict());
+  }
+
+  @Test
+  void marksThatCanNotBeRemovedAreNotPutAtThePaceOfRetries() {
+    bucket.beforeDeletion =
+        key -> {
+          throw new BucketException("Access denied.");
+        };
+    fill();
+    passDelays(1);
+    long intervals = BucketCluster.DELAY.ms() / BucketCluster.DELAY.roundIntervalMs();
+    long marks = bucket.keys().size() - bucket.uploads().size();
+    assertTrue(marks <= 4 * intervals, marks + " marks");
+    assertTrue(
+        List.of(original.owner(1).problem(), original.owner(2).problem())
+            .contains("Access denied."));
+  }
+
+  @Test
+  void folderThatWasCopiedToTheTopOfTheBucketGetsNoLoan() {
+    restoreWithoutObjects("saved", 1);
+    passDelays(0.1);
+    assertEquals(List.of(), bucket.keys().stream().filter(key -> key.contains("/loans/")).toList());
+  }
+
+  @Test
+  void snapshotKeepsADeletedTopicWithTheMostPartitionsAndTheLongestKeys() {
+    original.stop();
+    restoreWithoutObjects("other/" + "t".repeat(280), 10_000);
+    String folder = original.folder("t");
+    original.delete("t");
+    var decoded = MetadataSnapshot.decode(0, MetadataSnapshot.encode(original.image));
+    assertEquals(10_000, decoded.tiers().deletedFolders().get(folder).pointers().size());
+    assertEquals(original.image.tiers(), decoded.tiers());
+  }
+
+  private void restoreWithoutObjects(String folder, int partitionCount) {
+    List<RestoredPartition> partitions =
+        IntStream.range(0, partitionCount)
+            .mapToObj(index -> folder + "/" + index + "/1-0-00000007.manifest")
+            .map(key -> new RestoredPartition().manifest(key).generation(1).endOffset(1))
+            .toList();
+    original.decide(new RestoreTopicCommand().name("t").folder(folder).partitions(partitions));
   }
 
   @Test

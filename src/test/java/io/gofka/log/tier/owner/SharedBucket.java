@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -24,15 +25,16 @@ final class SharedBucket extends MemoryBucket {
   double faultProbability;
   boolean isDown;
   int deletedObjects;
+  Consumer<String> beforeDeletion = key -> {};
   private final Map<String, Runnable> beforeListing = new HashMap<>();
 
   SharedBucket(World world) {
     this.world = world;
   }
 
-  /** Once, when the first partition of that topic's folder is listed. */
-  void beforeListing(String folder, Runnable action) {
-    beforeListing.put(folder + "/0/", action);
+  /** Once, when that prefix is listed. */
+  void beforeListing(String prefix, Runnable action) {
+    beforeListing.put(prefix, action);
   }
 
   private void reach() {
@@ -62,6 +64,7 @@ final class SharedBucket extends MemoryBucket {
 
   @Override
   public synchronized void delete(String key) {
+    beforeDeletion.accept(key);
     change(
         () -> {
           world.trace("delete " + key);

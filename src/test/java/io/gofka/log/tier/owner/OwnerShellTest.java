@@ -273,7 +273,7 @@ class OwnerShellTest {
     fill();
     passDelays(1);
     long intervals = BucketCluster.DELAY.ms() / BucketCluster.DELAY.roundIntervalMs();
-    long marks = bucket.keys().size() - bucket.uploads().size();
+    int marks = bucket.keys().size() - bucket.uploads().size();
     assertTrue(marks <= 4 * intervals, marks + " marks");
     assertTrue(
         List.of(original.owner(1).problem(), original.owner(2).problem())

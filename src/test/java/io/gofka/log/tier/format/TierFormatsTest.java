@@ -12,6 +12,8 @@ import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.tier.format.Manifest.Topic;
 import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.log.tier.format.PieceMeta.Chunk;
+import io.gofka.metadata.image.Lineage;
+import io.gofka.metadata.image.Mark;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -28,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Every later release must read these bytes: don't change them, but add a version. */
 class TierFormatsTest {
   private static final ObjectKey KEY = new ObjectKey("c/t-1/0", 3, 7, 0xab, Kind.MANIFEST);
+  private static final Mark MARK = new Mark(1, 2);
   private static final Topic TOPIC = new Topic("t", 2, 3, Map.of("b", "é", "a", "1"));
   private static final PieceMeta META =
       new PieceMeta(
@@ -92,6 +95,43 @@ class TierFormatsTest {
     assertEquals(META.chunks(), read.chunks());
     assertEquals(META.aborted(), read.aborted());
     assertArrayEquals(META.producers(), read.producers());
+  }
+
+  @Test
+  void manifestWithAMarkKeepsItsBytes() {
+    var marked = new Manifest(TOPIC, 5, 20, 6, MANIFEST.pieces(), Optional.of(MARK));
+    byte[] bytes =
+        aroundBody("47544d32 0000000000000001 0000000000000002", MANIFEST_BYTES, "6d890dda");
+    assertArrayEquals(bytes, marked.encode(KEY));
+    assertEquals(marked, Manifest.decode(KEY, ByteBuffer.wrap(bytes)));
+  }
+
+  @Test
+  void metaWithItsOriginKeepsItsBytes() {
+    PieceMeta meta = META.with(new PieceOrigin(MARK, 10, 6, 30, "p"));
+    byte[] bytes =
+        aroundBody(
+            "47545032 0000000000000001 0000000000000002 000000000000000a 00000006 000000000000001e 00000001 70",
+            META_BYTES,
+            "de839877");
+    assertArrayEquals(bytes, meta.encode(OWN.metaKey()));
+    assertEquals(
+        meta.origin(),
+        PieceMeta.decode(meta.piece(OWN.key(), 10, 30), ByteBuffer.wrap(bytes)).origin());
+  }
+
+  private static byte[] aroundBody(String head, byte[] object, String checksum) {
+    return hex(head + HexFormat.of().formatHex(object, 4, object.length - 4) + checksum);
+  }
+
+  @Test
+  void marksAndLoansKeepTheirKeysAndBytes() {
+    assertEquals("c/marks/000000000001-0000000000000002", MarkObject.key("c", MARK));
+    assertEquals("c/marks/loans/b/t-1", new LoanKey("c/t-1", "b").toString());
+    byte[] bytes = hex("47544c31 0000000000000002 0000000000000001 ab167d8f");
+    assertArrayEquals(bytes, MarkObject.encode(Lineage.EMPTY.with(MARK)));
+    bytes[5]++;
+    assertEquals(Optional.empty(), MarkObject.decode(ByteBuffer.wrap(bytes)));
   }
 
   @Test

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
  */
 class TutorialsIT {
   private static final Duration LIMIT = Duration.ofMinutes(4);
+  private static final int ATTEMPTS = 10;
   private static final Pattern PORT = Pattern.compile("\\b(909\\d|808\\d|420\\d\\d)\\b");
 
   /** Each line of a block with this comment keeps running in its own terminal. */
@@ -126,12 +127,10 @@ class TutorialsIT {
 
   /** Lines may come in any order, as partitions do. Output with "…" for any text is an excerpt. */
   private void assertPrints(String shown, String commands) {
-    ForkedProcess shell = start(commands);
-    ForkedProcess.Result result;
-    try {
-      result = shell.await(LIMIT);
-    } finally {
-      shell.killWithChildren();
+    ForkedProcess.Result result = run(commands);
+    // A scenario is refused until the dashboard has a report from each node.
+    for (int attempt = 1; attempt < ATTEMPTS && result.err().contains("Try again"); attempt++) {
+      result = run(commands);
     }
     String transcript = commands + result.all();
     assertEquals(0, result.exitCode(), transcript);
@@ -144,6 +143,15 @@ class TutorialsIT {
       }
     } else if (!shown.isEmpty()) {
       assertEquals(shown.lines().sorted().toList(), printed, transcript);
+    }
+  }
+
+  private ForkedProcess.Result run(String commands) {
+    ForkedProcess shell = start(commands);
+    try {
+      return shell.await(LIMIT);
+    } finally {
+      shell.killWithChildren();
     }
   }
 

@@ -16,6 +16,7 @@
  *   <li>{@code owner}: deletes objects, once marks show that no other cluster needs them.
  *   <li>{@code read}: what consumers and new replicas read from the bucket, through a cache.
  *   <li>{@code restore}: finds the manifests from which a topic is restored.
+ *   <li>{@code verify}: checks the objects of a topic, for {@code gofka tiered verify}.
  * </ul>
  */
 package io.gofka.log.tier;

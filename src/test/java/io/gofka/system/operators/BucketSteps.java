@@ -2,10 +2,14 @@ package io.gofka.system.operators;
 
 import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.operators.Step.Loss;
+import java.time.Duration;
 import java.util.List;
 
 /** Disturbs and examines the bucket. A step returns false if it is skipped. */
 final class BucketSteps {
+  /** Several rounds of retention and of uploads. */
+  private static final Duration RETENTION_TIME = Duration.ofMillis(1_500);
+
   private final Deployment deployment;
   private final Site main;
   private final WriteSteps writes;
@@ -31,7 +35,8 @@ final class BucketSteps {
     return true;
   }
 
-  boolean loseObjects(TopicModel topic, Loss loss) {
+  boolean loseObjects(TopicModel topic, Step.LoseObjects step) throws Exception {
+    Loss loss = step.loss();
     if (deployment.isAtSource(topic.name)
         || !topic.settings().uploads()
         || !canRepair(topic, loss)) {
@@ -40,14 +45,26 @@ final class BucketSteps {
     TopicSteps.awaitUploads(main, topic);
     String folder = main.folder(topic.name);
     main.awaitReplicas();
-    main.end(Ending.STOP);
-    List<String> lost =
-        canRepair(topic, loss) ? choose(deployment.objects(folder), loss) : List.of();
-    lost.forEach(deployment::deleteObject);
-    copies.onObjectsLost();
+    if (!step.whileRunning()) {
+      main.end(Ending.STOP);
+    }
+    if (canRepair(topic, loss)) {
+      choose(deployment.objects(folder), loss).forEach(deployment::deleteObject);
+      copies.onObjectsLost();
+    }
     main.start();
+    TopicSteps.attemptChange(main, topic, "local.retention.ms=1");
+    if (step.whileRunning()) {
+      new TopicCheck(main, topic).repeatFor(RETENTION_TIME);
+      if (Deployment.PROTECTS_BUCKET
+          && main.attempt("tiered verify " + topic.name).exitCode() != 0) {
+        // Only a new leader is sure to list the folder within the hour.
+        main.end(Ending.STOP);
+        main.start();
+      }
+    }
     verify(topic);
-    return !lost.isEmpty();
+    return true;
   }
 
   private static boolean canRepair(TopicModel topic, Loss loss) {

@@ -5,7 +5,6 @@ import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.TestFolders;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
@@ -55,7 +54,7 @@ final class CopySteps {
     String marks = main.admin().describeCluster().clusterId().get() + "/marks";
     main.awaitReplicas();
     main.end(Ending.STOP);
-    main.saveDisks(Files.createDirectories(disks));
+    main.saveDisks(disks);
     deployment.mainTopics().forEach(it -> copiedTopics.put(it.name, it.copy()));
     Set<String> seen = new HashSet<>(deployment.objects(marks));
     // The first new mark may have been committed before the stop.
@@ -129,16 +128,18 @@ final class CopySteps {
       case NOTHING -> {}
       case WRITE -> writes.write(copy, topic, Step.Write.ordinary(topic.name));
       case DELETE_TOPIC -> {
-        copy.gofka("topics delete --yes " + topic.name);
+        copy.deleteTopic(topic.name);
         copiedTopics.remove(topic.name);
       }
       case DELETE_RECORDS -> {
         copy.attempt("records delete --yes --before latest " + topic.name);
         copiedTopics.remove(topic.name);
       }
-      case SHORTEN_RETENTION -> configure(copy, topic, "retention.ms=1 local.retention.ms=-2");
+      case SHORTEN_RETENTION ->
+          TopicSteps.attemptChange(copy, topic, "retention.ms=1 local.retention.ms=-2");
       case DISABLE_TIERING ->
-          configure(copy, topic, "remote.storage.enable=false remote.log.delete.on.disable=true");
+          TopicSteps.attemptChange(
+              copy, topic, "remote.storage.enable=false remote.log.delete.on.disable=true");
       case CLAIM -> copy.gofka("tiered claim --yes");
     }
     if (isWhole) {
@@ -154,12 +155,6 @@ final class CopySteps {
           Site.LIMIT,
           () -> System.nanoTime() - start > HARM_TIME.toNanos());
     }
-  }
-
-  private static void configure(Site copy, TopicModel topic, String settings) throws Exception {
-    copy.alter(Site.topic(topic.name), Scenario.pairs(settings));
-    copy.awaitMetadata();
-    topic.onConfigured(copy.settings(topic.name));
   }
 
   /** With a long delay, the alarm may take a minute, which no run waits for. */

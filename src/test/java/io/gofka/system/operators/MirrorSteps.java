@@ -7,14 +7,12 @@ import io.gofka.system.operators.Step.Times;
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * Moves {@link Step#MIRRORED_TOPIC} from the source to the main cluster. One model judges the topic
@@ -56,9 +54,7 @@ final class MirrorSteps {
   }
 
   void copyAgain() throws Exception {
-    Site.succeeds(
-        main.admin().deleteTopics(List.of(TOPIC)).all(), UnknownTopicOrPartitionException.class);
-    main.awaitMetadata();
+    main.deleteTopic(TOPIC);
     awaitTopic();
   }
 

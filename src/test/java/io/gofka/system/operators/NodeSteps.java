@@ -60,7 +60,7 @@ final class NodeSteps {
         .partitions()
         .keySet()
         .forEach(it -> moves.put(it, Optional.of(new NewPartitionReassignment(replicas))));
-    main.admin().alterPartitionReassignments(moves).all().get();
+    Site.request(() -> main.admin().alterPartitionReassignments(moves).all());
     main.awaitMetadata();
     Await.until(
         () -> "the reassignment ends; " + main.attempt("tiered " + topic.name),

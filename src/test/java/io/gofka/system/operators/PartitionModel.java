@@ -80,7 +80,12 @@ final class PartitionModel {
     maybeOnlyInBucketBefore = 0;
   }
 
-  /** Records that weren't uploaded are lost, and records that were deleted lately may be back. */
+  /** In another cluster, records that were deleted lately may be back. */
+  void onClusterLost() {
+    deletedBefore = 0;
+  }
+
+  /** Records that weren't uploaded are lost, and new records get their offsets. */
   void onRestored(long uploadedEndOffset, long restoredEndOffset) {
     Violation.unless(
         requiredEndOffset(uploadedEndOffset) <= restoredEndOffset,
@@ -92,7 +97,7 @@ final class PartitionModel {
             + restoredEndOffset);
     records.tailMap(restoredEndOffset).clear();
     maybeCompacted.tailSet(restoredEndOffset).clear();
-    deletedBefore = 0;
+    deletedBefore = Math.min(deletedBefore, restoredEndOffset);
     maybeExpiredBefore = Math.min(maybeExpiredBefore, restoredEndOffset);
     maybeOnlyInBucketBefore = restoredEndOffset;
   }

@@ -2,6 +2,7 @@ package io.gofka.system.operators;
 
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -17,6 +18,10 @@ final class RestoreSteps {
   record Uploads(String folder, List<Long> endOffsets, long seenAtNanos) {}
 
   private record Restorable(Uploads uploads, TopicModel topic) {
+    String command(String name) {
+      return "tiered restore " + uploads.folder + " --as " + name;
+    }
+
     long requiredEndOffset(TopicPartition partition) {
       return topic
           .partitions()
@@ -36,9 +41,11 @@ final class RestoreSteps {
 
   private final Deployment deployment;
   private final Site main;
+  private final WriteSteps writes;
   private final List<Restorable> givenUp = new ArrayList<>();
 
-  RestoreSteps(Deployment deployment) {
+  RestoreSteps(Deployment deployment, WriteSteps writes) {
+    this.writes = writes;
     this.deployment = deployment;
     this.main = deployment.main;
   }
@@ -73,7 +80,7 @@ final class RestoreSteps {
     }
     Restorable deleted = givenUp.remove(givenUp.size() - 1);
     Site.Printed list = main.attempt("tiered restore");
-    Site.Printed printed = attemptRestore(deleted, name);
+    Site.Printed printed = main.attempt(deleted.command(name));
     // Measured from before the deletion until after the answer, so slowness only excuses.
     boolean isInTime =
         Duration.ofNanos(System.nanoTime() - deleted.uploads.seenAtNanos).toMillis()
@@ -108,9 +115,9 @@ final class RestoreSteps {
   void restoreInNewCluster() throws Exception {
     Map<TopicModel, Uploads> tiered = new LinkedHashMap<>();
     for (TopicModel topic : deployment.mainTopics()) {
-      uploads(topic)
-          .filter(it -> !deployment.sharedFolders.contains(it.folder))
-          .ifPresent(it -> tiered.put(topic, it));
+      if (topic.settings().isTiered() && hasOwnHistory(topic)) {
+        tiered.put(topic, uploads(topic).orElseThrow());
+      }
       deployment.topics.remove(topic.name);
     }
     main.close();
@@ -118,18 +125,55 @@ final class RestoreSteps {
     deployment.hasConflict = false;
     main.start();
     for (var each : tiered.entrySet()) {
-      var lost = new Restorable(each.getValue(), each.getKey().copy());
-      Site.Printed printed = attemptRestore(lost, lost.topic.name);
-      if (printed.exitCode() == 0) {
-        onRestored(lost, lost.topic.name);
-      } else {
-        Violation.unless(lost.requiredPartitions() == 0, Rule.COMMAND_FAILED, printed.toString());
-      }
+      each.getKey().partitions().values().forEach(PartitionModel::onClusterLost);
+      restoreLost(new Restorable(each.getValue(), each.getKey().copy()));
     }
   }
 
-  private Site.Printed attemptRestore(Restorable restorable, String name) {
-    return main.attempt("tiered restore " + restorable.uploads.folder + " --as " + name);
+  /** Unless the original uploads after its copy has, a restore may find only the copy's history. */
+  private boolean hasOwnHistory(TopicModel topic) throws Exception {
+    if (!deployment.sharedFolders.contains(main.folder(topic.name))) {
+      return true;
+    }
+    writes.write(main, topic, Step.Write.ordinary(topic.name));
+    TopicSteps.awaitUploads(main, topic);
+    return Deployment.PROTECTS_BUCKET
+        && topic.settings().uploadsSoon()
+        && topic.partitions().values().stream().allMatch(it -> it.required().findAny().isPresent());
+  }
+
+  private void restoreLost(Restorable lost) throws Exception {
+    String name = lost.topic.name;
+    Site.Printed printed = main.attempt(lost.command(name));
+    if (printed.exitCode() == 0) {
+      onRestored(lost, name);
+      return;
+    }
+    var refusals = new StringBuilder(printed.toString());
+    if (deployment.sharedFolders.contains(lost.uploads.folder)) {
+      // One history must have all the original's records, and no other record.
+      for (String history : histories(lost.uploads.folder)) {
+        try {
+          main.gofka(lost.command(name) + " --history " + history);
+          onRestored(lost, name);
+          return;
+        } catch (Violation ofTheCopy) {
+          refusals.append('\n').append(history).append(": ").append(ofTheCopy.getMessage());
+          main.deleteTopic(name);
+        }
+      }
+    }
+    Violation.unless(lost.requiredPartitions() == 0, Rule.COMMAND_FAILED, refusals.toString());
+  }
+
+  private List<String> histories(String folder) {
+    return new JsonObject(main.gofka("tiered restore --json"))
+        .getJsonArray("folders").stream()
+            .map(JsonObject.class::cast)
+            .filter(it -> it.getString("folder").equals(folder))
+            .flatMap(it -> it.getJsonArray("histories").stream())
+            .map(String::valueOf)
+            .toList();
   }
 
   private void onRestored(Restorable restorable, String name) throws Exception {
@@ -141,12 +185,16 @@ final class RestoreSteps {
         name + " is restored with only " + count + " partitions");
     TopicModel topic = restorable.topic.copy(name, count, main.settings(name));
     for (var partition : topic.partitions().entrySet()) {
-      long uploadedEnd = restorable.uploads.endOffsets.get(partition.getKey().partition());
+      long uploadedEnd =
+          restorable.uploads.endOffsets.stream()
+              .skip(partition.getKey().partition())
+              .findFirst()
+              .orElse(0L);
       partition
           .getValue()
           .onRestored(uploadedEnd, main.offset(partition.getKey(), OffsetSpec.latest()));
     }
-    deployment.topics.put(name, topic);
     new TopicCheck(main, topic).run();
+    deployment.topics.put(name, topic);
   }
 }

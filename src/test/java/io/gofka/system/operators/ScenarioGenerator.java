@@ -91,6 +91,7 @@ final class ScenarioGenerator {
   private final Set<String> topics = new TreeSet<>();
 
   private boolean hasMirrored;
+  private boolean hasOpenTransaction;
 
   private ScenarioGenerator(long seed) {
     // The first numbers of neighbouring seeds are alike.
@@ -123,7 +124,13 @@ final class ScenarioGenerator {
       case 5 -> loseCluster(topic);
       case 6 -> mirror();
       case 7 -> shortenRetention(topic);
-      case 8 -> compact(topic);
+      case 8 -> {
+        if (random.nextBoolean()) {
+          compact(topic);
+        } else {
+          copyCluster(topic);
+        }
+      }
       default -> {
         fill(topic, anyKind());
         for (int i = 0; i < 6; i++) {
@@ -165,7 +172,7 @@ final class ScenarioGenerator {
     fill(topic, NOT_TIERED + " cleanup.policy=delete");
     add(
         topic,
-        write(topic, 40, Keys.MOSTLY_SAME),
+        write(topic, 30, Keys.MOSTLY_SAME),
         configure(topic, COMPACTED + pick(List.of("", " delete.retention.ms=0"))),
         new Step.Settle(topic));
   }
@@ -179,8 +186,7 @@ final class ScenarioGenerator {
     fill(topic, TIERED);
     add(
         topic,
-        new Step.LoseObjects(topic, pick(Loss.values())),
-        configure(topic, "local.retention.ms=1"),
+        new Step.LoseObjects(topic, pick(Loss.values()), random.nextBoolean()),
         new Step.Settle(topic));
   }
 
@@ -196,6 +202,9 @@ final class ScenarioGenerator {
       }
     }
     add(topic, write(topic), random.nextBoolean() ? new Step.Claim() : new Step.Settle(topic));
+    if (random.nextInt(3) == 0) {
+      loseCluster(topic);
+    }
   }
 
   private void deleteTopic(String topic) {
@@ -268,6 +277,13 @@ final class ScenarioGenerator {
   /** Adds the steps of a task, and random steps between them. */
   private void add(String topic, Step... planned) {
     for (Step step : planned) {
+      // An open transaction holds back uploads and compaction, so it mostly ends before them.
+      if (hasOpenTransaction
+          && (step instanceof Step.Settle || step instanceof Step.LoseObjects)
+          && random.nextInt(4) > 0) {
+        steps.add(new Step.EndTransaction(random.nextBoolean()));
+        hasOpenTransaction = false;
+      }
       steps.add(step);
       while (topics.contains(topic) && random.nextInt(3) == 0) {
         steps.add(anyStep(topic));
@@ -303,8 +319,9 @@ final class ScenarioGenerator {
   }
 
   private Step write(String topic, int batches, Keys keys) {
-    Times times = random.nextBoolean() ? Times.NOW : pick(Times.values());
+    Times times = random.nextInt(3) > 0 ? Times.NOW : pick(Times.values());
     Delivery delivery = random.nextInt(3) == 0 ? Delivery.PLAIN : pick(Delivery.values());
+    hasOpenTransaction |= delivery == Delivery.LEFT_OPEN;
     return new Step.Write(topic, batches, keys, times, pick(KafkaClients.CODECS), delivery);
   }
 

@@ -30,7 +30,7 @@ final class ScenarioRun {
   private ScenarioRun(Deployment deployment, WriteSteps writes) {
     this.deployment = deployment;
     this.writes = writes;
-    restores = new RestoreSteps(deployment);
+    restores = new RestoreSteps(deployment, writes);
     mirrors = new MirrorSteps(deployment, writes);
     topics = new TopicSteps(deployment, restores, mirrors);
     nodes = new NodeSteps(deployment, writes);
@@ -153,7 +153,7 @@ final class ScenarioRun {
     } else if (step instanceof Step.BucketOutage) {
       return bucket.outage(topic);
     } else if (step instanceof Step.LoseObjects it) {
-      return bucket.loseObjects(topic, it.loss());
+      return bucket.loseObjects(topic, it);
     } else if (step instanceof Step.Verify) {
       return bucket.verify(topic);
     }

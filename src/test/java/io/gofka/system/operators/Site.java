@@ -12,9 +12,7 @@ import io.gofka.system.process.S3Server;
 import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,8 +21,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -34,6 +32,8 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidRequestException;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** One cluster as its operator reaches it: processes, Kafka's admin client and the command line. */
 final class Site implements AutoCloseable {
@@ -159,10 +159,24 @@ final class Site implements AutoCloseable {
                     value.equals(Step.DEFAULT)
                         ? AlterConfigOp.OpType.DELETE
                         : AlterConfigOp.OpType.SET)));
-    return succeeds(
-        admin().incrementalAlterConfigs(Map.of(resource, changes)).all(),
+    return request(
+        () -> admin().incrementalAlterConfigs(Map.of(resource, changes)).all(),
         InvalidConfigurationException.class,
         InvalidRequestException.class);
+  }
+
+  /** Like {@link #succeeds}, and repeats a request whose outcome is unknown, as in an election. */
+  static boolean request(Supplier<Future<?>> request, Class<?>... errors) throws Exception {
+    long start = System.nanoTime();
+    while (true) {
+      try {
+        return succeeds(request.get(), errors);
+      } catch (ExecutionException failed) {
+        if (!(failed.getCause() instanceof RetriableException) || Patience.isOver(start, LIMIT)) {
+          throw failed;
+        }
+      }
+    }
   }
 
   /** Returns false after one of the given errors, and throws any other. */
@@ -209,6 +223,16 @@ final class Site implements AutoCloseable {
                     attempt("tiered " + partition.topic())),
         LIMIT,
         () -> offset(partition, spec) >= least);
+  }
+
+  void deleteTopic(String topic) throws Exception {
+    if (nodes.size() == 1) {
+      gofka("topics delete --yes " + topic);
+    } else {
+      request(
+          () -> admin().deleteTopics(List.of(topic)).all(), UnknownTopicOrPartitionException.class);
+    }
+    awaitMetadata();
   }
 
   /** A tiered topic's folder in the bucket. */
@@ -261,12 +285,7 @@ final class Site implements AutoCloseable {
 
   private static void replace(Path target, Path source) throws IOException {
     TestFolders.delete(target);
-    try (Stream<Path> paths = Files.walk(source)) {
-      for (Path path : paths.toList()) {
-        Files.copy(
-            path, target.resolve(source.relativize(path)), StandardCopyOption.COPY_ATTRIBUTES);
-      }
-    }
+    TestFolders.copy(source, target);
   }
 
   /**

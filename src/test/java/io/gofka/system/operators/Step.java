@@ -106,8 +106,8 @@ sealed interface Step {
   /** Writes while the bucket doesn't answer. */
   record BucketOutage(String topic) implements Step, OnTopic {}
 
-  /** Deletes objects that the brokers can make again, while the cluster is stopped. */
-  record LoseObjects(String topic, Loss loss) implements Step, OnTopic {}
+  /** Deletes objects that the brokers can make again, and shortens the local retention. */
+  record LoseObjects(String topic, Loss loss, boolean whileRunning) implements Step, OnTopic {}
 
   record Verify(String topic) implements Step, OnTopic {}
 

@@ -15,7 +15,6 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.common.errors.InvalidPartitionsException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.TopicExistsException;
-import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** What the admin API does to topics. A step returns false if it is skipped or refused. */
 final class TopicSteps {
@@ -42,8 +41,8 @@ final class TopicSteps {
     settings.values().removeIf(Step.DEFAULT::equals);
     var topic =
         new NewTopic(step.topic(), step.partitions(), (short) site.nodes.size()).configs(settings);
-    // Here and below, the client may repeat a request that has been carried out.
-    Site.succeeds(site.admin().createTopics(List.of(topic)).all(), TopicExistsException.class);
+    // Here and below, a repeated request may find its work done.
+    Site.request(() -> site.admin().createTopics(List.of(topic)).all(), TopicExistsException.class);
     site.awaitMetadata();
     deployment.topics.put(
         step.topic(), new TopicModel(step.topic(), step.partitions(), site.settings(step.topic())));
@@ -75,6 +74,13 @@ final class TopicSteps {
     return isAccepted;
   }
 
+  /** Changes settings as a part of another step, unless the cluster refuses them. */
+  static void attemptChange(Site site, TopicModel topic, String settings) throws Exception {
+    site.alter(Site.topic(topic.name), Scenario.pairs(settings));
+    site.awaitMetadata();
+    topic.onConfigured(site.settings(topic.name));
+  }
+
   boolean configureBrokers(Map<String, String> changes) throws Exception {
     if (!deployment.main.alter(Site.broker(""), changes)) {
       return false;
@@ -90,8 +96,8 @@ final class TopicSteps {
     Site site = deployment.home(topic.name);
     topic.addPartition();
     var more = NewPartitions.increaseTo(topic.partitions().size());
-    Site.succeeds(
-        site.admin().createPartitions(Map.of(topic.name, more)).all(),
+    Site.request(
+        () -> site.admin().createPartitions(Map.of(topic.name, more)).all(),
         InvalidPartitionsException.class);
     site.awaitMetadata();
     return true;
@@ -102,14 +108,13 @@ final class TopicSteps {
     for (var partition : topic.partitions().entrySet()) {
       long before = partition.getValue().endOffset() * percent / 100;
       site.awaitOffset(partition.getKey(), OffsetSpec.latest(), before);
-      var answer =
-          site.admin()
-              .deleteRecords(Map.of(partition.getKey(), RecordsToDelete.beforeOffset(before)))
-              .all();
-      if (!topic.settings().deletes() && !Site.succeeds(answer, PolicyViolationException.class)) {
+      var records = Map.of(partition.getKey(), RecordsToDelete.beforeOffset(before));
+      if (!Site.request(
+          () -> site.admin().deleteRecords(records).all(), PolicyViolationException.class)) {
+        Violation.unless(
+            !topic.settings().deletes(), Rule.COMMAND_FAILED, "DeleteRecords is refused");
         return false;
       }
-      answer.get();
       partition.getValue().onRecordsDeleted(before);
     }
     return true;
@@ -122,10 +127,7 @@ final class TopicSteps {
     }
     Site site = deployment.home(topic.name);
     Optional<RestoreSteps.Uploads> uploads = restores.uploads(topic);
-    Site.succeeds(
-        site.admin().deleteTopics(List.of(topic.name)).all(),
-        UnknownTopicOrPartitionException.class);
-    site.awaitMetadata();
+    site.deleteTopic(topic.name);
     uploads.ifPresent(it -> restores.onGivenUp(it, topic));
     deployment.topics.remove(topic.name);
     return true;

@@ -1,5 +1,6 @@
 package io.gofka.system.operators;
 
+import io.gofka.system.operators.Step.CopyUse;
 import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.S3Server;
@@ -115,7 +116,7 @@ final class ScenarioRun {
     } else if (step instanceof Step.CopyDisks) {
       return copies.copyDisks();
     } else if (step instanceof Step.UseCopy it) {
-      return copies.useCopy(it);
+      return useCopy(it);
     } else if (step instanceof Step.RestoreBackup) {
       return restoreBackup();
     } else if (step instanceof Step.Claim) {
@@ -168,6 +169,19 @@ final class ScenarioRun {
     writes.endTransaction(false);
     copies.discardCopy();
     restores.restoreInNewCluster();
+    return true;
+  }
+
+  private boolean useCopy(Step.UseCopy step) throws Exception {
+    if (!copies.useCopy(step)) {
+      return false;
+    }
+    // Now, because a later step may delete the records whose objects the copy has deleted.
+    if (step.use() == CopyUse.DELETE_TOPIC && deployment.setup.nodes() == 1) {
+      nodes.restart(Ending.KILL); // Empties the broker's cache.
+    }
+    checkAll();
+    deployment.mainTopics().forEach(bucket::verify);
     return true;
   }
 

@@ -68,13 +68,43 @@ class TieredMirrorIT {
       assertEquals(47, all.size());
 
       get(both.target.admin().deleteTopics(List.of("orders")).all());
-      var calls = new CommandLineCalls();
-      assertEquals(
-          0,
-          calls.run(List.of("tiered", "restore", "orders", "-b", gofka.bootstrap())),
-          calls.err::toString);
+      restore(both.target);
       assertEquals(all, both.target.read("orders", "read_committed"));
     }
+  }
+
+  @Test
+  void topicThatIsDeletedBeforeItsPromotionComesBackAsAnOrdinaryTopic() throws Exception {
+    Broker kafka =
+        ApacheKafkaProcess.withLocalTieredStorage(
+            MirrorFixture.SOURCE.with("transaction.state.log.num.partitions", "1"));
+    try (S3Server server = S3Server.seaweedFs();
+        var both =
+            new MirrorFixture(new Side(kafka), new Side(server.node(MirrorFixture.TARGET)))) {
+      both.source.createTopic("orders", 1, Map.of("remote.storage.enable", "true"));
+      writeRound(both.source);
+      both.create("old");
+      List<Side.Seen> copied = both.awaitSame("orders");
+      both.target.set("orders", "gofka.remote.upload.ms", "1");
+      awaitOffset(both.target, OffsetSpec.latestTiered(), ROUND - 1);
+
+      both.mirror("remove", "old", "--delete-topics", "--yes");
+      restore(both.target);
+      assertEquals(copied, both.target.read("orders", "read_committed"));
+      writeRound(both.target);
+      awaitOffset(both.target, OffsetSpec.latestTiered(), 2 * ROUND - 1);
+      List<Side.Seen> all = both.target.read("orders", "read_committed");
+      assertEquals(copied, all.subList(0, 20));
+      assertEquals(40, all.size());
+    }
+  }
+
+  private static void restore(Side side) {
+    var calls = new CommandLineCalls();
+    assertEquals(
+        0,
+        calls.run(List.of("tiered", "restore", "orders", "-b", side.bootstrap())),
+        calls.err::toString);
   }
 
   /** The second transaction is aborted. */

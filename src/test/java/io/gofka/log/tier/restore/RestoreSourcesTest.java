@@ -67,6 +67,7 @@ class RestoreSourcesTest {
   private final class Uploader {
     private final int run;
     private final List<List<Piece>> partitions = List.of(new ArrayList<>(), new ArrayList<>());
+    private int[] generations = new int[2];
     private Lineage lineage = Lineage.EMPTY;
     private Optional<Mark> mark = Optional.empty();
 
@@ -77,6 +78,7 @@ class RestoreSourcesTest {
     Uploader copy() {
       var copy = new Uploader(run + 1);
       copy.lineage = lineage;
+      copy.generations = generations.clone();
       IntStream.range(0, 2).forEach(i -> copy.partitions.get(i).addAll(partitions.get(i)));
       copy.round();
       return copy;
@@ -102,30 +104,36 @@ class RestoreSourcesTest {
     }
 
     void upload(int partition, int count) {
-      List<Piece> pieces = partitions.get(partition);
       for (int i = 0; i < count; i++) {
-        long base = pieces.size() * 10L;
-        ObjectKey key = key(partition, pieces.size() + 1, Kind.LOG);
-        var meta =
-            new PieceMeta(
-                List.of(new PieceMeta.Chunk(base + 10, 0, 10, 0, run)), List.of(), new byte[0]);
-        if (mark.isPresent()) {
-          meta =
-              meta.with(
-                  PieceOrigin.of(
-                      mark.get(),
-                      meta.piece(key, base, 0),
-                      0,
-                      pieces.stream().reduce((a, b) -> b)));
-        }
-        pieces.add(meta.piece(key, base, 0));
-        bucket.put(key.toString(), ByteBuffer.allocate(10).putLong(base).array());
-        bucket.put(key.as(Kind.META).toString(), meta.encode(key.as(Kind.META)));
-        ObjectKey manifest = key.as(Kind.MANIFEST);
-        bucket.put(
-            manifest.toString(),
-            new Manifest(CLICKS, 0, base + 10, 0, pieces, mark).encode(manifest));
+        putPiece(partition, partitions.get(partition).size());
       }
+    }
+
+    /** Adds a piece, or uploads it again. */
+    void putPiece(int partition, int index) {
+      List<Piece> pieces = partitions.get(partition);
+      long base = index * 10L;
+      ObjectKey key = key(partition, generations[partition] + 1, Kind.LOG);
+      var meta =
+          new PieceMeta(
+              List.of(new PieceMeta.Chunk(base + 10, 0, 10, 0, run)), List.of(), new byte[0]);
+      if (mark.isPresent()) {
+        Optional<Piece> previous = pieces.stream().limit(index).reduce((a, b) -> b);
+        meta = meta.with(PieceOrigin.of(mark.get(), meta.piece(key, base, 0), 0, previous));
+      }
+      pieces.removeIf(piece -> piece.baseOffset() == base);
+      pieces.add(index, meta.piece(key, base, 0));
+      bucket.put(key.toString(), ByteBuffer.allocate(10).putLong(base).array());
+      bucket.put(key.as(Kind.META).toString(), meta.encode(key.as(Kind.META)));
+      putManifest(partition);
+    }
+
+    void putManifest(int partition) {
+      List<Piece> pieces = partitions.get(partition);
+      ObjectKey key = key(partition, ++generations[partition], Kind.MANIFEST);
+      bucket.put(
+          key.toString(),
+          new Manifest(CLICKS, 0, pieces.size() * 10L, 0, pieces, mark).encode(key));
     }
 
     /** In partition 0. */
@@ -234,6 +242,38 @@ class RestoreSourcesTest {
 
     assertEquals("0-20 of 2, 0-10 of 1", taken(plan(copy.id())));
     assertEquals("0-40 of 1, 0-10 of 1", taken(plan(original.id())));
+  }
+
+  @Test
+  void idleCopySharesTheOriginalsUploadsOfThatRoundUntilItPutsAManifest() {
+    Uploader copy = startCopy();
+    original.upload(0, 2);
+    original.round();
+    original.upload(0, 1);
+    assertEquals("0-30 of 1, 0-10 of 1", taken(plan(copy.id())));
+
+    copy.putManifest(0);
+    assertEquals("0-10 of 2, 0-10 of 1", taken(plan(copy.id())));
+    assertEquals("0-40 of 1, 0-10 of 1", taken(plan(original.id())));
+  }
+
+  @Test
+  void pieceThatWasUploadedAgainNeedsAManifestAndWhatIsLeftOutIsNamed() {
+    original.round();
+    original.upload(0, 3);
+    original.lose(Kind.LOG, 2);
+    original.putPiece(0, 1);
+    original.upload(0, 1);
+    assertEquals("0-40 of 1", taken(plan()));
+
+    original.lose(Kind.MANIFEST, 5);
+    assertEquals("0-30 of 1", taken(plan()));
+    assertHas(
+        "has only offsets 0 to 29. No manifest lists the later upload", plan().described().notes());
+
+    original.lose(Kind.MANIFEST, 1, 2, 3, 4);
+    assertEquals("20-40 of 1", taken(plan()));
+    assertHas("has only offsets 20 to 39", plan().described().notes());
   }
 
   @Test

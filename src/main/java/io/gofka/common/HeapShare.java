@@ -19,7 +19,7 @@ public enum HeapShare {
   SHARE_PARTITIONS(8),
   /**
    * The state of each kind of coordinator: groups with their offsets, transactional ids, share
-   * state.
+   * state. All kinds together have twice as much.
    */
   COORDINATOR(4),
   /** What the schema registry accepts; it loads twice as much. */

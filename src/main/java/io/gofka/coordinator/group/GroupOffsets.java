@@ -130,7 +130,7 @@ final class GroupOffsets implements GroupTable.Offsets {
     if (offsets != null) {
       count(record.partition(), offsets.remove(record.partition()), -1);
       if (offsets.isEmpty()) {
-        keyBytes -= HeapSizes.ofGroup(record.groupId());
+        keyBytes -= HeapSizes.ofOffsetsEntry(record.groupId());
         committed.remove(record.groupId());
       }
     }
@@ -167,7 +167,7 @@ final class GroupOffsets implements GroupTable.Offsets {
     NavigableMap<TopicPartition, Held> offsets =
         committed.computeIfAbsent(record.groupId(), id -> new TreeMap<>());
     if (offsets.isEmpty()) {
-      keyBytes += HeapSizes.ofGroup(record.groupId());
+      keyBytes += HeapSizes.ofOffsetsEntry(record.groupId());
     }
     Held held = new Held(record.value().orElseThrow(), nowMs, position);
     Held before = offsets.put(record.partition(), held);
@@ -191,7 +191,7 @@ final class GroupOffsets implements GroupTable.Offsets {
         Stream.of(pending.groupIds(), inFlight.groupIds(), inFlightInTransactions.groupIds())
             .flatMap(Set::stream)
             .filter(groupId -> !committed.containsKey(groupId))
-            .mapToLong(HeapSizes::ofGroup)
+            .mapToLong(HeapSizes::ofOffsetsEntry)
             .sum();
     long uncommittedBytes =
         Stream.of(

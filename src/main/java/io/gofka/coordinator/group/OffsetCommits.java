@@ -186,7 +186,8 @@ final class OffsetCommits {
     List<ErrorCode> codes = new ArrayList<>(commit.offsets().size());
     List<HeapUse> growths = new ArrayList<>(commit.offsets().size());
     boolean isNewGroup = groups.isNew(commit.groupId());
-    long furtherBytes = isNewGroup ? HeapSizes.ofGroup(commit.groupId()) : 0;
+    long furtherBytes =
+        groups.hasOffsets(commit.groupId()) ? 0 : HeapSizes.ofOffsetsEntry(commit.groupId());
     long grownBytes = 0;
     for (CommitOffsets.Offset offset : commit.offsets()) {
       ErrorCode code = offsets.check(offset);

@@ -82,6 +82,7 @@ public final class CoordinatorCore<R, M extends StateMachine<R>> {
 
   /** The whole log has been replayed. */
   public List<Effect<R>> onLoaded(Moment moment) {
+    memory.onPartitionLoaded();
     return step(moment, machine::onLoaded);
   }
 

@@ -2,6 +2,9 @@ package io.gofka.coordinator.runtime;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 /**
@@ -11,7 +14,12 @@ import java.util.function.Supplier;
  * <p>New keys, such as groups, offsets or transactional ids, are refused at the limit. What
  * existing keys need in order to go on working, such as members or open transactions, may grow by a
  * quarter of the limit more. A partition is always loaded whole. Keys above the limit, which a
- * broker has after it has taken over from another broker, don't use up that reserve.
+ * broker has after it has taken over from another broker, don't use up that reserve. Neither do the
+ * extensions of keys, so these may pass the limit by only half as much.
+ *
+ * <p>All kinds together have twice the limit, plus their reserves. Each kind announces what it uses
+ * when that has changed noticeably. An announcement makes the other kinds measure, because their
+ * state is also loaded and expires without any request.
  *
  * <p>Measuring looks at all state, so it is done rarely; in between, what was admitted is added.
  */
@@ -23,18 +31,58 @@ public final class CoordinatorMemory {
   private final long limitBytes;
   private final long reserveBytes;
   private final Supplier<HeapUse> measure;
+  private final LongConsumer announce;
+  private final Map<String, Long> otherKinds = new TreeMap<>();
+  private long availableBytes;
+  private long announcedBytes;
   private HeapUse measured = HeapUse.NONE;
   private long admittedBytes;
   private long nextMeasureMs = Long.MIN_VALUE;
   private long nextWarningMs = Long.MIN_VALUE;
 
+  /** For a kind that is alone on its heap. */
+  public CoordinatorMemory(long limitBytes, Supplier<HeapUse> measure) {
+    this(limitBytes, measure, bytes -> {});
+  }
+
   /**
    * @param measure the sum of {@link StateMachine#heapUse}
+   * @param announce passes the used bytes to {@link #onOtherKind} of the other kinds
    */
-  public CoordinatorMemory(long limitBytes, Supplier<HeapUse> measure) {
+  CoordinatorMemory(long limitBytes, Supplier<HeapUse> measure, LongConsumer announce) {
     this.limitBytes = limitBytes;
     this.reserveBytes = limitBytes / 4;
     this.measure = measure;
+    this.announce = announce;
+    this.availableBytes = limitBytes;
+  }
+
+  void onPartitionLoaded() {
+    nextMeasureMs = Long.MIN_VALUE;
+  }
+
+  void onOtherKind(String topic, long usedBytes, long nowMs) {
+    otherKinds.put(topic, Math.min(usedBytes, limitBytes));
+    long otherBytes = otherKinds.values().stream().mapToLong(Long::longValue).sum();
+    availableBytes = Math.max(0, Math.min(limitBytes, 2 * limitBytes - otherBytes));
+    if (nowMs >= nextMeasureMs) {
+      measure(nowMs);
+    }
+  }
+
+  private void measure(long nowMs) {
+    nextMeasureMs = nowMs + MEASURE_INTERVAL_MS;
+    measured = measure.get();
+    admittedBytes = 0;
+    announceChange();
+  }
+
+  private void announceChange() {
+    long usedBytes = measured.totalBytes() + admittedBytes;
+    if (Math.abs(usedBytes - announcedBytes) >= reserveBytes / 16) {
+      announcedBytes = usedBytes;
+      announce.accept(usedBytes);
+    }
   }
 
   /** See {@link Step#tryAdmit}. */
@@ -44,12 +92,14 @@ public final class CoordinatorMemory {
     }
     // Much of what was admitted may be gone already, such as transactions that have ended.
     if (step.nowMs() >= nextMeasureMs || (!fits(more) && admittedBytes > reserveBytes / 16)) {
-      nextMeasureMs = step.nowMs() + MEASURE_INTERVAL_MS;
-      measured = measure.get();
-      admittedBytes = 0;
+      measure(step.nowMs());
+      if (availableBytes < limitBytes && !fits(more)) {
+        announce.accept(announcedBytes); // The other kinds may have shrunk.
+      }
     }
     if (fits(more)) {
       admittedBytes += more.totalBytes();
+      announceChange();
       return true;
     }
     if (step.nowMs() >= nextWarningMs) {
@@ -60,9 +110,14 @@ public final class CoordinatorMemory {
   }
 
   private boolean fits(HeapUse more) {
-    long usedBytes =
-        Math.min(measured.keyBytes(), limitBytes) + measured.valueBytes() + admittedBytes;
-    return usedBytes + more.totalBytes() - limitBytes <= (more.keyBytes() > 0 ? 0 : reserveBytes);
+    long addedBytes = admittedBytes + more.totalBytes();
+    long extendedBytes = Math.min(measured.keyBytes(), availableBytes) + measured.extensionBytes();
+    if (more.extensionBytes() > 0
+        && extendedBytes + addedBytes - availableBytes > reserveBytes / 2) {
+      return false;
+    }
+    long usedBytes = Math.min(extendedBytes, availableBytes) + measured.valueBytes();
+    return usedBytes + addedBytes - availableBytes <= (more.keyBytes() > 0 ? 0 : reserveBytes);
   }
 
   ApiException refusal(String what) {
@@ -71,7 +126,9 @@ public final class CoordinatorMemory {
         "new "
             + what
             + " are refused: this broker's "
-            + (limitBytes >> 20)
-            + " MB for them are full. Reuse ids, let unused ids expire sooner, or give the broker a larger heap");
+            + (availableBytes < limitBytes
+                ? ((2 * limitBytes) >> 20) + " MB for groups, transactions and share state together"
+                : (limitBytes >> 20) + " MB for them")
+            + " are full. Reuse ids, let unused ids expire sooner, or give the broker a larger heap");
   }
 }

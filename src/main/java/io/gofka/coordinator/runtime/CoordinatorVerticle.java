@@ -8,6 +8,7 @@ import io.gofka.common.HeapShare;
 import io.gofka.common.Loggers;
 import io.gofka.common.MovableClock;
 import io.gofka.common.TopicIdPartition;
+import io.gofka.coordinator.runtime.RuntimeAddresses.MemoryUsed;
 import io.gofka.log.message.LogShards;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
 import io.gofka.log.replica.LeadershipClaim;
@@ -80,7 +81,8 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
           () ->
               led.values().stream()
                   .map(one -> one.coordinator.heapUse())
-                  .reduce(HeapUse.NONE, HeapUse::plus));
+                  .reduce(HeapUse.NONE, HeapUse::plus),
+          this::announceMemory);
   private final List<Future<Void>> registrations = new ArrayList<>();
   private int numPartitions;
   private boolean stopping;
@@ -316,6 +318,7 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
     registrations.add(bus.listen(ImageAddresses.BROKER_LEASE, leadership::onLease));
     registrations.add(bus.listen(ImageAddresses.METADATA_CHANGED, this::onMetadataChanged));
     registrations.add(bus.listen(PlatformAddresses.CLOCK_MOVED, this::onClockMoved));
+    registrations.add(bus.listen(RuntimeAddresses.MEMORY_USED, this::onMemoryUsed));
     return Future.all(registrations)
         .compose(
             done -> bus.request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
@@ -333,6 +336,16 @@ public abstract class CoordinatorVerticle<R, M extends StateMachine<R>> extends 
             .otherwiseEmpty();
     led.clear();
     return handlers.withdraw().eventually(() -> appended);
+  }
+
+  private void announceMemory(long bytes) {
+    bus.announce(RuntimeAddresses.MEMORY_USED, new MemoryUsed(settings.topic(), bytes));
+  }
+
+  private void onMemoryUsed(MemoryUsed used) {
+    if (!used.topic().equals(settings.topic())) {
+      memory.onOtherKind(used.topic(), used.bytes(), clock.nowMs());
+    }
   }
 
   private void onClockMoved(MovableClock.Moved moved) {

@@ -7,9 +7,19 @@ package io.gofka.coordinator.runtime;
  * @param keyBytes of groups, their offsets, transactional ids and share partitions
  * @param valueBytes of what grows and shrinks while these exist: members, assignments, offset
  *     metadata, open transactions and state batches
+ * @param extensionBytes of what existing keys gain and then keep: the state that a group has since
+ *     its first member, and the leader epochs of a share partition
  */
-public record HeapUse(long keyBytes, long valueBytes) {
+public record HeapUse(long keyBytes, long valueBytes, long extensionBytes) {
   public static final HeapUse NONE = new HeapUse(0, 0);
+
+  public HeapUse(long keyBytes, long valueBytes) {
+    this(keyBytes, valueBytes, 0);
+  }
+
+  public static HeapUse ofExtensions(long bytes) {
+    return new HeapUse(0, 0, bytes);
+  }
 
   public static HeapUse ofKeys(long bytes) {
     return new HeapUse(bytes, 0);
@@ -20,10 +30,13 @@ public record HeapUse(long keyBytes, long valueBytes) {
   }
 
   public HeapUse plus(HeapUse other) {
-    return new HeapUse(keyBytes + other.keyBytes, valueBytes + other.valueBytes);
+    return new HeapUse(
+        keyBytes + other.keyBytes,
+        valueBytes + other.valueBytes,
+        extensionBytes + other.extensionBytes);
   }
 
   public long totalBytes() {
-    return keyBytes + valueBytes;
+    return keyBytes + valueBytes + extensionBytes;
   }
 }

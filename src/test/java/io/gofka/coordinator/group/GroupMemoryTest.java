@@ -141,4 +141,31 @@ class GroupMemoryTest {
     world.deleteGroup();
     assertEquals(HeapUse.NONE, world.core().heapUse());
   }
+
+  private ErrorCode commitToGroup(int number) {
+    var commit =
+        new CommitOffsets(
+            "g" + number,
+            -1,
+            "",
+            Optional.empty(),
+            OptionalLong.empty(),
+            offsets(1, "", 0).offsets());
+    return world.codes(world.commit(commit)).get(0);
+  }
+
+  @Test
+  void groupWithOnlyAnOffsetCountsAbout600Bytes() {
+    assertRefusedBetween(LIMIT_BYTES / 620, LIMIT_BYTES / 600, this::commitToGroup);
+  }
+
+  @Test
+  void groupWithOnlyOffsetsGrowsWithItsFirstMember() {
+    fill();
+    world.limitMemory(12_000); // The reserve has room for the member, but not for the group.
+    assertEquals(POLICY_VIOLATION, world.joined(world.join(Joins.newcomer().toJoin())).error());
+    world.limitMemory(LIMIT_BYTES);
+    assertEquals(NONE, world.joined(world.join(Joins.newcomer().toJoin())).error());
+    assertTrue(world.core().heapUse().extensionBytes() >= 2_000);
+  }
 }

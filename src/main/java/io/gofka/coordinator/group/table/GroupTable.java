@@ -35,7 +35,7 @@ public final class GroupTable {
 
     Set<String> groupIds();
 
-    /** An estimate of the memory of the offsets, and of their groups without members. */
+    /** An estimate of the memory of the offsets. */
     HeapUse heapUse();
   }
 
@@ -83,23 +83,27 @@ public final class GroupTable {
 
   /** An estimate of the memory of all groups and their offsets. */
   public HeapUse heapUse() {
-    long keyBytes = 0;
+    long groupBytes = 0;
     long valueBytes = 0;
     for (Group group : groups.values()) {
-      keyBytes += hasOffsets(group.groupId()) ? 0 : HeapSizes.ofGroup(group.groupId());
+      groupBytes += HeapSizes.ofGroup(group.groupId());
       valueBytes += group.heapBytes();
     }
-    return offsets.heapUse().plus(new HeapUse(keyBytes, valueBytes));
+    return offsets.heapUse().plus(new HeapUse(0, valueBytes, groupBytes));
   }
 
   /**
    * To be called before the first member joins a group.
    *
-   * @throws ApiException POLICY_VIOLATION when the group is new and there is no memory for it
+   * @throws ApiException POLICY_VIOLATION when there is no memory for the group
    */
   public void admit(Step<GroupRecord> step, String groupId) {
     if (isNew(groupId)) {
       step.admit("groups", HeapUse.ofKeys(HeapSizes.ofGroup(groupId)));
+    } else if (!groups.containsKey(groupId)) {
+      step.admit(
+          "members of groups that have only offsets",
+          HeapUse.ofExtensions(HeapSizes.ofGroup(groupId)));
     }
   }
 

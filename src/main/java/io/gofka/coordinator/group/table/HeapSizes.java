@@ -29,7 +29,12 @@ public final class HeapSizes {
 
   private HeapSizes() {}
 
-  /** Also of a group that has only offsets: members may join it at any time. */
+  /** The entry under which a group's offsets are kept. */
+  public static long ofOffsetsEntry(String groupId) {
+    return OFFSET_BYTES + ofText(groupId);
+  }
+
+  /** A group that has only offsets takes this when its first member joins. */
   public static long ofGroup(String groupId) {
     return GROUP_BYTES + 2 * ofText(groupId);
   }

@@ -79,10 +79,20 @@ final class ShareCoordinator implements StateMachine<ShareRecord> {
             "partitions of share groups", HeapUse.ofKeys(StateTable.bytesOf(operation.key())));
       }
       decision = decide(step, operation);
+      decision.records.forEach(record -> admitEpochs(step, record));
     } catch (ApiException refused) {
       decision = new Decision(List.of(), StateResult.failed(refused));
     }
     step.commit(requestId, decision.records, decision.result);
+  }
+
+  private void admitEpochs(Step<ShareRecord> step, ShareRecord record) {
+    if (record instanceof Snapshot snapshot) {
+      LogEpochs stored = table.get(record.key()).map(Entry::epochs).orElse(LogEpochs.UNKNOWN);
+      step.admit(
+          "leader epochs of share partitions",
+          HeapUse.ofExtensions(StateTable.bytesOf(snapshot.epochs()) - StateTable.bytesOf(stored)));
+    }
   }
 
   private Decision decide(Step<ShareRecord> step, StateOperation operation) {

@@ -53,6 +53,7 @@ final class StateTable {
   private long endOffset;
   private long keyBytes;
   private long valueBytes;
+  private long epochBytes;
 
   void onOffset(long nextOffset) {
     endOffset = nextOffset;
@@ -110,16 +111,21 @@ final class StateTable {
     return (long) state.batches().size() * BATCH_BYTES;
   }
 
+  static long bytesOf(LogEpochs epochs) {
+    return (long) epochs.starts().size() * EPOCH_BYTES;
+  }
+
   private void count(ShareKey key, int sign) {
     Entry entry = entries.get(key);
     if (entry != null) {
-      keyBytes += sign * (bytesOf(key) + (long) entry.epochs.starts().size() * EPOCH_BYTES);
+      keyBytes += sign * bytesOf(key);
+      epochBytes += sign * bytesOf(entry.epochs);
       valueBytes += sign * bytesOf(entry.state);
     }
   }
 
   HeapUse heapUse() {
-    return new HeapUse(keyBytes, valueBytes);
+    return new HeapUse(keyBytes, valueBytes, epochBytes);
   }
 
   /** The offset of the next record. */

@@ -24,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -254,5 +255,24 @@ class ShareCoordinatorTest {
     coordinator.done(write(13));
     coordinator.failOver();
     coordinator.done(further);
+  }
+
+  @Test
+  void leaderEpochsOfExistingPartitionsAreLimitedAlsoAfterLoads() {
+    coordinator.limitBytes = 4_000;
+    var starts =
+        IntStream.range(0, LogEpochs.MAX_STORED)
+            .mapToObj(epoch -> new OffsetAndEpoch(epoch, epoch));
+    var epochs = new LogEpochs(starts.toList());
+    List<ShareKey> keys =
+        IntStream.range(0, 10).mapToObj(i -> StateFixture.key("g" + i, 0)).toList();
+    keys.forEach(key -> coordinator.done(new Initialize(key, STATE_EPOCH, 0)));
+    coordinator.failOver();
+    coordinator.done(new Read(keys.get(0), 40, Optional.empty(), epochs));
+    coordinator.failOver();
+    assertRefused(ErrorCode.POLICY_VIOLATION, new Read(keys.get(1), 40, Optional.empty(), epochs));
+    assertRefused(
+        ErrorCode.POLICY_VIOLATION, new Initialize(keys.get(1), STATE_EPOCH + 1, 0, epochs));
+    coordinator.done(new Read(keys.get(0), 41, Optional.empty(), epochs));
   }
 }

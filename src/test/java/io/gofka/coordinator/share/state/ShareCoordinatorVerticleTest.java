@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
+import io.gofka.coordinator.runtime.RuntimeAddresses;
 import io.gofka.coordinator.runtime.RuntimeNode;
 import io.gofka.coordinator.share.state.StateOperation.Delete;
 import io.gofka.coordinator.share.state.StateOperation.Initialize;
@@ -156,5 +157,19 @@ class ShareCoordinatorVerticleTest {
         Collections.nCopies(5, ErrorCode.INVALID_REQUEST),
         results.stream().limit(5).map(StateResult::error).toList());
     assertEquals(StateResult.DONE, results.get(5));
+  }
+
+  @Test
+  void newStateIsRefusedWhileGroupsAndTransactionsFillTheirMemory() {
+    announceUse("groups", Long.MAX_VALUE);
+    announceUse("transactions", Long.MAX_VALUE);
+    assertEquals(ErrorCode.POLICY_VIOLATION, ask(new Initialize(KEY, 1, 0)).get(0).error());
+    announceUse("transactions", 0);
+    assertEquals(ErrorCode.NONE, ask(new Initialize(KEY, 1, 0)).get(0).error());
+  }
+
+  private void announceUse(String kind, long bytes) {
+    node.bus.announce(RuntimeAddresses.MEMORY_USED, new RuntimeAddresses.MemoryUsed(kind, bytes));
+    await(node.bus.delivered(RuntimeAddresses.MEMORY_USED));
   }
 }

@@ -18,21 +18,18 @@ import java.util.regex.Pattern;
  * The HTTP proxy that the JVM's properties or the usual environment variables name.
  *
  * @param source the name of that property or variable
+ * @param address empty if it can't be read, which matters only for the hosts that the proxy serves
  * @param user empty without a login
  * @param directHosts the entries of NO_PROXY and {@code http.nonProxyHosts}
  */
 record BucketProxy(
-    String source, URI address, String user, String password, List<String> directHosts) {
+    String source, Optional<URI> address, String user, String password, List<String> directHosts) {
   private static final String NON_PROXY_HOSTS = "http.nonProxyHosts";
   private static final Pattern URL =
       Pattern.compile(
           "(?i)((?<scheme>https?)://|(?!\\w+://))((?<user>[^:]*)(:(?<password>.*))?@)?(?<server>[^/@]+)/?");
 
-  /**
-   * Without a proxy for TLS, the proxy for plain HTTP is used, as by the AWS SDK.
-   *
-   * @throws BucketException if the address can't be read
-   */
+  /** Without a proxy for TLS, the proxy for plain HTTP is used, as by the AWS SDK. */
   static Optional<BucketProxy> find(Variables variables, boolean forTls) {
     Optional<Variable> found =
         forTls
@@ -48,15 +45,21 @@ record BucketProxy(
       return found.map(
           it -> isProperty(it.name()) ? ofProperties(it, variables) : ofUrl(it, variables));
     } catch (IllegalArgumentException malformed) { // Its message may have the password.
-      String name = found.orElseThrow().name();
-      throw new BucketException(
-          "The bucket can't be reached through the proxy in %s: give %s."
-              .formatted(
-                  name,
-                  isProperty(name)
-                      ? "a host name there, and a number as its port"
-                      : "an address such as http://user:password@proxy.internal:3128, with % as %25"));
+      return found.map(
+          it -> new BucketProxy(it.name(), Optional.empty(), "", "", directHosts(it, variables)));
     }
+  }
+
+  /** For a request that needs this proxy although it has no address. */
+  BucketException unusable() {
+    return new BucketException(
+        "The bucket can't be reached through the proxy in %s: give %s, or add the host to %s."
+            .formatted(
+                source,
+                isProperty(source)
+                    ? "a host name there, and a number as its port"
+                    : "an address such as http://user:password@proxy.internal:3128, with % as %25",
+                directHostsSource()));
   }
 
   private static boolean isProperty(String name) {
@@ -69,10 +72,10 @@ record BucketProxy(
     String port = variables.first(prefix + "Port").map(Variable::value).orElse(defaultPort);
     return new BucketProxy(
         host.name(),
-        address("http", host.value() + ":" + port),
+        Optional.of(address("http", host.value() + ":" + port)),
         variables.text(prefix + "User"),
         variables.text(prefix + "Password"),
-        entries(variables.text(NON_PROXY_HOSTS)));
+        directHosts(host, variables));
   }
 
   private static BucketProxy ofUrl(Variable url, Variables variables) {
@@ -80,17 +83,16 @@ record BucketProxy(
     if (!parts.matches()) {
       throw new IllegalArgumentException("no URL");
     }
-    String noProxy = variables.first("no_proxy", "NO_PROXY").map(Variable::value).orElse("");
     // The AWS SDK ignores the scheme in HTTP_PROXY, so a wrong scheme there must do no harm.
     boolean hasTls =
         url.name().equalsIgnoreCase("HTTPS_PROXY")
             && "https".equalsIgnoreCase(parts.group("scheme"));
     return new BucketProxy(
         url.name(),
-        address(hasTls ? "https" : "http", parts.group("server")),
+        Optional.of(address(hasTls ? "https" : "http", parts.group("server"))),
         decoded(parts.group("user")),
         decoded(parts.group("password")),
-        entries(noProxy + "," + variables.text(NON_PROXY_HOSTS)));
+        directHosts(url, variables));
   }
 
   private static URI address(String scheme, String server) {
@@ -107,7 +109,9 @@ record BucketProxy(
     return URLDecoder.decode(Objects.requireNonNullElse(part, "").replace("+", "%2B"), UTF_8);
   }
 
-  private static List<String> entries(String list) {
+  private static List<String> directHosts(Variable proxy, Variables variables) {
+    String noProxy = variables.first("no_proxy", "NO_PROXY").map(Variable::value).orElse("");
+    String list = (isProperty(proxy.name()) ? "" : noProxy + ",") + variables.text(NON_PROXY_HOSTS);
     return List.of(list.toLowerCase(Locale.ROOT).split("[,|\\s]+"));
   }
 
@@ -152,6 +156,6 @@ record BucketProxy(
   /** Without the login. */
   @Override
   public String toString() {
-    return address.getAuthority();
+    return address.map(URI::getAuthority).orElse("in " + source);
   }
 }

@@ -27,7 +27,7 @@ final class S3Connections implements SdkHttpClient {
       Optional<BucketProxy> proxy, Function<Apache5HttpClient.Builder, SdkHttpClient> build) {
     this.proxy = proxy;
     direct = build.apply(builder(Optional.empty()));
-    proxied = proxy.map(present -> build.apply(builder(proxy)));
+    proxied = proxy.flatMap(BucketProxy::address).map(present -> build.apply(builder(proxy)));
   }
 
   private static Apache5HttpClient.Builder builder(Optional<BucketProxy> proxy) {
@@ -35,7 +35,7 @@ final class S3Connections implements SdkHttpClient {
         ProxyConfiguration.builder()
             .useSystemPropertyValues(false)
             .useEnvironmentVariableValues(false);
-    proxy.ifPresent(it -> settings.endpoint(it.address()));
+    proxy.flatMap(BucketProxy::address).ifPresent(settings::endpoint);
     proxy
         .filter(it -> !it.user().isEmpty())
         .ifPresent(it -> settings.username(it.user()).password(it.password()));
@@ -50,7 +50,7 @@ final class S3Connections implements SdkHttpClient {
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
     return proxyOf(request)
-        .map(it -> proxied.orElseThrow().prepareRequest(withLogin(request, it)))
+        .map(it -> proxied.orElseThrow(it::unusable).prepareRequest(withLogin(request, it)))
         .orElseGet(() -> direct.prepareRequest(request));
   }
 

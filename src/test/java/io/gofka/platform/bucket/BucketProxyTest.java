@@ -2,7 +2,6 @@ package io.gofka.platform.bucket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.URI;
@@ -48,7 +47,7 @@ class BucketProxyTest {
     assertEquals(Optional.empty(), BucketProxy.find(variables, false));
     environment.put("HTTP_PROXY", "http://plain:3128/");
     assertEquals("plain:3128", BucketProxy.find(variables, false).orElseThrow().toString());
-    assertEquals(URI.create("http://proxy:80"), forTls().address());
+    assertEquals(URI.create("http://proxy:80"), forTls().address().orElseThrow());
   }
 
   @Test
@@ -75,7 +74,8 @@ class BucketProxyTest {
       })
   void unusableAddressIsRefusedWithoutItsPassword(String url) {
     environment.put("HTTPS_PROXY", url);
-    String message = assertThrows(BucketException.class, this::forTls).getMessage();
+    assertEquals(Optional.empty(), forTls().address());
+    String message = forTls().unusable().getMessage();
     assertTrue(message.contains("HTTPS_PROXY") && !message.contains("hush"), message);
   }
 

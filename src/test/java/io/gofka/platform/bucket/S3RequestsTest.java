@@ -239,6 +239,18 @@ class S3RequestsTest {
     putFails("can't be reached", "proxy " + server.address(), "NO_PROXY");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"socks5://u:hush@127.0.0.1", "http://my_proxy.localhost:3128"})
+  void unusableProxyBlocksOnlyTheHostsThatItServes(String url) {
+    // This spelling of the loopback address is not exempt from the proxy.
+    settings.put(ENDPOINT, "http://" + server.address().replace("127.0.0.1", "[::ffff:127.0.0.1]"));
+    environment.put("HTTP_PROXY", url);
+    assertFalse(putFails("proxy in HTTP_PROXY").contains("hush"));
+    assertEquals(List.of(), server.requests);
+    environment.put("NO_PROXY", "::ffff:127.0.0.1");
+    assertEquals("PUT /archive/k", put().line());
+  }
+
   private void demandLogin(String method) {
     String login = "Basic " + Base64.getEncoder().encodeToString("kafka:p@ss+:".getBytes(UTF_8));
     server.answers =

@@ -3,9 +3,14 @@ package io.gofka.log.partition;
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.log.disk.DiskTask;
+import io.gofka.log.disk.LogCorruptException;
+import io.gofka.log.disk.LogFiles;
+import io.gofka.log.disk.SyncFailedException;
 import io.gofka.log.segment.Segment;
 import io.gofka.log.segment.SegmentList;
+import io.gofka.log.segment.SegmentTail;
 import io.gofka.platform.disk.Disk;
+import io.gofka.platform.disk.DiskFile;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,6 +126,46 @@ final class LogRetention {
     int count =
         (int) undeleted.stream().skip(1).filter(next -> next.baseOffset() <= covered).count();
     return count == 0 ? List.of() : deleteAgain(count, undeleted.get(count).baseOffset());
+  }
+
+  /**
+   * The tasks that must precede a repair's producer snapshot. Until the log's start is stored,
+   * recovery checks removed segments against that snapshot, so their records and gaps have to be
+   * durable.
+   */
+  List<DiskTask> proveRemoved() {
+    long covered = snapshots.coveredEndOffset(log.producers());
+    return undeleted.stream()
+        .filter(
+            each ->
+                each.summary().coveredEndOffset() > covered
+                    && each.isIndexed()
+                    && each.knowsAborted())
+        .map(this::prove)
+        .toList();
+  }
+
+  private DiskTask prove(Segment segment) {
+    String name = LogFiles.name(segment.baseOffset(), LogFiles.SEGMENT);
+    SegmentTail tail = SegmentTail.of(segment, log.flushedOffset());
+    DiskTask index = recoveryPoint.writeIndex(segment);
+    return () -> {
+      if (!disk.list(log.folder()).contains(name)) {
+        return; // An earlier attempt has deleted the file.
+      }
+      DiskFile file = disk.open(segment.path());
+      try {
+        tail.rewrite(file, segment.path()); // The roll's sync may have failed.
+        file.trustSyncsAgain();
+        SyncFailedException.sync(file);
+      } catch (LogCorruptException lost) {
+        return; // Damage to removed records must not stop the repair that deletes them.
+      } finally {
+        file.release();
+      }
+      index.run();
+      disk.syncFolder(log.folder());
+    };
   }
 
   private int countExpired(long timestampMs, long endOffset) {

@@ -459,6 +459,8 @@ public final class PartitionLog {
    * @param timestampMs wall clock
    */
   public void makeRoom(long timestampMs) {
+    // Segments that no snapshot covers stay as long as the log has producers.
+    producers.expire(timestampMs, config.producerIdExpirationMs());
     retention.makeRoom(timestampMs, Math.min(lastStableOffset(), flushedOffset()));
   }
 
@@ -629,6 +631,7 @@ public final class PartitionLog {
     if (snapshots.coveredEndOffset(producers) < Math.min(snapshotOffset, active().baseOffset())) {
       // A roll has failed. Its snapshot must precede the leader epochs, which store the log's
       // start.
+      plan.addAll(retention.proveRemoved());
       plan.add(snapshots.take(snapshotOffset, producers.encode()));
     }
     plan.addAll(recoveryPoint.proveAgain(unflushed));

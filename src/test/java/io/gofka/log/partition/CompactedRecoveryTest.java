@@ -208,6 +208,43 @@ class CompactedRecoveryTest {
   void crashInTheRepairOfARollOverALargeGapKeepsTheRecords(int doneTasks) throws IOException {
     append(Batches.produced(7, 0, 0, NOW, "idempotent"));
     List<Long> offsets = offsets();
+    rollOverALargeGap();
+    crashInTheRepair(doneTasks);
+    assertEquals(offsets, offsets());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
+  void crashInThatRepairAfterAllSegmentsWereRemovedKeepsTheProducers(int doneTasks)
+      throws IOException {
+    append(Batches.produced(7, 0, 0, NOW, "idempotent"));
+    rollOverALargeGap();
+    log.onCommitted(log.logEndOffset());
+    log.deleteBefore(log.logEndOffset());
+    assertEquals(1, log.segmentCount());
+    crashInTheRepair(doneTasks);
+    assertEquals(1, log.producers().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3, 4, 5, 6, 7})
+  void powerFailureInARepairDoesNotTakeUnsyncedRemovedRecordsForALoss(int doneTasks)
+      throws IOException {
+    for (int seed = 0; seed < 20; seed++) {
+      var run = new CompactedRecoveryTest();
+      run.write();
+      run.append(Batches.produced(7, 0, 0, NOW, "idempotent"));
+      long flushed = run.log.flushedOffset();
+      run.log.roll(NOW);
+      run.log.deleteBefore(run.log.logEndOffset());
+      run.beginRepair(doneTasks);
+      run.disk.losePower(new Random(seed));
+      run.open(COMPACTED);
+      assertTrue(run.log.logEndOffset() >= flushed);
+    }
+  }
+
+  private void rollOverALargeGap() throws IOException {
     stop();
     open(COMPACTED);
     ByteBuf far = Batches.plain(NOW, "far");
@@ -216,14 +253,20 @@ class CompactedRecoveryTest {
     Cleanings.runDiskTasks(log);
     log.beginCopied(Batches.view(far), NOW).close();
     far.release();
+  }
+
+  private void crashInTheRepair(int doneTasks) throws IOException {
+    beginRepair(doneTasks);
+    disk.kill();
+    open(COMPACTED);
+  }
+
+  private void beginRepair(int doneTasks) throws IOException {
     log.takeDiskTasks().forEach(DiskTask::discard); // The disk has failed.
 
     for (DiskTask task : log.repair(false).stream().limit(doneTasks).toList()) {
       task.run();
     }
-    disk.kill();
-    open(COMPACTED);
-    assertEquals(offsets, offsets());
   }
 
   @Test

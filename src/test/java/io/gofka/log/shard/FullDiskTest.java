@@ -13,9 +13,12 @@ import io.gofka.log.message.AppendResult;
 import io.gofka.log.message.DeleteRecordsBefore;
 import io.gofka.log.message.DeleteRecordsBefore.Deleted;
 import io.gofka.log.message.DeleteRecordsBefore.Deletion;
+import io.gofka.log.partition.LogConfig;
 import io.gofka.log.partition.LogState;
 import io.gofka.log.replication.LogTruncations;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.config.BrokerConfig;
+import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
@@ -316,6 +319,26 @@ class FullDiskTest {
     restart();
     heal();
     assertEquals(offset, produce().baseOffset());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void segmentWithoutASnapshotIsDeletedWhenItsProducersHaveExpired(boolean tiered)
+      throws IOException {
+    long offset = expireAProducersBatchOnAFullDisk(tiered);
+    long expirationMs = 86_400_000;
+    fixture
+        .log(partition)
+        .updateConfig(
+            LogConfig.of(TopicConfig.of(BrokerConfig.DEFAULTS, keeping(-1, -1)), expirationMs));
+    host.elapse(expirationMs);
+    tidy();
+    pass(REMOVAL_DELAY_MS);
+    assertEquals(List.of(LogFiles.segment("topic-0", offset + 1)), namesOfSegments());
+    assertEquals(0, bytesOfDeleted());
+    restart();
+    heal();
+    assertEquals(offset + 1, fixture.log(partition).logEndOffset());
   }
 
   private AppendResult produce() {

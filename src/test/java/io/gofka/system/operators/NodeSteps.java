@@ -82,7 +82,7 @@ final class NodeSteps {
   }
 
   private void electLeaders() {
-    main.awaitCommand("cluster elect-leaders", it -> it.exitCode() == 0);
+    main.awaitCommand("cluster elect-leaders --yes", it -> it.exitCode() == 0);
     main.awaitMetadata();
   }
 }

@@ -77,7 +77,6 @@ final class PartitionModel {
 
   void onTieringDisabled() {
     maybeExpiredBefore = Math.max(maybeExpiredBefore, maybeOnlyInBucketBefore);
-    maybeOnlyInBucketBefore = 0;
   }
 
   /** In another cluster, records that were deleted lately may be back. */

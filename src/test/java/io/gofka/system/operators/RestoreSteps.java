@@ -81,6 +81,13 @@ final class RestoreSteps {
     Restorable deleted = givenUp.remove(givenUp.size() - 1);
     Site.Printed list = main.attempt("tiered restore");
     Site.Printed printed = main.attempt(deleted.command(name));
+    if (printed.err().contains("Give another value with --config")) {
+      // The brokers' defaults may have changed so that they contradict the topic's settings.
+      printed =
+          main.attempt(
+              deleted.command(name)
+                  + " -c cleanup.policy=delete -c local.retention.ms=-2 -c local.retention.bytes=-2");
+    }
     // Measured from before the deletion until after the answer, so slowness only excuses.
     boolean isInTime =
         Duration.ofNanos(System.nanoTime() - deleted.uploads.seenAtNanos).toMillis()

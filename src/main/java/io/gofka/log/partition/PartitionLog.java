@@ -580,6 +580,13 @@ public final class PartitionLog {
     return reopened(timestampMs);
   }
 
+  /** Keeps the files under another folder name. A full truncation must follow, on this worker. */
+  public void setAside(String strayFolder) throws IOException {
+    disk.rename(folder, strayFolder);
+    disk.syncFolder(Disk.ROOT);
+    makeFolder();
+  }
+
   private PartitionLog reopened(long timestampMs) throws IOException {
     PartitionLog log =
         LogRecovery.open(

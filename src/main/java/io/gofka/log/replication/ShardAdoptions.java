@@ -6,12 +6,14 @@ import io.gofka.log.message.AppendRecords;
 import io.gofka.log.message.AppendRecords.Origin;
 import io.gofka.log.message.AppendRecords.PartitionAppend;
 import io.gofka.log.message.FindOpenTransactions.Open;
+import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.partition.PartitionLog;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.producer.ProducerState;
 import io.gofka.log.shard.LogShard;
 import io.gofka.log.shard.ShardHost;
 import io.gofka.log.shard.ShardPartition;
+import io.gofka.log.tier.LastCopyCheck;
 import io.gofka.log.tier.LastMetaSearch;
 import io.gofka.log.tier.format.PieceMeta;
 import io.gofka.metadata.image.TierPointer;
@@ -101,13 +103,7 @@ final class ShardAdoptions {
         pointer,
         last -> found.accept(Optional.of(last)),
         failure -> {
-          if (host.nowMs() >= logFailuresFromMs) {
-            logFailuresFromMs = host.nowMs() + FAILURE_LOG_INTERVAL_MS;
-            LOG.warn(
-                "{}: this replica waits until the bucket can be read: {}",
-                partition.id(),
-                failure.getMessage());
-          }
+          warnOfWait(partition, failure);
           boolean leads = partition.image().leader() == shard.brokerId();
           boolean isCurrent =
               shard.image().tiers().pointer(partition.id()).equals(Optional.of(pointer));
@@ -117,6 +113,16 @@ final class ShardAdoptions {
             failed.run();
           }
         });
+  }
+
+  private void warnOfWait(ShardPartition partition, Throwable failure) {
+    if (host.nowMs() >= logFailuresFromMs) {
+      logFailuresFromMs = host.nowMs() + FAILURE_LOG_INTERVAL_MS;
+      LOG.warn(
+          "{}: this replica waits until the bucket can be read: {}",
+          partition.id(),
+          failure.getMessage());
+    }
   }
 
   private void searchLastMeta(
@@ -143,7 +149,33 @@ final class ShardAdoptions {
       Optional<PieceMeta> last,
       BooleanSupplier wanted,
       Consumer<Boolean> done) {
-    long offset = pointer.nextOffset();
+    Optional<LastCopyCheck> check =
+        partition.state().isWhole() ? LastCopyCheck.of(partition.log(), pointer) : Optional.empty();
+    if (check.isEmpty() || host.uploads().isEmpty() || shard.isStopping()) {
+      emptyLog(partition, pointer.nextOffset(), last, Optional.empty(), wanted, done);
+      return;
+    }
+    host.uploads()
+        .get()
+        .call(
+            check.get(),
+            loss -> emptyLog(partition, pointer.nextOffset(), last, loss, wanted, done),
+            failure -> {
+              warnOfWait(partition, failure);
+              done.accept(false);
+            });
+  }
+
+  /**
+   * @param loss the result of the {@link LastCopyCheck}
+   */
+  private void emptyLog(
+      ShardPartition partition,
+      long offset,
+      Optional<PieceMeta> last,
+      Optional<String> loss,
+      BooleanSupplier wanted,
+      Consumer<Boolean> done) {
     truncations.truncate(
         partition,
         // Tiered storage may have been switched off meanwhile, and on again with another folder.
@@ -155,6 +187,15 @@ final class ShardAdoptions {
               log.logStartOffset(),
               log.logEndOffset(),
               offset);
+          if (loss.isPresent()) {
+            String stray = LogDirectory.stray(log.folder(), host.unique());
+            LOG.warn(
+                "{} may have the last copy of records, and is kept as {}. {}",
+                log.folder(),
+                stray,
+                loss.get());
+            log.setAside(stray);
+          }
           return log.truncateFullyAndStartAt(offset, last.map(PieceMeta::producers), timestampMs);
         },
         done);

@@ -88,24 +88,45 @@ final class ShardFolders {
 
   /** Renames the folder at once and deletes it after a while. */
   void remove(LogDirectory directory, String folder, long delayMs) {
-    remove(directory, folder, LogDirectory.deleted(folder, host.unique()), delayMs);
+    String deleted = LogDirectory.deleted(folder, host.unique());
+    rename(
+        directory,
+        folder,
+        deleted,
+        full -> host.after(full ? 1 : delayMs, () -> delete(directory, deleted)));
   }
 
-  private void remove(LogDirectory directory, String folder, String deleted, long delayMs) {
+  /** Renames the folder of a removed replica, and never deletes it. */
+  void keep(LogDirectory directory, String folder, String why) {
+    String stray = LogDirectory.stray(folder, host.unique());
+    LOG.warn("{} may have the last copy of records, and is kept as {}. {}", folder, stray, why);
+    rename(directory, folder, stray, full -> {});
+  }
+
+  /** Whether a new partition waits for this folder name. */
+  boolean isWanted(String folder) {
+    return waiting.containsKey(folder);
+  }
+
+  /**
+   * @param done called with whether the disk is full
+   */
+  private void rename(
+      LogDirectory directory, String folder, String renamed, Consumer<Boolean> done) {
     shard
         .work()
         .inOrder(
             () -> {
               // If only the sync failed, the folder is renamed already, and the old name is free.
               if (directory.disk().isFolder(folder)) {
-                directory.disk().rename(folder, deleted);
+                directory.disk().rename(folder, renamed);
                 directory.disk().syncFolder(Disk.ROOT);
               }
               return directory.disk().isFull();
             },
             full -> {
               release(folder);
-              host.after(full ? 1 : delayMs, () -> delete(directory, deleted));
+              done.accept(full);
             },
             failure -> {
               LOG.error(
@@ -116,7 +137,7 @@ final class ShardFolders {
               stuck.put(folder, failure);
               Optional.ofNullable(waiting.get(folder))
                   .ifPresent(next -> shard.failures().onOpeningFailed(next, failure));
-              host.after(RENAME_RETRY_MS, () -> remove(directory, folder, deleted, delayMs));
+              host.after(RENAME_RETRY_MS, () -> rename(directory, folder, renamed, done));
             });
   }
 

@@ -12,6 +12,7 @@ import io.gofka.log.partition.PartitionMetadata;
 import io.gofka.log.producer.ProducerMemory;
 import io.gofka.log.replication.ShardWatermarks;
 import io.gofka.log.shard.ShardDirectories.Place;
+import io.gofka.log.tier.LastCopyCheck;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -284,10 +285,50 @@ final class ShardOpening {
     } else {
       LogDirectory directory = partition.directory();
       // The write in progress may be creating the folder.
-      partition
-          .appends()
-          .whenNotWriting(
-              () -> folders.remove(directory, folder, partition.config().fileDeleteDelayMs()));
+      partition.appends().whenNotWriting(() -> removeUnlessLastCopy(partition, directory, log));
+    }
+  }
+
+  /** The new replicas of a tiered partition have not copied the uploaded records. */
+  private void removeUnlessLastCopy(
+      ShardPartition partition, LogDirectory directory, Optional<PartitionLog> log) {
+    String folder = LogDirectory.folderOf(partition.id());
+    Runnable remove =
+        () -> folders.remove(directory, folder, partition.config().fileDeleteDelayMs());
+    Optional<LastCopyCheck> check =
+        shard
+            .image()
+            .tiers()
+            .pointer(partition.id())
+            .flatMap(pointer -> log.flatMap(removed -> LastCopyCheck.of(removed, pointer)));
+    if (check.isEmpty() || host.uploads().isEmpty()) {
+      remove.run();
+      return;
+    }
+    host.uploads()
+        .get()
+        .call(
+            check.get(),
+            loss ->
+                unlessStopping(
+                    () ->
+                        loss.ifPresentOrElse(why -> folders.keep(directory, folder, why), remove)),
+            failure ->
+                unlessStopping(
+                    () -> {
+                      if (folders.isWanted(folder)) {
+                        folders.keep(directory, folder, failure.getMessage());
+                      } else {
+                        Runnable retry = () -> removeUnlessLastCopy(partition, directory, log);
+                        host.after(ShardFolders.RENAME_RETRY_MS, () -> unlessStopping(retry));
+                      }
+                    }));
+  }
+
+  /** The next start sets aside a folder that is left. */
+  private void unlessStopping(Runnable step) {
+    if (!shard.isStopping()) {
+      step.run();
     }
   }
 

@@ -226,8 +226,7 @@ public final class TieredPartition {
     }
     long start = Math.max(pointer.startOffset(), expiredOffset);
     // Without records in the bucket, the log begins where the local one does.
-    boolean hasHole = localStartOffset > pointer.nextOffset();
-    if (start >= pointer.endOffset() || (hasHole && isHoleHarmless(nowMs))) {
+    if (start >= pointer.endOffset()) {
       start = Math.max(start, localStartOffset);
     }
     boolean isCheckDue = checks.isDue(nowMs) && nowMs >= listings.atMs;
@@ -249,22 +248,6 @@ public final class TieredPartition {
       inFlight = checks.begin();
     }
     return Optional.ofNullable(inFlight);
-  }
-
-  /**
-   * Whether this replica can have deleted more than the last leader before the topic was tiered:
-   * then the bucket has no record that is newer than its first upload. Objects of the next
-   * generation may be a commit that restored metadata has lost, and fill the hole. Release 0.2.0,
-   * whose manifests have no mark, also leaves a hole at offsets without records.
-   */
-  private boolean isHoleHarmless(long nowMs) {
-    return manifest != null
-        && manifest.mark().isPresent()
-        && !checks.isDue(nowMs)
-        && checks.highestGeneration() <= pointer.generation()
-        && manifest.pieces().get(0).key().generation() == 1
-        && manifest.pieces().stream()
-            .allMatch(piece -> piece.newestMs() <= manifest.pieces().get(0).uploadedMs());
   }
 
   /** Null if the manifest is loaded. */
@@ -346,8 +329,9 @@ public final class TieredPartition {
     }
     if (localStartOffset > Math.max(retainedStart, pointer.nextOffset())) {
       obstacle =
-          ("Offsets %s to %s are neither in the bucket nor on the leader. Uploads continue when the"
-                  + " records before %s are deleted. To keep the bucket's, first copy the topic's"
+          ("Offsets %s to %s are neither in the bucket nor on the leader. Uploads continue when a"
+                  + " replica with these offsets leads, or the records before %s are deleted."
+                  + " To keep the bucket's, first copy the topic's"
                   + " folder, and restore it under another name.")
               .formatted(pointer.nextOffset(), localStartOffset - 1, localStartOffset);
       return maybeLoad(); // A commit would make garbage of the objects that may have them.

@@ -2,10 +2,15 @@ package io.gofka.log.shard;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.tier.format.Piece;
+import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TierPointer;
+import io.gofka.platform.disk.Disk;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +18,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Objects vanish from the bucket. At first, both replicas have offsets 0 to 5, in three pieces. */
@@ -115,6 +121,56 @@ class LostObjectsTest extends UploadingShards {
     assertTrue(status().problem().contains("1 upload within offsets 2 to 3"), status().problem());
     elect(1);
     assertBucketAloneServes(6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "follows,true",
+    "follows,false",
+    "leads,true",
+    "leads,false",
+    "leaves,true",
+    "leaves,false"
+  })
+  void replicaThatGivesUpItsLogSetsItAsideOnlyIfAPieceIsLost(String action, boolean isLost)
+      throws IOException {
+    byte[] batches = cluster.broker(1).bytes(id);
+    cluster.cut(1, 2);
+    elect(2);
+    append(id, 2);
+    runFor(5);
+    cluster.broker(2).log(id).deleteBefore(8);
+    if (isLost) {
+      lose("piece");
+    }
+    switch (action) {
+      case "follows" -> cluster.connect(1, 2);
+      case "leads" -> elect(1);
+      default -> cluster.change(id.topic(), new PartitionImage(List.of(2), List.of(2), 2, 9, 99));
+    }
+    runFor(5);
+    assertArrayEquals(isLost ? batches : new byte[0], straySegments(cluster.broker(1).disk()));
+    if (action.equals("leaves")) {
+      assertFalse(cluster.broker(1).disk().isFolder(LogDirectory.folderOf(id)));
+    } else {
+      cluster.cut(1, 2);
+      cluster.broker(1).restart();
+      assertEquals(8, localStart(1));
+    }
+  }
+
+  private static byte[] straySegments(Disk disk) throws IOException {
+    var bytes = new ByteArrayOutputStream();
+    for (String folder : disk.list(Disk.ROOT)) {
+      if (folder.endsWith(LogDirectory.STRAY_SUFFIX)) {
+        for (String file : disk.list(folder).stream().sorted().toList()) {
+          if (file.endsWith(".log")) {
+            bytes.writeBytes(disk.read(folder + "/" + file, 1 << 20).orElseThrow());
+          }
+        }
+      }
+    }
+    return bytes.toByteArray();
   }
 
   @Test

@@ -13,6 +13,7 @@ import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.gofka.support.Amount;
 import io.netty.buffer.UnpooledByteBufAllocator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +96,25 @@ class TieredGapsTest extends UploadingShards {
       assertEquals(compacted, consume());
     }
     assertEquals(30, localStart(1));
+  }
+
+  @Test
+  void replicaThatBeginsInAGapUploadsTheRestAfterARestart() throws IOException {
+    IntStream.range(0, 30).forEach(i -> write(i % 8 == 0, NOW));
+    clean(1);
+    hosts.forEach(host -> host.pieceBytes = 200);
+    tier("local.retention.bytes", "0");
+    runFor(1);
+    assertEquals(1, pointer(id).endOffset());
+    cluster.connect(1, 2);
+    cluster.advance(5_000);
+    cluster.cut(1, 2);
+    cluster.broker(2).restart();
+    assertEquals(1, localStart(2));
+    elect(2);
+    runWithRetention(30);
+    assertNothingIsLost();
+    assertEquals(30, pointer(id).endOffset());
   }
 
   /** Broker 2 has copied the compacted log, which has lost every batch of epoch 1. */

@@ -211,12 +211,16 @@ class TieredPartitionTest {
   }
 
   @Test
-  void leaderThatHadDeletedMoreBeforeTheTopicWasTieredRaisesTheStart() {
+  void leaderThatLacksOldRecordsDeletesNothingAndAnotherReplicaUploadsThem() {
     written(4);
     model.localStart = 10;
     leader = model.elect(10);
-    assertEquals("Load Check RaiseStart " + UPLOAD, written(10));
-    assertEquals(10, model.pointer.startOffset());
+    assertEquals("Load Check", written(10));
+    model.localStart = 0;
+    leader = model.elect(10);
+    leader.run();
+    assertEquals(0, model.pointer.startOffset());
+    assertEquals(14, model.pointer.endOffset());
   }
 
   @Test
@@ -248,8 +252,8 @@ class TieredPartitionTest {
     leader.runAfter(HOUR_MS);
     assertEquals(backup, model.pointer);
     assertEquals(
-        "Offsets 4 to 9 are neither in the bucket nor on the leader. Uploads continue when the"
-            + " records before 10 are deleted. To keep the bucket's, first copy the topic's"
+        "Offsets 4 to 9 are neither in the bucket nor on the leader. Uploads continue when a"
+            + " replica with these offsets leads, or the records before 10 are deleted. To keep the bucket's, first copy the topic's"
             + " folder, and restore it under another name.",
         figures().problem());
     model.pointer = model.pointer.withStartAtLeast(10);

@@ -70,7 +70,17 @@ final class Sweep {
   private static Predicate<String> unnamedKeys(Bucket bucket, Unnamed target) {
     Set<ObjectKey> pieces = new HashSet<>();
     for (ObjectKey manifest : target.manifests()) {
-      TierObjects.manifest(bucket, manifest).pieces().forEach(piece -> pieces.add(piece.key()));
+      try {
+        TierObjects.manifest(bucket, manifest).pieces().forEach(piece -> pieces.add(piece.key()));
+      } catch (RuntimeException failure) {
+        boolean isReplaced =
+            target.manifests().stream().anyMatch(it -> it.generation() > manifest.generation());
+        if (isReplaced && TierObjects.isLost(failure)) {
+          // No reader needs this manifest. All objects stay until a later manifest has settled.
+          return text -> false;
+        }
+        throw failure;
+      }
     }
     Predicate<ObjectKey> isNamed =
         key ->

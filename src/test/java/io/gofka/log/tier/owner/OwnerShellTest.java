@@ -76,6 +76,21 @@ class OwnerShellTest {
   }
 
   @Test
+  void lostManifestThatIsReplacedRaisesNoAlarmAndOnlyDelaysTheDeletions() {
+    fill();
+    passDelays(0.6);
+    bucket.uploads().stream()
+        .filter(key -> key.endsWith(".manifest"))
+        .forEach(key -> bucket.put(key, new byte[1]));
+    original.upload("t", 1);
+    for (int i = 0; i < 200; i++) {
+      passDelays(0.01);
+      assertEquals("", original.owner(1).problem() + original.owner(2).problem());
+    }
+    assertEquals(original.needed(), bucket.uploads());
+  }
+
+  @Test
   void outageAndDowntimeRaiseNoAlarmAndDoNotCount() {
     fill();
     original.delete("t");

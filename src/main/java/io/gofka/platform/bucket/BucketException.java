@@ -29,7 +29,8 @@ public final class BucketException extends RuntimeException {
     return new BucketException(
         "The object "
             + key
-            + " is missing in the bucket: restore it, and remove any rule that expires objects.",
+            + " is missing in the bucket: check the brokers' bucket and prefix, and that no rule"
+            + " expires objects. Put the object back unless the leader replaces it.",
         Kind.MISSING_OBJECT);
   }
 

@@ -1,7 +1,6 @@
 package io.gofka.log.tier.format;
 
 import io.gofka.common.ApiException;
-import io.gofka.log.tier.format.ObjectKey.Kind;
 import io.gofka.metadata.image.Mark;
 import java.nio.ByteBuffer;
 import java.util.Collections;
@@ -9,10 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * All that one partition has in the bucket, and what a restore needs to create its topic. The
@@ -80,19 +76,6 @@ public record Manifest(
     return kept.size() == pieces.size() || kept.isEmpty()
         ? this
         : new Manifest(topic, startOffset, kept.get(kept.size() - 1).endOffset(), -1, kept, mark);
-  }
-
-  /** Whether the object is one of its pieces or their metas. For many keys, use {@link #keys}. */
-  public boolean names(ObjectKey key) {
-    ObjectKey batches = key.as(Kind.LOG);
-    return key.kind() != Kind.MANIFEST && pieces.stream().map(Piece::key).anyMatch(batches::equals);
-  }
-
-  /** Of all pieces and metas. A piece that was uploaded again is newer than the pieces after it. */
-  public Set<ObjectKey> keys() {
-    return pieces.stream()
-        .flatMap(piece -> Stream.of(piece.key(), piece.metaKey()))
-        .collect(Collectors.toSet());
   }
 
   /** Index of the first piece that passes a test which all later ones pass, too. */

@@ -141,14 +141,10 @@ class TierFormatsTest {
   }
 
   @Test
-  void manifestFindsPiecesByOffsetAndByKey() {
+  void manifestFindsPiecesByOffset() {
     assertEquals(List.of(BORROWED, OWN), MANIFEST.from(9));
     assertEquals(List.of(OWN), MANIFEST.from(10));
     assertEquals(List.of(), MANIFEST.from(20));
-    assertTrue(MANIFEST.names(OWN.key()) && MANIFEST.names(OWN.metaKey()));
-    assertFalse(MANIFEST.names(KEY));
-    assertFalse(MANIFEST.names(new ObjectKey(KEY.folder(), 3, 7, 0xac, Kind.LOG)));
-    assertFalse(MANIFEST.names(new ObjectKey(KEY.folder(), 9, 5, 1, Kind.LOG)));
   }
 
   @Test

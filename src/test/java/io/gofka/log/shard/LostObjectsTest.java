@@ -14,6 +14,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -134,12 +135,7 @@ class LostObjectsTest extends UploadingShards {
   })
   void replicaThatGivesUpItsLogSetsItAsideOnlyIfAPieceIsLost(String action, boolean isLost)
       throws IOException {
-    byte[] batches = cluster.broker(1).bytes(id);
-    cluster.cut(1, 2);
-    elect(2);
-    append(id, 2);
-    runFor(5);
-    cluster.broker(2).log(id).deleteBefore(8);
+    byte[] batches = leaveFirstBrokerBehind();
     if (isLost) {
       lose("piece");
     }
@@ -157,6 +153,81 @@ class LostObjectsTest extends UploadingShards {
       cluster.broker(1).restart();
       assertEquals(8, localStart(1));
     }
+  }
+
+  /** Returns the batches that only broker 1 and the bucket have afterwards. */
+  private byte[] leaveFirstBrokerBehind() throws IOException {
+    byte[] batches = cluster.broker(1).bytes(id);
+    cluster.cut(1, 2);
+    elect(2);
+    append(id, 2);
+    runFor(5);
+    cluster.broker(2).log(id).deleteBefore(8);
+    return batches;
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void crashAtAnyStepOfSettingALogAsideKeepsTheLastCopy(boolean losesPower) throws IOException {
+    int step = 0;
+    for (boolean hasDied = true; hasDied; ) {
+      stop();
+      hosts.clear();
+      lose("everything");
+      start();
+      uploadThreePieces();
+      byte[] batches = leaveFirstBrokerBehind();
+      lose("piece");
+      var broker = cluster.broker(1);
+      broker.restart();
+      broker.disk().dieAfter(++step);
+      elect(1);
+      hasDied = broker.disk().hasDied();
+      if (losesPower) {
+        broker.losePower(new Random(step));
+      } else {
+        broker.kill();
+      }
+      elect(1);
+      runFor(3);
+      assertArrayEquals(batches, straySegments(broker.disk()), "step " + step);
+      append(id, 1);
+      assertEquals(List.of(8L, 9L), List.of(localStart(1), log().logEndOffset()), "step " + step);
+    }
+    assertTrue(step > 5, "only " + step + " steps");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"waits,false", "waits,true", "returns,true", "restarts,true"})
+  void replicaThatLeavesDuringAnOutageKeepsItsLogUntilTheBucketConfirmsIt(
+      String action, boolean isLost) throws IOException {
+    byte[] batches = leaveFirstBrokerBehind();
+    if (isLost) {
+      lose("piece");
+    }
+    areReadsDown = true;
+    cluster.change(id.topic(), new PartitionImage(List.of(2), List.of(2), 2, 9, 99));
+    runFor(12);
+    Disk disk = cluster.broker(1).disk();
+    assertTrue(disk.isFolder(LogDirectory.folderOf(id)));
+    var assignedBack = new PartitionImage(List.of(2, 1), List.of(2), 2, 10, 100);
+    switch (action) {
+      case "returns" -> cluster.change(id.topic(), assignedBack);
+      case "restarts" -> cluster.broker(1).restart();
+      default -> areReadsDown = false;
+    }
+    runFor(6);
+    assertFalse(disk.isFolder(LogDirectory.folderOf(id)));
+
+    areReadsDown = false;
+    cluster.change(id.topic(), assignedBack);
+    cluster.connect(1, 2);
+    append(id, 1);
+    runFor(70);
+    cluster.cut(1, 2);
+    cluster.broker(1).restart();
+    assertEquals(9, log().logEndOffset());
+    assertArrayEquals(isLost ? batches : new byte[0], straySegments(disk));
   }
 
   private static byte[] straySegments(Disk disk) throws IOException {

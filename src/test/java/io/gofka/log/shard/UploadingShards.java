@@ -23,6 +23,7 @@ import io.gofka.protocol.record.RecordBatch;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -46,9 +47,18 @@ abstract class UploadingShards {
           }
           super.put(key, source, at, length, md5);
         }
+
+        @Override
+        public synchronized long get(String key, long position, ByteBuffer target) {
+          if (areReadsDown) {
+            throw new BucketException(DOWN);
+          }
+          return super.get(key, position, target);
+        }
       };
   final List<ManualUploadHost> hosts = new ArrayList<>();
   boolean isBucketDown;
+  boolean areReadsDown;
   ReplicatedShards cluster;
   ManualUploadHost first;
   TopicIdPartition id;

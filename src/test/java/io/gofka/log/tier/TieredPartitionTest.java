@@ -420,6 +420,31 @@ class TieredPartitionTest {
   }
 
   @Test
+  void idleRestoredPartitionKeepsItsLoanAndItsOffsetsWhileItsOnlyManifestIsLost() {
+    written(8);
+    model.folder = "d/t-2/0";
+    model.localStart = 8;
+    leader = model.elect(10);
+    leader.run();
+    TierPointer restored = model.pointer;
+    var lost = model.bucket.remove(restored.manifest());
+    leader = model.elect(10);
+    for (int i = 0; i < 50; i++) {
+      leader.runAfter(HOUR_MS);
+    }
+    written(2);
+    assertEquals(restored, model.pointer);
+    assertEquals(List.of("c/t-1"), model.borrowedFolders);
+    assertTrue(figures().problem().contains("without offsets 0 to 7"), figures().problem());
+
+    model.bucket.put(restored.manifest(), lost);
+    leader.runAfter(MINUTE_MS);
+    leader.runAfter(MINUTE_MS);
+    assertEquals(0, model.committed().pieces().get(0).baseOffset());
+    assertEquals(10, model.pointer.endOffset());
+  }
+
+  @Test
   void lostManifestIsMadeAgainWithItsBorrowedPieces() {
     written(8);
     model.folder = "d/t-2/0";

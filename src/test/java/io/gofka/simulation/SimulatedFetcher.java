@@ -184,7 +184,7 @@ final class SimulatedFetcher {
     SimulatedSource source = partitions.get(one.id.partition());
     if (step instanceof Fetch fetch) {
       int maxBytes =
-          fetch.isAlone() || workload.isHealed() || world.chance(0.5)
+          fetch.confirmsGap() || workload.isHealed() || world.chance(0.5)
               ? 10_000
               : (int) world.between(0, 400);
       Answer got = source.fetch(fetch.leader(), fetch.offset(), maxBytes);

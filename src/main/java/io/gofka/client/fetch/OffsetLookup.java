@@ -84,6 +84,11 @@ public final class OffsetLookup {
     return ask(partitions, OffsetQuery.EARLIEST, readCommitted);
   }
 
+  /** The first offset on each leader's own disk; {@link #earliest} for brokers before Kafka 3.5. */
+  public Future<Map<TopicPartition, Long>> earliestLocal(Collection<TopicPartition> partitions) {
+    return ask(partitions, OffsetQuery.EARLIEST_LOCAL, readCommitted);
+  }
+
   /** The offset after the last record that can be read in each partition. */
   public Future<Map<TopicPartition, Long>> latest(Collection<TopicPartition> partitions) {
     return ask(partitions, OffsetQuery.LATEST, readCommitted);

@@ -40,12 +40,16 @@ final class OffsetQuery {
   /** Asks for the first offset. */
   static final long EARLIEST = -2;
 
+  /** Asks for the first offset on the leader's own disk. */
+  static final long EARLIEST_LOCAL = -4;
+
   /** Asks for the end. */
   static final long LATEST = -1;
 
   /** The answer when no record is as late as the given time. */
   static final long NO_OFFSET = -1;
 
+  private static final int FIRST_VERSION_WITH_EARLIEST_LOCAL = 8;
   private static final int CONSUMER = -1;
   private static final long RETRY_MS = 50;
   private static final long MAX_RETRY_MS = 1_000;
@@ -149,7 +153,10 @@ final class OffsetQuery {
     return connections
         .send(
             leader,
-            new Call<>(ApiKey.LIST_OFFSETS, version -> request(layouts), ListOffsetsResponse.class))
+            new Call<>(
+                ApiKey.LIST_OFFSETS,
+                version -> request(layouts, version),
+                ListOffsetsResponse.class))
         .map(
             response -> {
               response.topics().forEach(this::onAnswer);
@@ -166,7 +173,8 @@ final class OffsetQuery {
             });
   }
 
-  private ListOffsetsRequest request(List<PartitionLayout> layouts) {
+  private ListOffsetsRequest request(List<PartitionLayout> layouts, int version) {
+    boolean isUnknown = timestamp == EARLIEST_LOCAL && version < FIRST_VERSION_WITH_EARLIEST_LOCAL;
     Map<String, ListOffsetsTopic> topics = new TreeMap<>();
     for (PartitionLayout layout : layouts) {
       topics
@@ -178,7 +186,7 @@ final class OffsetQuery {
               new ListOffsetsPartition()
                   .partitionIndex(layout.partition().partition())
                   .currentLeaderEpoch(layout.leaderEpoch())
-                  .timestamp(timestamp));
+                  .timestamp(isUnknown ? EARLIEST : timestamp));
     }
     return new ListOffsetsRequest()
         .replicaId(CONSUMER)

@@ -18,12 +18,16 @@ import io.gofka.protocol.message.FetchResponse.PartitionData;
 import io.gofka.protocol.record.RecordBatch;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Fetches batches as they are stored, from the leader of one partition at a time. Confined to the
  * client's event loop.
  */
 public final class RawFetcher {
+  /** The wait of a fetch whose empty answer is taken for a gap, so that a slow read can end. */
+  public static final int GAP_WAIT_MS = 5_000;
+
   private static final int MAX_BYTES = 4 * 1024 * 1024;
   private static final int MAX_WAIT_MS = 500;
 
@@ -66,7 +70,7 @@ public final class RawFetcher {
 
   private Future<RawBatches> attempt(
       TopicLayout topic, TopicPartition partition, long offset, boolean readCommitted) {
-    return ask(topic, partition, offset, readCommitted)
+    return ask(topic, partition, offset, readCommitted, MAX_WAIT_MS)
         .compose(
             answer -> {
               RawBatches batches = RawBatches.of(partition, offset, answer);
@@ -79,26 +83,37 @@ public final class RawFetcher {
               if (!readCommitted) {
                 return Future.failedFuture(empty);
               }
-              return ask(topic, partition, offset, false)
+              return ask(topic, partition, offset, false, GAP_WAIT_MS)
                   .compose(
                       uncommitted ->
-                          isGap(partition, offset, answer.lastStableOffset(), uncommitted)
-                              ? Future.succeededFuture(batches)
-                              : Future.failedFuture(empty));
+                          isGap(partition, offset, answer.lastStableOffset(), uncommitted))
+                  .compose(
+                      isGap ->
+                          isGap ? Future.succeededFuture(batches) : Future.failedFuture(empty));
             });
   }
 
   /** Whether the next batch belongs to an open transaction, or the log ends without a batch. */
-  private static boolean isGap(
+  private Future<Boolean> isGap(
       TopicPartition partition, long offset, long lastStableOffset, PartitionData uncommitted) {
     List<RecordBatch> next = RawBatches.of(partition, offset, uncommitted).all();
-    return lastStableOffset > offset
-        && (next.isEmpty() ? uncommitted.highWatermark() : next.get(0).baseOffset())
-            >= lastStableOffset;
+    long nextOffset = next.isEmpty() ? uncommitted.highWatermark() : next.get(0).baseOffset();
+    boolean looksLikeGap = lastStableOffset > offset && nextOffset >= lastStableOffset;
+    if (!looksLikeGap || !next.isEmpty()) {
+      return Future.succeededFuture(looksLikeGap);
+    }
+    // A read from tiered storage that takes too long is empty, too.
+    return new OffsetLookup(cluster, false, Optional.of(connections))
+        .earliestLocal(List.of(partition))
+        .map(localStarts -> offset >= localStarts.get(partition));
   }
 
   private Future<PartitionData> ask(
-      TopicLayout topic, TopicPartition partition, long offset, boolean readCommitted) {
+      TopicLayout topic,
+      TopicPartition partition,
+      long offset,
+      boolean readCommitted,
+      int maxWaitMs) {
     if (isClosed) {
       return Future.failedFuture(new IllegalStateException("the fetcher is closed"));
     }
@@ -108,8 +123,7 @@ public final class RawFetcher {
             .filter(PartitionLayout::hasLeader)
             .orElseThrow(() -> new ClientException(Kind.UNREACHABLE, partition + " has no leader"));
     FetchMessages messages =
-        new FetchMessages(
-            new FetchSettings(1, MAX_BYTES, MAX_WAIT_MS, MAX_BYTES, readCommitted, ""));
+        new FetchMessages(new FetchSettings(1, MAX_BYTES, maxWaitMs, MAX_BYTES, readCommitted, ""));
     Wanted wanted =
         new Wanted(
             partition,
@@ -122,10 +136,9 @@ public final class RawFetcher {
         new Call<>(
             ApiKey.FETCH,
             version ->
-                messages.request(
-                    FetchSession.none(List.of(wanted)), MAX_WAIT_MS, MAX_BYTES, version),
+                messages.request(FetchSession.none(List.of(wanted)), maxWaitMs, MAX_BYTES, version),
             FetchResponse.class,
-            MAX_WAIT_MS);
+            maxWaitMs);
     return connections
         .send(
             layout.leaderId(),

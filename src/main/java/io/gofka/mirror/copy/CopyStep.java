@@ -27,9 +27,10 @@ public sealed interface CopyStep {
   /**
    * Answered by {@code onFetched} or {@code onOutOfRange}.
    *
-   * @param isAlone whether the request may name no other partition
+   * @param confirmsGap whether an empty answer counts only if neither a lack of room nor a slow
+   *     read explains it
    */
-  record Fetch(SourceLeader leader, long offset, boolean isAlone) implements AtSource {
+  record Fetch(SourceLeader leader, long offset, boolean confirmsGap) implements AtSource {
     public Fetch(SourceLeader leader, long offset) {
       this(leader, offset, false);
     }

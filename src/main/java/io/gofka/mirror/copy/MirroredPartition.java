@@ -171,7 +171,7 @@ public final class MirroredPartition {
     return new Fetch(
         leader,
         mustCompare() ? comparedOffset() : Math.max(logEndOffset, resumeOffset),
-        gap.needsFetchAlone(nowMs));
+        gap.needsConfirmation(nowMs));
   }
 
   /**

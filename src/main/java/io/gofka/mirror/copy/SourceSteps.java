@@ -6,6 +6,7 @@ import io.gofka.client.connection.NodeConnections;
 import io.gofka.client.connection.TopicLayout;
 import io.gofka.client.connection.TopicLayout.PartitionLayout;
 import io.gofka.client.fetch.OffsetLookup;
+import io.gofka.client.fetch.RawFetcher;
 import io.gofka.client.fetch.SessionFetcher;
 import io.gofka.common.ApiException;
 import io.gofka.common.Clock;
@@ -28,9 +29,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Carries out steps at the source, with one fetch in flight for each of its brokers. */
+/**
+ * Carries out steps at the source, with one fetch in flight for each of its brokers. Gaps are
+ * confirmed by a second fetch on another connection, so that its long wait holds up no other
+ * partition.
+ */
 final class SourceSteps {
-  /** For all fetches in flight together; a single larger batch comes all the same. */
+  /** For all ordinary fetches in flight together; a single larger batch comes all the same. */
   private static final int MAX_FETCHED_BYTES = 32 * 1024 * 1024;
 
   private static final int LONG_WAIT_MS = 500;
@@ -41,19 +46,23 @@ final class SourceSteps {
   /** One broker of the source. */
   private final class Node {
     private final SessionFetcher fetcher;
+    private final SessionFetcher gapFetcher;
     private final OversizedBatches oversized;
 
     /** Partitions that got records come back last, so a full answer starves no other. */
     private final List<PendingStep> waiting = new ArrayList<>();
 
+    private final List<PendingStep> waitingGaps = new ArrayList<>();
     private final List<MirroredPartition> answered = new ArrayList<>();
     private boolean isFetching;
+    private boolean isConfirmingGaps;
 
     /** Since when one of the answered partitions has always been writing. */
     private long writingSinceMs;
 
     Node(int nodeId) {
       fetcher = new SessionFetcher(fetchConnections, nodeId);
+      gapFetcher = new SessionFetcher(gapConnections, nodeId);
       var searcher = new SessionFetcher(searchConnections, nodeId);
       oversized =
           new OversizedBatches(
@@ -61,12 +70,17 @@ final class SourceSteps {
                   searcher.fetch(
                       steps.stream().map(SourceSteps::from).toList(), MirrorFetcher.TICK_MS, 1));
     }
+
+    void enqueue(PendingStep pending) {
+      (((Fetch) pending.step()).confirmsGap() ? waitingGaps : waiting).add(pending);
+    }
   }
 
   private final Cluster source;
   private final NodeConnections fetchConnections;
   private final NodeConnections otherConnections;
   private final NodeConnections searchConnections;
+  private final NodeConnections gapConnections;
   private final Runnable onAnswered;
   private final Map<Integer, Node> nodes = new HashMap<>();
   private long throttleBytesPerSecond = MirrorImage.NO_THROTTLE;
@@ -77,6 +91,7 @@ final class SourceSteps {
     this.fetchConnections = source.connections();
     this.otherConnections = source.connections();
     this.searchConnections = source.connections();
+    this.gapConnections = source.connections();
     this.onAnswered = onAnswered;
   }
 
@@ -90,7 +105,7 @@ final class SourceSteps {
         .forEach(this::findRanges);
     for (PendingStep pending : PendingStep.ofKind(Fetch.class, steps)) {
       int nodeId = ((Fetch) pending.step()).leader().nodeId();
-      nodes.computeIfAbsent(nodeId, Node::new).waiting.add(pending);
+      nodes.computeIfAbsent(nodeId, Node::new).enqueue(pending);
     }
   }
 
@@ -179,16 +194,12 @@ final class SourceSteps {
     }
     for (Node node : nodes.values()) {
       node.oversized.maybeFetch(Clock.SYSTEM.nowMs());
+      maybeConfirmGaps(node);
       node.waiting.removeIf(pending -> !pending.rules().awaits(pending.step()));
       if (node.isFetching || node.waiting.isEmpty() || Clock.SYSTEM.nowMs() < throttledUntilMs) {
         continue;
       }
-      List<PendingStep> alone =
-          node.waiting.stream().filter(it -> ((Fetch) it.step()).isAlone()).limit(1).toList();
-      if (!alone.isEmpty()) {
-        node.waiting.remove(alone.get(0));
-        fetch(node, alone, MirrorFetcher.TICK_MS);
-      } else if (node.answered.stream().noneMatch(MirroredPartition::isWriting)) {
+      if (node.answered.stream().noneMatch(MirroredPartition::isWriting)) {
         fetch(node, LONG_WAIT_MS);
       } else if (isTick && Clock.SYSTEM.nowMs() - node.writingSinceMs >= MirrorFetcher.TICK_MS) {
         fetch(node, MirrorFetcher.TICK_MS);
@@ -199,28 +210,76 @@ final class SourceSteps {
   private void fetch(Node node, int maxWaitMs) {
     List<PendingStep> steps = List.copyOf(node.waiting);
     node.waiting.clear();
-    fetch(node, steps, maxWaitMs);
-  }
-
-  private void fetch(Node node, List<PendingStep> steps, int maxWaitMs) {
-    // A larger answer than a second's worth would be followed by a long pause.
-    long maxBytes =
-        throttleBytesPerSecond == MirrorImage.NO_THROTTLE
-            ? MAX_FETCHED_BYTES
-            : Math.min(MAX_FETCHED_BYTES, throttleBytesPerSecond);
-
     node.isFetching = true;
     node.fetcher
-        .fetch(
-            steps.stream().map(SourceSteps::from).toList(),
-            maxWaitMs,
-            (int) Math.max(1, maxBytes / nodes.size()))
+        .fetch(steps.stream().map(SourceSteps::from).toList(), maxWaitMs, maxBytesPerFetch())
         .onSuccess(answers -> onAnswers(node, steps, answers))
         .onFailure(cause -> node.oversized.onFailed(steps, cause, Clock.SYSTEM.nowMs()))
         .onComplete(
             result -> {
               node.isFetching = false;
               onAnswered.run();
+            });
+  }
+
+  private int maxBytesPerFetch() {
+    // A larger answer than a second's worth would be followed by a long pause.
+    long maxBytes =
+        throttleBytesPerSecond == MirrorImage.NO_THROTTLE
+            ? MAX_FETCHED_BYTES
+            : Math.min(MAX_FETCHED_BYTES, throttleBytesPerSecond);
+    return (int) Math.max(1, maxBytes / nodes.size());
+  }
+
+  private void maybeConfirmGaps(Node node) {
+    node.waitingGaps.removeIf(pending -> !pending.rules().awaits(pending.step()));
+    if (node.isConfirmingGaps
+        || node.waitingGaps.isEmpty()
+        || Clock.SYSTEM.nowMs() < throttledUntilMs) {
+      return;
+    }
+    List<PendingStep> steps = List.copyOf(node.waitingGaps);
+    node.waitingGaps.clear();
+    node.isConfirmingGaps = true;
+    node.gapFetcher
+        .fetch(
+            steps.stream().map(SourceSteps::from).toList(),
+            RawFetcher.GAP_WAIT_MS,
+            maxBytesPerFetch())
+        .compose(answers -> withoutDoubtfulGaps(steps, answers))
+        .onSuccess(answers -> onAnswers(node, steps, answers))
+        .onFailure(cause -> node.oversized.onFailed(steps, cause, Clock.SYSTEM.nowMs()))
+        .onComplete(
+            result -> {
+              node.isConfirmingGaps = false;
+              onAnswered.run();
+            });
+  }
+
+  /** Leaves out the empty answers that prove no gap, and fails the steps in tiered storage. */
+  private Future<Map<TopicPartition, PartitionData>> withoutDoubtfulGaps(
+      List<PendingStep> steps, Map<TopicPartition, PartitionData> answers) {
+    Map<TopicPartition, PartitionData> kept = new HashMap<>(answers);
+    kept.values()
+        .removeIf(it -> it.errorCode() == ErrorCode.NONE.code() && !records(it).isReadable());
+    if (!kept.isEmpty() || answers.isEmpty()) {
+      return Future.succeededFuture(kept); // Records, an error or a quota have ended the wait.
+    }
+    return new OffsetLookup(source, false, Optional.of(gapConnections))
+        .earliestLocal(steps.stream().map(PendingStep::atSource).toList())
+        .map(
+            localStarts -> {
+              kept.putAll(answers);
+              for (PendingStep pending : steps) {
+                long offset = ((Fetch) pending.step()).offset();
+                if (offset < localStarts.get(pending.atSource())) {
+                  kept.remove(pending.atSource());
+                  pending.fail(
+                      "The source doesn't send offset %s of %s. Check its tiered storage."
+                          .formatted(offset, pending.atSource()));
+                }
+              }
+              return kept;
             });
   }
 
@@ -242,7 +301,7 @@ final class SourceSteps {
     for (PendingStep pending : steps) {
       PartitionData answer = answers.get(pending.atSource());
       if (answer == null) {
-        node.waiting.add(pending);
+        node.enqueue(pending);
       } else if (answer.errorCode() == ErrorCode.NONE.code()) {
         ByteBuf records = records(answer);
         bytes += records.readableBytes();
@@ -267,7 +326,10 @@ final class SourceSteps {
 
   Future<Void> close() {
     return Future.join(
-            fetchConnections.close(), otherConnections.close(), searchConnections.close())
+            fetchConnections.close(),
+            otherConnections.close(),
+            searchConnections.close(),
+            gapConnections.close())
         .mapEmpty();
   }
 }

@@ -9,8 +9,9 @@ import io.netty.buffer.ByteBuf;
 /**
  * Finds out that the source has no batch between an offset and its high watermark, because its
  * cleaner has removed the last batches (KAFKA-17076). The source shows this only by empty answers,
- * which can also mean that other partitions took all the room. So the answers have to stay empty
- * for {@link MirroredPartition#CONFIRM_MS}, and then for a fetch of this partition alone.
+ * which can also mean that other partitions took all the room, or that a read was slow. So the
+ * answers have to stay empty for {@link MirroredPartition#CONFIRM_MS}, and then for a fetch that
+ * rules out both.
  */
 final class TrailingGap {
   /** A batch has to fit into the 31 bits of a segment's relative offsets. */
@@ -28,7 +29,7 @@ final class TrailingGap {
       seen = new Seen(fetch.offset(), highWatermark, nowMs);
       isConfirmed = false;
     } else {
-      isConfirmed |= fetch.isAlone();
+      isConfirmed |= fetch.confirmsGap();
     }
   }
 
@@ -37,7 +38,7 @@ final class TrailingGap {
     isConfirmed = false;
   }
 
-  boolean needsFetchAlone(long nowMs) {
+  boolean needsConfirmation(long nowMs) {
     return seen != null && !isConfirmed && nowMs - seen.sinceMs >= MirroredPartition.CONFIRM_MS;
   }
 

@@ -8,6 +8,7 @@ import io.gofka.client.connection.Cluster;
 import io.gofka.client.connection.ScriptedCluster;
 import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.client.facade.ClientBuilder;
+import io.gofka.client.fetch.RawBatches;
 import io.gofka.client.fetch.RawFetcher;
 import io.gofka.common.Clock;
 import io.gofka.common.ErrorCode;
@@ -15,10 +16,15 @@ import io.gofka.common.Payload;
 import io.gofka.common.TopicIdPartition;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.MirrorImage;
+import io.gofka.metadata.image.MirroredTopicImage.State;
+import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.FetchRequest;
 import io.gofka.protocol.message.FetchResponse;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
+import io.gofka.protocol.message.ListOffsetsRequest;
+import io.gofka.protocol.message.ListOffsetsResponse;
 import io.gofka.system.process.Await;
+import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.time.Duration;
@@ -31,6 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Partitions of one record each, on a scripted broker. */
 class SourceStepsTest {
@@ -46,12 +54,23 @@ class SourceStepsTest {
   private volatile Set<Integer> oversized = Set.of();
   private volatile boolean prefersReplica;
   private volatile int leaderEpoch;
+  private final Set<Integer> closedGaps = ConcurrentHashMap.newKeySet();
+  private volatile int readTakesMs;
+  private volatile long localStartOffset;
+  private boolean isCompacted;
   private ScriptedCluster nodes;
   private Cluster source;
 
   @BeforeEach
   void start() throws Exception {
-    nodes = new ScriptedCluster(vertx, 1, (nodeId, asked) -> answer(asked));
+    nodes =
+        new ScriptedCluster(
+            vertx,
+            1,
+            (nodeId, asked) ->
+                asked.request() instanceof ListOffsetsRequest query
+                    ? offsets(query)
+                    : answer(asked));
     nodes.create("t", PARTITIONS);
     source =
         new ClientBuilder(nodes.node(1).address().toString())
@@ -82,9 +101,7 @@ class SourceStepsTest {
     prefersReplica = true;
     copy();
     awaitAll();
-    var verifier = new RawFetcher(source, source.connections());
-    var fetched = source.loop().uni(() -> verifier.fetch(new TopicPartition("t", 0), 0, true));
-    assertEquals(1, fetched.await().atMost(LIMIT).all().size());
+    assertEquals(1, verify().await().atMost(LIMIT).all().size());
   }
 
   @Test
@@ -96,16 +113,70 @@ class SourceStepsTest {
     assertEquals(Map.of(), problems);
   }
 
+  @Test
+  void slowReadsAreNoGap() {
+    isCompacted = true;
+    readTakesMs = 3_000;
+    copy();
+    awaitAll();
+    assertEquals(Set.of(), closedGaps);
+  }
+
+  @Test
+  void emptyAnswersAreAGapOnlyOnTheSourcesOwnDisk() {
+    isCompacted = true;
+    readTakesMs = Integer.MAX_VALUE;
+    localStartOffset = 1;
+    copy();
+    Await.until("all are decided", LIMIT, () -> problems.size() + copied.size() >= PARTITIONS);
+    assertEquals(Set.of(), closedGaps);
+    assertTrue(problems.get(0).contains("tiered storage"), problems::toString);
+    localStartOffset = 0;
+    awaitAll();
+    assertEquals(copied, closedGaps);
+    assertEquals(List.of(), verify().await().atMost(LIMIT).all());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3000,0", "1000000,1"})
+  void verifierTakesNoSlowReadForTheEnd(int takesMs, long localStart) {
+    readTakesMs = takesMs;
+    localStartOffset = localStart;
+    var fetched = verify().subscribeAsCompletionStage();
+    Await.until(
+        "it asks again", LIMIT, () -> fetched.isDone() || nodes.received(ApiKey.FETCH).size() > 2);
+    readTakesMs = 0;
+    assertEquals(1, fetched.join().all().size());
+  }
+
+  private Uni<RawBatches> verify() {
+    var verifier = new RawFetcher(source, source.connections());
+    return source.loop().uni(() -> verifier.fetch(new TopicPartition("t", 0), 0, true));
+  }
+
+  private ListOffsetsResponse offsets(ListOffsetsRequest request) {
+    var topic = new ListOffsetsResponse.ListOffsetsTopicResponse().name("t");
+    for (var wanted : request.topics().get(0).partitions()) {
+      topic
+          .partitions()
+          .add(
+              new ListOffsetsResponse.ListOffsetsPartitionResponse()
+                  .partitionIndex(wanted.partitionIndex())
+                  .offset(wanted.timestamp() == -4 ? localStartOffset : 0));
+    }
+    return new ListOffsetsResponse().topics(List.of(topic));
+  }
+
   private void awaitAll() {
     Await.until(() -> "all are copied: " + problems, LIMIT, () -> copied.size() == PARTITIONS);
   }
 
-  /** Has room for one batch. */
+  /** Has room for one batch, if the request waits long enough for the read. */
   private FetchResponse answer(Asked asked) {
     var topic = ((FetchRequest) asked.request()).topics().get(0);
     var answers =
         new FetchResponse.FetchableTopicResponse().topic(topic.topic()).topicId(topic.topicId());
-    boolean hasRoom = true;
+    boolean hasRoom = ((FetchRequest) asked.request()).maxWaitMs() >= readTakesMs;
     for (var wanted : topic.partitions()) {
       var data =
           new PartitionData()
@@ -133,6 +204,7 @@ class SourceStepsTest {
   private void copy() {
     for (int i = 0; i < PARTITIONS; i++) {
       partitions.add(new MirroredPartition(i, nodes.topicId("t")));
+      partitions.get(i).onTopic(State.COPYING, isCompacted);
     }
     var steps = new SourceSteps(source, () -> {});
     source.loop().context().runOnContext(v -> vertx.setPeriodic(10, id -> proceed(steps)));
@@ -144,10 +216,14 @@ class SourceStepsTest {
       if (!rules.lag().problem().isEmpty()) {
         problems.put(i, rules.lag().problem());
       }
-      CopyStep step = rules.next(Clock.SYSTEM.nowMs()).orElse(null);
+      long skippedMs = isCompacted ? MirroredPartition.CONFIRM_MS : 0;
+      CopyStep step = rules.next(Clock.SYSTEM.nowMs() + skippedMs).orElse(null);
       if (step instanceof CopyStep.FindEnd) {
         rules.onLocalLog(0, 0, 0, Optional.empty());
-      } else if (step instanceof CopyStep.Append) {
+      } else if (step instanceof CopyStep.Append append) {
+        if (append.records().equals(TrailingGap.closingBatch(0, 1))) {
+          closedGaps.add(i);
+        }
         copied.add(i);
         rules.onDone();
       } else if (step != null) {

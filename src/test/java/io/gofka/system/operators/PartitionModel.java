@@ -17,6 +17,9 @@ final class PartitionModel {
   /** No offset takes more space in a log, with its batch's header and any codec. */
   private static final int MAX_BYTES_PER_OFFSET = 300;
 
+  /** A scenario has two transactional producers. */
+  private static final int MAX_OPEN_TRANSACTIONS = 2;
+
   /** A record outside of a transaction counts as committed. */
   enum Outcome {
     COMMITTED,
@@ -32,6 +35,7 @@ final class PartitionModel {
   private final String name;
   private final NavigableMap<Long, Written> records = new TreeMap<>();
   private final TreeSet<Long> maybeCompacted = new TreeSet<>();
+  private final TreeSet<Long> maybeMarkers = new TreeSet<>();
   private long deletedBefore;
   private long maybeExpiredBefore;
   private long maybeOnlyInBucketBefore;
@@ -96,6 +100,11 @@ final class PartitionModel {
             + restoredEndOffset);
     records.tailMap(restoredEndOffset).clear();
     maybeCompacted.tailSet(restoredEndOffset).clear();
+    // The marker that ends a partly uploaded transaction takes the offset of a lost record.
+    maybeMarkers.addAll(
+        records
+            .tailMap(Math.max(uploadedEndOffset, restoredEndOffset - MAX_OPEN_TRANSACTIONS))
+            .keySet());
     deletedBefore = Math.min(deletedBefore, restoredEndOffset);
     maybeExpiredBefore = Math.min(maybeExpiredBefore, restoredEndOffset);
     maybeOnlyInBucketBefore = restoredEndOffset;
@@ -207,6 +216,10 @@ final class PartitionModel {
       Violation.unless(
           seesAll || written.outcome == Outcome.COMMITTED, Rule.UNCOMMITTED_RECORD_VISIBLE, seen);
       offsets.add(content.offset);
+    }
+    if (seesAll) {
+      maybeMarkers.tailSet(offsets.isEmpty() ? -1 : offsets.last(), false).forEach(records::remove);
+      maybeMarkers.clear();
     }
     // Retention removes only the beginning of a log.
     long from = Math.min(maybeExpiredBefore, read.isEmpty() ? Long.MAX_VALUE : offsets.first());

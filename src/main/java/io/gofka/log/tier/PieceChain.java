@@ -175,7 +175,10 @@ public final class PieceChain {
     private Optional<StoredPiece> nearest(ObjectKey later, long maxEndOffset) {
       for (long end : byEnd(later.folder()).headMap(maxEndOffset, true).descendingKeySet()) {
         Optional<StoredPiece> found =
-            newest(later.folder(), end, stored -> mayPrecede(stored, later));
+            newest(
+                later.folder(),
+                end,
+                stored -> mayPrecede(stored, later) && !mayBeUncommitted(stored, later));
         if (found.isPresent()) {
           return replacement(found.get().key(), end).or(() -> found);
         }
@@ -192,6 +195,24 @@ public final class PieceChain {
           || (stored.mark().isPresent()
               && (key.generation() > later.generation()
                   || key.leaderEpoch() == later.leaderEpoch()));
+    }
+
+    /**
+     * A deposed leader's last upload was never committed, and after an unclean election it has
+     * other records. The next leader has used its generation again, or its offsets.
+     */
+    private boolean mayBeUncommitted(StoredPiece stored, ObjectKey later) {
+      int leaderEpoch = stored.key().leaderEpoch();
+      if (stored.mark().isEmpty() || leaderEpoch >= later.leaderEpoch()) {
+        return false;
+      }
+      Piece piece = stored.piece();
+      return stored.hasLaterRival()
+          || possiblyWanted(byEnd(later.folder()).tailMap(piece.baseOffset(), false)).stream()
+              .anyMatch(
+                  other ->
+                      other.key().leaderEpoch() > leaderEpoch
+                          && other.piece().baseOffset() < piece.endOffset());
     }
 
     private Optional<StoredPiece> newest(

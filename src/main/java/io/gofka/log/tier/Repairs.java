@@ -48,8 +48,14 @@ final class Repairs {
     return lostLoads >= 2 && nowMs >= searchAtMs;
   }
 
-  void onPiecesFound(List<Piece> pieces, TierPointer pointer, long nowMs) {
-    draft = Optional.of(new ManifestDraft(pieces, pointer));
+  void onPiecesFound(List<Piece> pieces, TierPointer pointer, long localStartOffset, long nowMs) {
+    ManifestDraft found = new ManifestDraft(pieces, pointer);
+    // No meta names the piece before a hole, so the leader's own records are more certain.
+    found.holes(pointer.startOffset()).stream()
+        .flatMap(hole -> hole.previous().stream())
+        .filter(piece -> piece.baseOffset() >= localStartOffset)
+        .forEach(found::remove);
+    draft = Optional.of(found);
     searchAtMs = nowMs + PAUSE_MS + SEARCH_PAUSE_MS_PER_PIECE * pieces.size();
   }
 

@@ -13,6 +13,7 @@ import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,9 +26,14 @@ import java.util.Optional;
  * @param origin empty for a piece in the format of release 0.2.0
  * @param isWhole whether its batches are listed with the right size
  * @param checksum of its chunks' offsets, sizes and CRCs
+ * @param hasLaterRival whether a later leader has put an object of the same generation
  */
 public record StoredPiece(
-    Piece piece, Optional<PieceOrigin> origin, boolean isWhole, int checksum) {
+    Piece piece,
+    Optional<PieceOrigin> origin,
+    boolean isWhole,
+    int checksum,
+    boolean hasLaterRival) {
   /** The pieces and metas of a full manifest, and as much garbage. */
   private static final int MAX_OBJECTS = 4 * Manifest.MAX_PIECES;
 
@@ -42,11 +48,15 @@ public record StoredPiece(
   /** Lists a partition's folder and gets each meta, on a worker. Leaves out damaged metas. */
   static List<StoredPiece> readAll(Bucket bucket, String folder) {
     Map<ObjectKey, Bucket.Entry> listed = list(bucket, folder);
+    Map<Long, Integer> lastEpochs = new HashMap<>();
+    listed
+        .keySet()
+        .forEach(key -> lastEpochs.merge(key.generation(), key.leaderEpoch(), Math::max));
     List<StoredPiece> pieces = new ArrayList<>();
     for (ObjectKey key : listed.keySet()) {
       try {
         if (key.kind() == Kind.META) {
-          read(bucket, key, listed).ifPresent(pieces::add);
+          read(bucket, key, listed, lastEpochs.get(key.generation())).ifPresent(pieces::add);
         }
       } catch (BucketException | ApiException failure) {
         if (!TierObjects.isLost(failure)) {
@@ -64,7 +74,7 @@ public record StoredPiece(
       Bucket.Page page = bucket.list(folder + "/", Bucket.Depth.ALL, token);
       for (Bucket.Entry object : page.objects()) {
         ObjectKey.parse(object.key())
-            .filter(key -> key.folder().equals(folder) && key.kind() != Kind.MANIFEST)
+            .filter(key -> key.folder().equals(folder))
             .ifPresent(key -> listed.put(key, object));
       }
       if (listed.size() > MAX_OBJECTS) {
@@ -79,7 +89,10 @@ public record StoredPiece(
   }
 
   private static Optional<StoredPiece> read(
-      Bucket bucket, ObjectKey metaKey, Map<ObjectKey, Bucket.Entry> listed) {
+      Bucket bucket,
+      ObjectKey metaKey,
+      Map<ObjectKey, Bucket.Entry> listed,
+      int lastEpochOfGeneration) {
     Bucket.Entry object = listed.get(metaKey);
     if (object.sizeBytes() == 0 || object.sizeBytes() > PieceMeta.MAX_BYTES) {
       return Optional.empty();
@@ -98,7 +111,13 @@ public record StoredPiece(
               .map(offset -> meta.piece(key, offset, object.modifiedTimestampMs()));
     }
     return piece.map(
-        found -> new StoredPiece(found, meta.origin(), isWhole, meta.chunks().hashCode()));
+        found ->
+            new StoredPiece(
+                found,
+                meta.origin(),
+                isWhole,
+                meta.chunks().hashCode(),
+                lastEpochOfGeneration > key.leaderEpoch()));
   }
 
   /** Empty if the first batch is damaged. */

@@ -60,5 +60,6 @@ public sealed interface TierStep {
       implements TierStep {}
 
   /** Runs {@link PieceChain#of}. Answered by {@code onPiecesFound}. */
-  record FindPieces(String folder, TierPointer pointer) implements TierStep {}
+  record FindPieces(String folder, TierPointer pointer, long localStartOffset)
+      implements TierStep {}
 }

@@ -256,14 +256,17 @@ public final class TieredPartition {
   }
 
   /** Loads the committed manifest, or makes it again. */
-  private TierStep findManifest(Available available, long nowMs) {
+  private TierStep findManifest(long localStartOffset, Available available, long nowMs) {
     if (pointer.startOffset() >= pointer.endOffset() && !uploads.problem.isEmpty()) {
       return manifestAlone(); // All its records are deleted.
     }
     obstacle =
         repairs.unfillable(pointer.startOffset(), available).map(this::unreadable).orElse("");
     return repair(available)
-        .orElse(repairs.isSearchDue(nowMs) ? new FindPieces(folder, pointer) : maybeLoad());
+        .orElse(
+            repairs.isSearchDue(nowMs)
+                ? new FindPieces(folder, pointer, localStartOffset)
+                : maybeLoad());
   }
 
   private String unreadable(Hole hole) {
@@ -337,7 +340,7 @@ public final class TieredPartition {
       return maybeLoad(); // A commit would make garbage of the objects that may have them.
     }
     if (manifest == null) {
-      return findManifest(available, nowMs);
+      return findManifest(localStartOffset, available, nowMs);
     }
     repairs.maybeBegin(manifest.pieces(), checks.lostPieces(), pointer, available, nowMs);
     Optional<TierStep> repair = repair(available);
@@ -428,8 +431,9 @@ public final class TieredPartition {
   }
 
   public void onPiecesFound(List<Piece> pieces, long nowMs) {
-    if (((FindPieces) answered()).pointer().manifest().equals(pointer.manifest())) {
-      repairs.onPiecesFound(pieces, pointer, nowMs);
+    FindPieces search = (FindPieces) answered();
+    if (search.pointer().manifest().equals(pointer.manifest())) {
+      repairs.onPiecesFound(pieces, pointer, search.localStartOffset(), nowMs);
     }
   }
 

@@ -18,11 +18,20 @@
 
   <properties>
     <skipITs>false</skipITs>
+    <!-- The quick test run. The first profiles below make the other runs; docs/testing.md describes them all. -->
+    <gofka.ci>false</gofka.ci>
+    <test.excluded.tags>ci,long</test.excluded.tags>
+    <test.system.classes>io/gofka/system/quick/*IT.java</test.system.classes>
+    <test.leak.detection>simple</test.leak.detection>
+    <test.forks>2</test.forks>
+    <!-- When the library jars and the archives are packed. A run that tests them packs them earlier. -->
+    <artifacts.phase>install</artifacts.phase>
+
     <!-- Unit tests run most code only briefly: with the optimizing compiler they take twice the processor time. -->
     <test.compiler.level>1</test.compiler.level>
     <!-- Every leak of a buffer is found with 0, too. With more, its report shows the last accesses. -->
     <gofka.leak.records>0</gofka.leak.records>
-    <test.jvm>-Xms256m -Xmx1g -XX:+UseSerialGC -Dio.netty.leakDetection.level=paranoid -Dio.netty.leakDetection.targetRecords=${gofka.leak.records}</test.jvm>
+    <test.jvm>-Xms256m -Xmx1g -XX:+UseSerialGC -Dio.netty.leakDetection.level=${test.leak.detection} -Dio.netty.leakDetection.targetRecords=${gofka.leak.records}</test.jvm>
     <client.name>gofka-client-${project.version}</client.name>
     <!-- The JVMs of tests choose their collector, and a second one in these variables would stop them. -->
     <surefire.excludedEnvironmentVariables>JAVA_TOOL_OPTIONS,JDK_JAVA_OPTIONS,_JAVA_OPTIONS</surefire.excludedEnvironmentVariables>
@@ -497,6 +506,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>io.micrometer</groupId>
       <artifactId>micrometer-registry-prometheus</artifactId>
       <version>${micrometer.version}</version>
@@ -685,7 +699,7 @@
           <!-- What a program with the client's jar may have of its own: Vert.x 4, and the oldest Mutiny of Quarkus 3. -->
           <execution>
             <id>copy-older-libraries</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -714,7 +728,7 @@
           <!-- Clients of older lines, each in a JVM of its own with the libraries of its day. -->
           <execution>
             <id>copy-kafka3-client</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -757,7 +771,7 @@
           </execution>
           <execution>
             <id>copy-kafka2-client</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -1156,7 +1170,7 @@
           -->
           <execution>
             <id>testing</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -1365,7 +1379,7 @@
           -->
           <execution>
             <id>client</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -1520,7 +1534,7 @@
           <!-- What others depend on has neither io.gofka.testing, nor our defaults for Logback. -->
           <execution>
             <id>plain</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>shade</goal>
             </goals>
@@ -1551,7 +1565,7 @@
         <executions>
           <execution>
             <id>client</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>add-module-info</goal>
             </goals>
@@ -1578,7 +1592,7 @@
         <executions>
           <execution>
             <id>poms</id>
-            <phase>pre-integration-test</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>copy-resources</goal>
             </goals>
@@ -1606,7 +1620,7 @@
         <executions>
           <execution>
             <id>archive</id>
-            <phase>package</phase>
+            <phase>${artifacts.phase}</phase>
             <goals>
               <goal>single</goal>
             </goals>
@@ -1627,12 +1641,19 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>${surefire.plugin.version}</version>
         <configuration>
-          <!-- With two, a quarter of the time is spent waiting for timers and sockets. -->
-          <forkCount>3</forkCount>
+          <excludedGroups>${test.excluded.tags}</excludedGroups>
+          <forkCount>${test.forks}</forkCount>
           <!-- Begins with the simulations and the browser: started last, a long test keeps one process waiting. -->
           <runOrder>reversealphabetical</runOrder>
-          <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true</argLine>
+          <argLine>${test.jvm} -XX:TieredStopAtLevel=${test.compiler.level} -Dvertx.disableFileCPResolving=true -Dgofka.fork=${surefire.forkNumber}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Leaves out two lines for each class. The tests print their own progress, and Maven the totals. -->
+          <printSummary>false</printSummary>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
+          <systemPropertyVariables>
+            <gofka.ci>${gofka.ci}</gofka.ci>
+            <gofka.reports>${project.build.directory}/surefire-reports</gofka.reports>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
       <plugin>
@@ -1642,12 +1663,19 @@
         <configuration>
           <!-- Not the jar, which lacks io.gofka.testing. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
-          <!-- Most of the time a system test waits: for elections, sessions and clients. -->
-          <forkCount>3</forkCount>
+          <includes>
+            <include>${test.system.classes}</include>
+          </includes>
+          <excludedGroups>${test.excluded.tags}</excludedGroups>
+          <forkCount>${test.forks}</forkCount>
           <runOrder>reversealphabetical</runOrder> <!-- As above. -->
           <argLine>${test.jvm} -XX:TieredStopAtLevel=1 -Dgofka.fork=${surefire.forkNumber}</argLine>
           <trimStackTrace>false</trimStackTrace>
+          <printSummary>false</printSummary>
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
           <systemPropertyVariables>
+            <gofka.ci>${gofka.ci}</gofka.ci>
+            <gofka.reports>${project.build.directory}/failsafe-reports</gofka.reports>
             <logback.configurationFile>${project.build.testOutputDirectory}/logback-test.xml</logback.configurationFile>
             <gofka.jar>${project.build.directory}/gofka.jar</gofka.jar>
             <gofka.clients>${project.build.directory}/clients</gofka.clients>
@@ -1662,7 +1690,6 @@
           </environmentVariables>
           <properties>
             <configurationParameters>
-              junit.jupiter.execution.timeout.testable.method.default = 600 s
               junit.jupiter.execution.timeout.thread.mode.default = SEPARATE_THREAD
             </configurationParameters>
           </properties>
@@ -1809,6 +1836,67 @@
   </build>
 
   <profiles>
+    <!-- A class that -Dtest or -Dit.test names runs even if it has @InCi. Of two active profiles, the later wins. -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded.tags>long</test.excluded.tags>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-system-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.excluded.tags>long</test.excluded.tags>
+        <artifacts.phase>pre-integration-test</artifacts.phase>
+      </properties>
+    </profile>
+    <!-- All tests but those with @InLongRuns. They often wait for timers and sockets, so two cores serve three forks. -->
+    <profile>
+      <id>ci</id>
+      <activation>
+        <property>
+          <name>gofka.ci</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <gofka.ci>true</gofka.ci>
+        <test.excluded.tags>long</test.excluded.tags>
+        <test.system.classes>**/*IT.java</test.system.classes>
+        <test.leak.detection>paranoid</test.leak.detection>
+        <test.forks>3</test.forks>
+        <artifacts.phase>pre-integration-test</artifacts.phase>
+      </properties>
+    </profile>
+    <!-- Every test. Maven lets no profile activate another, so this profile and the next repeat the values of ci. -->
+    <profile>
+      <id>all</id>
+      <activation>
+        <property>
+          <name>gofka.all</name>
+          <value>true</value>
+        </property>
+      </activation>
+      <properties>
+        <gofka.ci>true</gofka.ci>
+        <test.excluded.tags/>
+        <test.system.classes>**/*IT.java</test.system.classes>
+        <test.leak.detection>paranoid</test.leak.detection>
+        <test.forks>3</test.forks>
+        <artifacts.phase>pre-integration-test</artifacts.phase>
+      </properties>
+    </profile>
+    <!-- Every test, with many seeds. Some of its tests measure time, so it has one fork. -->
     <profile>
       <id>long</id>
       <activation>
@@ -1818,6 +1906,12 @@
         </property>
       </activation>
       <properties>
+        <gofka.ci>true</gofka.ci>
+        <test.excluded.tags/>
+        <test.system.classes>**/*IT.java</test.system.classes>
+        <test.leak.detection>paranoid</test.leak.detection>
+        <test.forks>1</test.forks>
+        <artifacts.phase>pre-integration-test</artifacts.phase>
         <test.compiler.level>4</test.compiler.level>
       </properties>
     </profile>
@@ -1827,6 +1921,8 @@
       <properties>
         <surefire.includes>io/gofka/BuildFilesTest,io/gofka/chaos/demo/*Test,io/gofka/common/*Test,io/gofka/log/segment/*Test,io/gofka/protocol/record/*Test,io/gofka/testing/GofkaClusterTest</surefire.includes>
         <it.test>PortableIT</it.test>
+        <test.excluded.tags>long</test.excluded.tags>
+        <artifacts.phase>pre-integration-test</artifacts.phase>
       </properties>
       <build>
         <plugins>
@@ -1834,6 +1930,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
+              <excludedGroups combine.self="override"/>
               <systemPropertyVariables>
                 <gofka.all>true</gofka.all>
               </systemPropertyVariables>

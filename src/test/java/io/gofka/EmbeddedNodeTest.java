@@ -1,5 +1,6 @@
 package io.gofka;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +21,6 @@ import org.slf4j.spi.SLF4JServiceProvider;
 
 /** Nodes in programs that don't log with Logback, each in a process of its own. */
 class EmbeddedNodeTest {
-  private static final int TIMEOUT_SECONDS = 100;
   private static final List<String> GOOD_END =
       List.of("a node at 127.0.0.1", "refused", "the program goes on");
 
@@ -76,7 +76,7 @@ class EmbeddedNodeTest {
             .redirectError(errors.toFile())
             .start();
     try {
-      assertTrue(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS), "the program still runs");
+      assertTrue(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS), "the program still runs");
       assertEquals(0, process.exitValue(), Files.readString(errors));
       return Files.readAllLines(out);
     } finally {

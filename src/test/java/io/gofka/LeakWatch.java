@@ -1,5 +1,7 @@
 package io.gofka;
 
+import static io.gofka.support.Hang.LIMIT_MS;
+
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -19,7 +21,6 @@ import org.slf4j.LoggerFactory;
  * so that a loss is blamed on the class that made it, and not on one that comes later.
  */
 public final class LeakWatch implements BeforeAllCallback, AfterAllCallback {
-  private static final long COLLECTION_LIMIT_MS = 30_000;
 
   private static final Logger DETECTOR =
       (Logger) LoggerFactory.getLogger(ResourceLeakDetector.class);
@@ -55,8 +56,8 @@ public final class LeakWatch implements BeforeAllCallback, AfterAllCallback {
     ReferenceQueue<Object> collected = new ReferenceQueue<>();
     WeakReference<Object> mark = new WeakReference<>(new Object(), collected);
     System.gc();
-    if (collected.remove(COLLECTION_LIMIT_MS) != mark) {
-      throw new AssertionError("nothing is collected within " + COLLECTION_LIMIT_MS + " ms");
+    if (collected.remove(LIMIT_MS) != mark) {
+      throw new AssertionError("nothing is collected within " + LIMIT_MS + " ms");
     }
   }
 

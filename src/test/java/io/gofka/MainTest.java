@@ -1,5 +1,6 @@
 package io.gofka;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +17,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The real process, as far as it comes without serving anybody. */
 class MainTest {
-  private static final int TIMEOUT_SECONDS = 60;
 
   @TempDir private Path folder;
   private final List<String> jvmOptions = new ArrayList<>(List.of("-Xmx128m"));
@@ -96,7 +96,7 @@ class MainTest {
     builder.environment().keySet().removeIf(name -> name.matches("(GOFKA|SERVER|KAFKA)_.*"));
     Process process = builder.start();
     try {
-      if (!process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
         throw new AssertionError("still running: " + command);
       }
       return new Ended(

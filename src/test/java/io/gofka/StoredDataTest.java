@@ -1,5 +1,6 @@
 package io.gofka;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,7 +42,6 @@ class StoredDataTest {
   private static final int PER_CODEC = 300;
   private static final int PARTITIONS = 3;
   private static final long FIRST_TIMESTAMP_MS = 1_700_000_000_000L;
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   @TempDir Path directory;
 

@@ -1,11 +1,12 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.ProcessStats;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -42,7 +43,6 @@ final class ControllersRound {
   private static final int TOPICS_PER_REQUEST = 10;
   private static final int PARTITIONS = 100;
   private static final double MIB = 1024 * 1024;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final Cluster cluster;
   private final Map<Measure, Double> results = new LinkedHashMap<>();
@@ -129,7 +129,6 @@ final class ControllersRound {
     try (Admin admin = admin()) {
       Await.until(
           () -> "all brokers are back",
-          LIMIT,
           () -> admin.describeCluster().nodes().get().size() == NODES);
     }
   }

@@ -1,5 +1,7 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.Patience;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -8,13 +10,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
-import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
 /** Asks a starting broker for Metadata until it answers; a client of the least weight. */
 final class FirstAnswer {
   private static final long RETRY_NANOS = 1_000_000;
-  private static final Duration LIMIT = Duration.ofMinutes(1);
   private static final int CORRELATION_ID = 7;
 
   private FirstAnswer() {}

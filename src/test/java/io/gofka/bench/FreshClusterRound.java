@@ -1,11 +1,12 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,8 +31,6 @@ final class FreshClusterRound {
   private static final Measure CPU = Measure.atMost(FIRST + "processor time of all", "s", 0.4);
   private static final Measure P99 = Measure.forInformation(FIRST + "p99", "ms");
 
-  private static final Duration LIMIT = Duration.ofMinutes(5);
-
   /** The tool's last line, which counts only acknowledged records. */
   private static final Pattern SUMMARY =
       Pattern.compile("(?m)^" + RECORDS + " records sent, ([\\d.]+) records/sec.* (\\d+) ms 99th");
@@ -47,7 +46,7 @@ final class FreshClusterRound {
       var topic = ReplicatedTopic.create(cluster, "first");
       topic.awaitWhole();
       double before = ReplicationRound.cpuSeconds(cluster);
-      var tool = ForkedProcess.run(perfTest(cluster.bootstrap(), topic.name()), LIMIT);
+      var tool = ForkedProcess.run(perfTest(cluster.bootstrap(), topic.name()), LONG_LIMIT);
       double cpuSeconds = ReplicationRound.cpuSeconds(cluster) - before;
       Matcher summary = SUMMARY.matcher(tool.out());
       if (!summary.find()) {

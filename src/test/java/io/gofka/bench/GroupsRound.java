@@ -29,7 +29,6 @@ final class GroupsRound {
   private static final int PARTITIONS = 100;
   private static final int MANY_GROUPS = 10_000;
   private static final int RUNS = 3;
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** Long enough for members to be back at their usual heartbeat interval. */
   private static final Duration AT_REST = Duration.ofSeconds(20);
@@ -135,7 +134,7 @@ final class GroupsRound {
       consumers.forEach(consumer -> owned.put(consumer, Set.of()));
       long beganNs = System.nanoTime();
       consumers.forEach(consumer -> threads.execute(() -> poll(consumer)));
-      Await.until("the group settles", LIMIT, this::isSettled);
+      Await.until("the group settles", this::isSettled);
       return (System.nanoTime() - beganNs) / 1e6;
     }
 
@@ -161,7 +160,7 @@ final class GroupsRound {
     public void close() {
       closed = true;
       threads.shutdown();
-      Await.until("the members have left", LIMIT, threads::isTerminated);
+      Await.until("the members have left", threads::isTerminated);
     }
   }
 }

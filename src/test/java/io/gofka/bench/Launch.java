@@ -1,5 +1,7 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -8,7 +10,6 @@ import io.gofka.system.process.GofkaProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -22,7 +23,6 @@ enum Launch {
   static final Launch CHOSEN =
       Comparison.variable("GOFKA_BENCH_NO_SCRIPT").isPresent() ? JAR : SCRIPT;
 
-  private static final Duration LIMIT = Duration.ofMinutes(5);
   private static final long MIN_ARCHIVE_BYTES = 1 << 20;
 
   String command() {
@@ -58,12 +58,12 @@ enum Launch {
     try (Broker first = GofkaProcess.byScript(Comparison.OTHER, script, variables)) {
       first.start();
       var topics = List.of(script.toString(), "topics", "--bootstrap", first.bootstrap());
-      var result = ForkedProcess.start(topics, variables, null).await(LIMIT);
+      var result = ForkedProcess.start(topics, variables, null).await(LONG_LIMIT);
       if (result.exitCode() != 0) {
         throw new IllegalStateException(topics + " has failed: " + result.all());
       }
     }
-    Await.until("no process writes to " + cache, LIMIT, () -> !isNamedByAProcess(cache));
+    Await.until("no process writes to " + cache, LONG_LIMIT, () -> !isNamedByAProcess(cache));
     try (var files = Files.walk(cache)) {
       if (files.noneMatch(file -> file.toFile().length() > MIN_ARCHIVE_BYTES)) {
         throw new IllegalStateException("no archive was made; delete " + cache + " and try again");

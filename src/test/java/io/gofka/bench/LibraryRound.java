@@ -1,11 +1,13 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
 import java.io.File;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +17,6 @@ import org.apache.kafka.clients.admin.NewTopic;
 
 /** Compares {@code io.gofka.client} with kafka-clients, both against the same Gofka broker. */
 final class LibraryRound {
-  private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final int PARTITIONS = 3;
 
   private static final Measure PRODUCE_RATE =
@@ -63,7 +64,7 @@ final class LibraryRound {
     admin
         .createTopics(List.of(new NewTopic(name, PARTITIONS, (short) 1)))
         .all()
-        .get(1, TimeUnit.MINUTES);
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     return name;
   }
 
@@ -75,7 +76,7 @@ final class LibraryRound {
             + System.getProperty("gofka.jar");
     command.addAll(List.of("-cp", classPath, LibraryLoad.class.getName()));
     command.addAll(List.of(library, broker.bootstrap(), task, topic));
-    ForkedProcess.Result result = ForkedProcess.run(command, LIMIT);
+    ForkedProcess.Result result = ForkedProcess.run(command, LONG_LIMIT);
     if (result.exitCode() != 0) {
       throw new IllegalStateException(result.all());
     }

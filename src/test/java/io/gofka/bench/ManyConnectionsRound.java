@@ -3,7 +3,6 @@ package io.gofka.bench;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.ProcessStats;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -13,7 +12,6 @@ import java.util.Map;
  */
 record ManyConnectionsRound(int connections) implements Round.OfOne {
   private static final int REQUESTS_EACH = 100;
-  private static final Duration CLOSE_LIMIT = Duration.ofMinutes(1);
 
   @Override
   public Map<Measure, Double> run(Broker fresh) throws Exception {
@@ -44,7 +42,6 @@ record ManyConnectionsRound(int connections) implements Round.OfOne {
       }
       Await.until(
           "the node has its " + socketsBefore + " sockets of before",
-          CLOSE_LIMIT,
           () -> ProcessStats.openSockets(broker.pid()) <= socketsBefore);
     }
     return results;

@@ -1,10 +1,11 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +32,6 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
       Measure.forInformation("Their start to all replicas in sync", "ms");
 
   private static final int TOPICS_PER_REQUEST = 10;
-  private static final Duration LIMIT = Duration.ofMinutes(5);
 
   @Override
   public Map<Measure, Double> run(BrokerSettings settings, Function<BrokerSettings, Broker> process)
@@ -86,7 +86,7 @@ record ManyLeadersRound(ManyTopics topics) implements Round {
     List<String> names = topics.names();
     Await.until(
         "all partitions are as they should be",
-        LIMIT,
+        LONG_LIMIT,
         () ->
             admin.describeTopics(names).allTopicNames().get().values().stream()
                 .flatMap(topic -> topic.partitions().stream())

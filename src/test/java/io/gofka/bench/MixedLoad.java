@@ -1,5 +1,7 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Patience;
@@ -42,7 +44,6 @@ final class MixedLoad implements AutoCloseable {
   private static final String STEADY = "steady";
   private static final String QUEUE = "queue";
   private static final Duration POLL = Duration.ofMillis(100);
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** Keeps the disk's use bounded, and lets segments roll and expire all the time. */
   private static final Map<String, String> RETENTION =
@@ -133,7 +134,6 @@ final class MixedLoad implements AutoCloseable {
     }
     Await.until(
         "the group " + name + " is empty and deleted",
-        LIMIT,
         () -> {
           admin.deleteConsumerGroups(List.of(name)).all().get();
           return true;
@@ -223,7 +223,7 @@ final class MixedLoad implements AutoCloseable {
   public void close() {
     finishing = true;
     threads.shutdownNow(); // After finish, none is at work.
-    Await.until("the load has ended", LIMIT, threads::isTerminated);
+    Await.until("the load has ended", threads::isTerminated);
     admin.close(Duration.ZERO);
     steadyProducer.close(Duration.ZERO);
     steadyConsumer.close();

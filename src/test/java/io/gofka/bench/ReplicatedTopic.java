@@ -1,8 +1,9 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Cluster;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -20,7 +21,6 @@ import org.apache.kafka.common.TopicPartition;
 /** A topic with a replica on each of three nodes, of which two must have what is acknowledged. */
 final class ReplicatedTopic {
   static final int NODES = 3;
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private final Cluster cluster;
   private final String name;
@@ -65,7 +65,7 @@ final class ReplicatedTopic {
     try (Admin admin = admin(cluster)) {
       Await.until(
           "all replicas of " + name + " are in sync and led as preferred",
-          LIMIT,
+          LONG_LIMIT,
           () -> isWhole(admin));
     }
   }

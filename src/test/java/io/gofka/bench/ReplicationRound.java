@@ -5,7 +5,6 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.ProcessStats;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -41,7 +40,6 @@ final class ReplicationRound {
 
   private static final int LATENCY_RECORDS = 30_000;
   private static final int ROLLING_WARM_UP = 3_000;
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   private final Cluster cluster;
   private final Map<Measure, Double> results = new LinkedHashMap<>();
@@ -126,7 +124,7 @@ final class ReplicationRound {
   }
 
   private static void awaitSent(SteadyProducer producer, int records) {
-    Await.until(records + " records are sent", LIMIT, () -> producer.sent() >= records);
+    Await.until(records + " records are sent", () -> producer.sent() >= records);
   }
 
   private void rollingRestart() throws Exception {

@@ -1,5 +1,7 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.bench.streams.Auctions;
 import io.gofka.bench.streams.Event;
 import io.gofka.bench.streams.Results;
@@ -11,7 +13,6 @@ import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.ProcessStats;
 import io.gofka.system.process.TestFolders;
 import java.nio.file.Files;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -145,7 +146,7 @@ final class StreamsRound {
       long endMs = System.currentTimeMillis();
       double cpuMs = ProcessStats.cpuSeconds(process.pid()) * 1e3;
       Files.createFile(testbed.folder().resolve(names[1] + ".done"));
-      String out = process.await(Duration.ofMinutes(2)).out();
+      String out = process.await(LIMIT).out();
       measured.requireNoMore(results);
 
       String[] begin = out.substring(out.indexOf(names[1])).split("\\s");

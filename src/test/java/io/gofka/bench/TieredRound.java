@@ -1,5 +1,6 @@
 package io.gofka.bench;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static java.util.stream.Collectors.toMap;
 
 import io.gofka.system.process.Await;
@@ -9,7 +10,6 @@ import io.gofka.system.process.S3Server;
 import io.gofka.system.process.TestFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,7 +50,6 @@ final class TieredRound {
   private static final long BYTES_PER_SECOND = 20_000_000;
   private static final int LATENCY_SECONDS = (int) Math.max(3, 1.5 * GB);
   private static final int BATCH_BYTES = 262_144;
-  private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final String TIERED = "remote.storage.enable";
   private static final String UPLOAD_MS = "gofka.remote.upload.ms";
 
@@ -159,7 +158,7 @@ final class TieredRound {
   private void rclone(String... arguments) {
     List<String> command = new ArrayList<>(rclone);
     command.addAll(List.of(arguments));
-    ForkedProcess.Result result = ForkedProcess.run(command, LIMIT);
+    ForkedProcess.Result result = ForkedProcess.run(command, LONG_LIMIT);
     if (result.exitCode() != 0) {
       throw new IllegalStateException(result.all());
     }
@@ -184,7 +183,7 @@ final class TieredRound {
       for (int second = 1; second <= LATENCY_SECONDS; second++) {
         int records = second * 1_000;
         load.produce(topic, BYTES_PER_SECOND, BATCH_BYTES, "none");
-        Await.until(records + " records are sent", LIMIT, () -> producer.sent() >= records);
+        Await.until(records + " records are sent", LONG_LIMIT, () -> producer.sent() >= records);
       }
     }
     long[] took = producer.sortedSince(1_000);
@@ -211,7 +210,7 @@ final class TieredRound {
           admin.alterPartitionReassignments(target).all().get();
           Await.until(
               partition + " is in sync on " + replicas,
-              LIMIT,
+              LONG_LIMIT,
               () -> inSync(partition) == replicas.size());
         });
   }
@@ -252,7 +251,7 @@ final class TieredRound {
     long end = sum(partitions, OffsetSpec.latest());
     Await.until(
         spec + " of " + partitions,
-        LIMIT,
+        LONG_LIMIT,
         () -> {
           Thread.sleep(POLL_MS); // Asking more often would slow the upload down.
           return sum(partitions, spec) == end;
@@ -263,7 +262,7 @@ final class TieredRound {
     long last = sum(partitions, OffsetSpec.latest()) - partitions.size();
     Await.until(
         partitions + " are uploaded",
-        LIMIT,
+        LONG_LIMIT,
         () -> sum(partitions, OffsetSpec.latestTiered()) == last);
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.cli;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -97,7 +98,7 @@ class GofkaCommandTest {
     starter = config -> Future.succeededFuture(new Node(broken.future()));
     assertEquals(GofkaCommand.RUNNING, run(Map.of(), "server"));
     broken.complete("All log directories have been broken for 60 s");
-    assertEquals(1, exits.poll(10, TimeUnit.SECONDS));
+    assertEquals(1, exits.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
     assertEquals(
         "All log directories have been broken for 60 s. The node stops.\n",
         runnerErrors.toString(StandardCharsets.UTF_8));

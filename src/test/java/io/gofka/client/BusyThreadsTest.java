@@ -1,6 +1,7 @@
 package io.gofka.client;
 
 import static io.gofka.client.Position.earliest;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +20,6 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.net.ClientSSLOptions;
 import io.vertx.core.net.PemTrustOptions;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -33,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client doesn't depend on the worker threads of its user's Vert.x, which has only one. */
 class BusyThreadsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int HANDLERS = 64;
 
   private static GofkaCluster cluster;
@@ -61,7 +60,7 @@ class BusyThreadsTest {
   @AfterEach
   void close() throws Exception {
     released.complete(null);
-    vertx.close().await(1, TimeUnit.MINUTES);
+    vertx.close().await(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** The records have different keys, and fill the partitions evenly. */
@@ -92,7 +91,7 @@ class BusyThreadsTest {
               kafka.send(to.record(record.value())).await().atMost(LIMIT);
               copied.incrementAndGet();
             });
-    Await.until(() -> copied + " are copied", LIMIT, () -> copied.get() == 240);
+    Await.until(() -> copied + " are copied", () -> copied.get() == 240);
   }
 
   @Test
@@ -111,7 +110,7 @@ class BusyThreadsTest {
               return Future.succeededFuture();
             },
             new DeploymentOptions().setThreadingModel(ThreadingModel.WORKER))
-        .await(1, TimeUnit.MINUTES);
+        .await(LIMIT.toSeconds(), TimeUnit.SECONDS);
     assertEquals(1, cluster.records(topic.name()).size());
   }
 
@@ -164,7 +163,7 @@ class BusyThreadsTest {
   }
 
   private void assertRunAtOnce(int handlers) {
-    Await.until(() -> begun + " handlers run", LIMIT, () -> begun.get() >= handlers);
+    Await.until(() -> begun + " handlers run", () -> begun.get() >= handlers);
     assertEquals(handlers, begun.get());
   }
 

@@ -2,6 +2,7 @@ package io.gofka.client;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -18,7 +19,6 @@ import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.infrastructure.Infrastructure;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 
 /** Users' code runs on the executor that they have chosen, in its order. */
 class ExecutorTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static GofkaCluster cluster;
 
@@ -84,7 +83,7 @@ class ExecutorTest {
   }
 
   private void awaitInOrder(int count) {
-    Await.until("all offsets are there", LIMIT, () -> offsets.size() >= count);
+    Await.until("all offsets are there", () -> offsets.size() >= count);
     assertEquals(LongStream.range(0, count).boxed().toList(), List.copyOf(offsets));
     offsets.clear();
   }
@@ -163,12 +162,12 @@ class ExecutorTest {
   @Test
   void executorThatDropsAndRejectsTasksLosesNoAcknowledgement() {
     var single = (ThreadPoolExecutor) Executors.newFixedThreadPool(1);
-    single.submit(() -> new CountDownLatch(1).await(1, TimeUnit.MINUTES)).isDone();
+    single.submit(() -> new CountDownLatch(1).await(LIMIT.toSeconds(), TimeUnit.SECONDS)).isDone();
     try (Gofka kafka = connect(single)) {
       kafka.sendAndForget(topic.record("first"));
       RunningConsumer consumer =
           kafka.consume(topic).group(topic.name(), earliest()).start(r -> note(r.offset()));
-      Await.until("the handler waits for the executor", LIMIT, () -> !single.getQueue().isEmpty());
+      Await.until("the handler waits for the executor", () -> !single.getQueue().isEmpty());
       single.shutdownNow();
       answer(kafka.send(topic.record("second")));
       awaitInOrder(2);
@@ -242,8 +241,8 @@ class ExecutorTest {
       answer(kafka.send(topic.record("k", "v")));
       RunningStreams running = app.on(kafka).start();
       answer(running.ready());
-      Await.until("it counts", LIMIT, () -> answer(running.get(counts, "k")).isPresent());
-      Await.until("it runs", LIMIT, () -> running.status().state() == State.RUNNING);
+      Await.until("it counts", () -> answer(running.get(counts, "k")).isPresent());
+      Await.until("it runs", () -> running.status().state() == State.RUNNING);
       assertTrue(running.status().isConnected());
       running.close();
       answer(running.closed());
@@ -263,15 +262,15 @@ class ExecutorTest {
               .onFailure(FailurePolicy.stop().retries(0))
               .start(record -> Uni.createFrom().failure(cause));
       Set<TopicPartition> all = Set.of(new TopicPartition(topic.name(), 0));
-      Await.until("it has its partition", LIMIT, () -> consumer.status().partitions().equals(all));
+      Await.until("it has its partition", () -> consumer.status().partitions().equals(all));
       assertEquals(State.RUNNING, consumer.status().state());
       assertTrue(guide.Hosting.isReady(consumer));
       consumer.pause();
-      Await.until("it is paused", LIMIT, () -> consumer.status().state() == State.PAUSED);
+      Await.until("it is paused", () -> consumer.status().state() == State.PAUSED);
       assertEquals(all, consumer.status().pausedPartitions());
       consumer.resume();
       answer(kafka.send(topic.record("v")));
-      Await.until("it fails", LIMIT, () -> consumer.status().state() == State.FAILED);
+      Await.until("it fails", () -> consumer.status().state() == State.FAILED);
       assertSame(cause, consumer.status().failure().orElseThrow());
       assertFalse(guide.Hosting.isReady(consumer));
     }

@@ -1,5 +1,6 @@
 package io.gofka.client;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,7 +13,6 @@ import io.gofka.common.Loggers;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 /** Not in the package of the producer, whose own lines are never named as the caller. */
 @SuppressWarnings({"CheckReturnValue", "try"}) // To forget a send is the mistake.
 class ForgottenSendsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
 
   /** So that a send ends at once, without a broker. */

@@ -1,6 +1,7 @@
 package io.gofka.client;
 
 import static io.gofka.client.Position.earliest;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.HostPort;
@@ -11,7 +12,6 @@ import io.gofka.support.SlowLink;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.smallrye.mutiny.Multi;
-import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The client with a broker that is 100 ms away. */
 class SlowLinkTest {
-  private static final Duration LIMIT = Duration.ofSeconds(40);
   private static final int PARTITIONS = 24;
 
   /** Partitions with steady traffic. Several are quiet, since one may be first by chance. */
@@ -88,10 +87,6 @@ class SlowLinkTest {
     kafka.close();
   }
 
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
-  }
-
   private List<SentRecord> send(int count, int partitions, String value) {
     Multi<NewRecord> all =
         Multi.createFrom().range(0, count).map(i -> topic.record("" + i % partitions, value));
@@ -115,13 +110,12 @@ class SlowLinkTest {
                 });
     try {
       int before = records.get();
-      Await.until("records flow", LIMIT, () -> records.get() > before + 300);
+      Await.until("records flow", () -> records.get() > before + 300);
       Multi<NewRecord> large =
           Multi.createFrom().range(BUSY, PARTITIONS).map(i -> topic.record("" + i, LARGE));
       await(kafka.sendAll(large).collect().last());
       Await.until(
           () -> largeRecords + " large records have come",
-          LIMIT,
           () -> largeRecords.get() == PARTITIONS - BUSY);
     } finally {
       traffic.cancel();
@@ -168,7 +162,7 @@ class SlowLinkTest {
   void queueWithOneHandlerKeepsUpAndGetsLargeRecords() {
     send(5_000, BUSY, "small");
     queue().startBlocking(this::note);
-    Await.until(() -> records + " have come", LIMIT, () -> records.get() == 5_000);
+    Await.until(() -> records + " have come", () -> records.get() == 5_000);
     assertLargeRecordsComeAmidSteadyTraffic();
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.client;
 
 import static io.gofka.client.Position.earliest;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +15,6 @@ import io.vertx.core.ThreadingModel;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -31,7 +31,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A client lives as long as its Vert.x, a consumer as long as the verticle that started it. */
 class VerticlesTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static GofkaCluster cluster;
 
@@ -55,7 +54,7 @@ class VerticlesTest {
   }
 
   private static <T> T await(Future<T> answer) throws TimeoutException {
-    return answer.await(1, TimeUnit.MINUTES);
+    return answer.await(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static <T> T await(CompletableFuture<T> answer) throws Exception {

@@ -1,5 +1,6 @@
 package io.gofka.common;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class HostNamesTest {
-  private static final long DEADLINE_MS = 20_000;
 
   private final Vertx vertx = Vertx.vertx();
   private final io.vertx.core.Context context = vertx.getOrCreateContext();
@@ -143,7 +143,7 @@ class HostNamesTest {
   }
 
   private void awaitAddress(String host, String wanted) throws Exception {
-    long deadlineMs = nowMs() + DEADLINE_MS;
+    long deadlineMs = nowMs() + LIMIT_MS;
     while (!address(host).equals(wanted)) {
       if (nowMs() > deadlineMs) {
         throw new AssertionError(host + " is still " + address(host));
@@ -152,7 +152,7 @@ class HostNamesTest {
   }
 
   private void awaitLookups(int count, String host) throws Exception {
-    long deadlineMs = nowMs() + DEADLINE_MS;
+    long deadlineMs = nowMs() + LIMIT_MS;
     while (lookups.get() < count) {
       address(host);
       if (nowMs() > deadlineMs) {
@@ -184,6 +184,6 @@ class HostNamesTest {
   }
 
   private static <T> T get(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(DEADLINE_MS, TimeUnit.MILLISECONDS);
+    return future.toCompletionStage().toCompletableFuture().get(LIMIT_MS, TimeUnit.MILLISECONDS);
   }
 }

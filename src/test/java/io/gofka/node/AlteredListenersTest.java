@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,13 +32,11 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What administrators do to the listeners of a broker that runs. */
-@Timeout(120)
 class AlteredListenersTest {
   private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
   private static final ConfigResource ALL = new ConfigResource(ConfigResource.Type.BROKER, "");
@@ -81,11 +80,14 @@ class AlteredListenersTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(30, TimeUnit.SECONDS);
+    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static Admin admin(String host, int port) {

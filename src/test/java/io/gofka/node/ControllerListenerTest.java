@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,11 +29,9 @@ import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Kafka's admin client gets with {@code bootstrap.controllers}. */
-@Timeout(60)
 class ControllerListenerTest {
   @TempDir Path folder;
 
@@ -81,11 +80,14 @@ class ControllerListenerTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(20, TimeUnit.SECONDS);
+    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static void assertRefused(Class<? extends Exception> error, KafkaFuture<?> future) {

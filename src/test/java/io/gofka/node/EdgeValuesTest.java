@@ -20,11 +20,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A node with extreme values does a transaction, serves a group and keeps its offset. */
-@Timeout(90)
 class EdgeValuesTest {
   /** Times that a client would have to wait for. */
   private static final String WAITED_FOR =

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -16,7 +17,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class EventLoopsTest {
-  private static final int LIMIT_SECONDS = 60;
 
   @Test
   void loopThatWaitsInAnEventIsToldWithTheStackOfTheWait() throws Exception {
@@ -43,9 +43,9 @@ class EventLoopsTest {
                   0,
                   () ->
                       Future.succeededFuture(
-                          told.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join()));
+                          told.orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join()));
       ILoggingEvent warning =
-          event.toCompletionStage().toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+          event.toCompletionStage().toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
       assertTrue(warning.getFormattedMessage().contains("has been blocked for"));
       long here =
           Arrays.stream(warning.getThrowableProxy().getStackTraceElementProxyArray())
@@ -56,7 +56,11 @@ class EventLoopsTest {
       System.clearProperty(EventLoops.BLOCKED_MS);
       logger.detachAppender(appender);
       logger.setAdditive(true);
-      vertx.close().toCompletionStage().toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+      vertx
+          .close()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.chaos.fault.Fault;
@@ -17,7 +18,6 @@ import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +32,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Faults on purpose in a cluster of three controllers and two brokers, all in this process. */
-@Timeout(90)
 class FaultsInClusterTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final List<String> CONTROLLERS = List.of("c1", "c2", "c3");
   private static final List<String> BROKERS = List.of("b1", "b2");
 
@@ -134,7 +131,10 @@ class FaultsInClusterTest {
 
   private static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+      return future
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (Exception failure) {
       throw new AssertionError(failure);
     }
@@ -185,7 +185,7 @@ class FaultsInClusterTest {
   }
 
   private static void until(String what, Callable<Boolean> condition) {
-    Await.until(what, LIMIT, condition);
+    Await.until(what, condition);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,10 +21,8 @@ import io.gofka.platform.security.sasl.PasswordCheck;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
-import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.security.auth.callback.Callback;
@@ -55,19 +53,16 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Kafka's clients log in at a node, with each mechanism. */
-@Timeout(240)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LoginTest {
   private static final String MODULES = "org.apache.kafka.common.security.";
   private static final String INVALID = "Authentication failed: Invalid username or password";
-  private static final Duration LIMIT = Duration.ofSeconds(90);
 
   private final TestIssuer issuer = new TestIssuer();
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -125,10 +120,6 @@ class LoginTest {
     issuer.close();
     await(node.stop());
     assertEquals(List.of(), lines().filter(line -> line.contains("-secret")).toList());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(90, TimeUnit.SECONDS);
   }
 
   private Stream<String> lines() {
@@ -327,7 +318,6 @@ class LoginTest {
     try (Admin admin = admin("SCRAM-SHA-512", "admin", "admin-secret")) {
       Await.until(
           "a re-authentication",
-          LIMIT,
           () -> {
             admin.describeCluster().clusterId().get();
             return admin.metrics().values().stream()

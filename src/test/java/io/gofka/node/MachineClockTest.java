@@ -1,12 +1,13 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.MovableClock;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.system.process.Await;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,23 +28,16 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What a node does when its clock is moved on. */
-@Timeout(60)
 class MachineClockTest {
   private static final TopicPartition PARTITION = new TopicPartition("records", 0);
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final MovableClock clock = new MovableClock();
   private final Machine machine = Machine.inMemory(clock, 2, 64 << 20);
   private final Map<String, Object> client = new HashMap<>();
   private KafkaProducer<String, String> producer;
   private Admin admin;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-  }
 
   @BeforeEach
   void start() throws Exception {
@@ -72,7 +66,7 @@ class MachineClockTest {
   }
 
   private void advance(Duration duration) throws Exception {
-    clock.advance(duration).toCompletableFuture().get(20, TimeUnit.SECONDS);
+    clock.advance(duration).toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private void createTopic(int partitions, Map<String, String> configs) throws Exception {
@@ -124,7 +118,6 @@ class MachineClockTest {
       consumer.assign(List.of(PARTITION));
       Await.until(
           "only the last record of each key is left",
-          LIMIT,
           () -> {
             consumer.seekToBeginning(List.of(PARTITION));
             var found = consumer.poll(Duration.ofSeconds(1)).records(PARTITION);
@@ -143,7 +136,7 @@ class MachineClockTest {
     advance(Duration.ofDays(7).minusMinutes(1));
     assertEquals(Set.of(PARTITION), committed());
     advance(Duration.ofMinutes(2));
-    Await.until("the offset is gone", LIMIT, () -> committed().isEmpty());
+    Await.until("the offset is gone", () -> committed().isEmpty());
   }
 
   private Set<TopicPartition> committed() throws Exception {
@@ -176,7 +169,6 @@ class MachineClockTest {
       try (var dying = member("dying")) {
         Await.until(
             "both have a partition, and send heartbeats",
-            LIMIT,
             () -> {
               living.poll(Duration.ofMillis(50));
               dying.poll(Duration.ofMillis(50));
@@ -189,7 +181,6 @@ class MachineClockTest {
       advance(Duration.ofMinutes(10));
       Await.until(
           "the living member has both partitions",
-          LIMIT,
           () -> {
             living.poll(Duration.ofMillis(50));
             return living.assignment().size() == 2;

@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,24 +38,17 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that are killed and started again while their process goes on. */
-@Timeout(60)
 class MachineTest {
   private static final int MIB = 1 << 20;
   private static final TopicPartition PARTITION = new TopicPartition("records", 0);
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private final MovableClock clock = new MovableClock();
   private Machine machine = Machine.inMemory(clock, 1, 64 * MIB);
   private String folder = "/in/memory";
   private GofkaNode node;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-  }
 
   private Future<GofkaNode> begin(String... more) {
     Map<String, String> settings = new HashMap<>();
@@ -104,7 +99,7 @@ class MachineTest {
               }
             });
       }
-      assertTrue(some.await(20, TimeUnit.SECONDS));
+      assertTrue(some.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
       await(node.kill());
       producer.close(Duration.ZERO);
     }
@@ -175,7 +170,6 @@ class MachineTest {
         ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
     Await.until(
         () -> "these end: " + newThreads(before, thread -> true),
-        LIMIT,
         () -> newThreads(before, thread -> true).isEmpty());
     start("kafka.listeners", "PLAINTEXT://127.0.0.1:" + port);
   }
@@ -226,7 +220,6 @@ class MachineTest {
       admin.deleteTopics(List.of(PARTITION.topic())).all().get();
       Await.until(
           "records are accepted again",
-          LIMIT,
           () -> {
             if (!admin.listTopics().names().get().contains(PARTITION.topic())) {
               createTopic(bootstrap, Map.of());

@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -36,24 +38,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka mirror}, with a source that asks for a certificate and a password. */
-@Timeout(60)
 class MirrorCommandTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String PASSWORD = "hush-hush";
   private static final String AWKWARD = PASSWORD + "\"; \\n $1 \\";
 
@@ -115,13 +112,6 @@ class MirrorCommandTest {
   @AfterAll
   static void stop() throws Exception {
     await(Future.all(node.stop(), source.stop()));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static String address(GofkaNode of) {
@@ -343,9 +333,7 @@ class MirrorCommandTest {
     update("broken", new UpdateMirrorCommand().creations(List.of(topic)));
 
     Await.until(
-        () -> mirror(0, "broken"),
-        LIMIT,
-        () -> mirror(0, "broken").contains("correct --source-config"));
+        () -> mirror(0, "broken"), () -> mirror(0, "broken").contains("correct --source-config"));
     assertPrints(0, "promote broken --force --yes", "1 topic accepts writes.");
     mirror(0, "remove broken");
   }
@@ -360,7 +348,7 @@ class MirrorCommandTest {
 
   /** Waits until the manager has created it. */
   private static UUID copied(String name) throws Exception {
-    Await.until(() -> "topic " + name, LIMIT, () -> await(imageOf(node)).topic(name).isPresent());
+    Await.until(() -> "topic " + name, () -> await(imageOf(node)).topic(name).isPresent());
     return await(imageOf(node)).topic(name).orElseThrow().id();
   }
 

@@ -1,6 +1,7 @@
 package io.gofka.node;
 
 import static io.gofka.platform.config.BrokerNetworkKeys.LISTENERS;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
@@ -30,7 +31,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class NodeRegistrationTest {
@@ -55,7 +55,6 @@ class NodeRegistrationTest {
   }
 
   @Test
-  @Timeout(60)
   void onlyBrokerThatIsUnregisteredBeforeItsRegistrationIsAnsweredRegistersAgain()
       throws Exception {
     Vertx vertx = Vertx.vertx();
@@ -84,7 +83,7 @@ class NodeRegistrationTest {
       bus.delivered(ImageAddresses.METADATA_CHANGED).await();
       answer.complete(new CommandResult<>(new Registration(1, "cluster", epoch), epoch));
 
-      assertNotNull(asked.poll(10, TimeUnit.SECONDS));
+      assertNotNull(asked.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
     } finally {
       vertx.close().await();
     }

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.MovableClock;
@@ -8,36 +9,27 @@ import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Nodes of which none knows the address of another. DiscoveryIT has a short form of this. */
 @InLongRuns
-@Timeout(120)
 class NodesFindEachOtherTest {
   private static final int MIB = 1 << 20;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final MovableClock clock = new MovableClock();
   private final Map<Integer, Machine> machines = new TreeMap<>();
   private final Map<Integer, GofkaNode> nodes = new TreeMap<>();
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
-  }
 
   /** Each start takes place at another port. */
   private Future<GofkaNode> start(int id, String roles, Map<String, String> discovery) {
@@ -81,7 +73,6 @@ class NodesFindEachOtherTest {
     Set<Integer> seen = new HashSet<>();
     Await.until(
         () -> "brokers " + ids + "; there are " + seen,
-        LIMIT,
         () -> {
           seen.clear();
           seen.addAll(
@@ -114,7 +105,6 @@ class NodesFindEachOtherTest {
       await(start(3, "broker", names));
       Await.until(
           () -> "both replicas are in sync",
-          LIMIT,
           () ->
               admin
                       .describeTopics(List.of("made-by-both"))

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -49,12 +50,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Nodes with an authorizer, and Kafka's clients as User:ANONYMOUS. */
-@Timeout(300)
 class PermissionsTest {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String ME = "principal=\"User:ANONYMOUS\" host=127.0.0.1 ";
   private static final String AUTHORIZER = "kafka.authorizer.class.name";
   private static final Map<String, String> CLOSED = Map.of(AUTHORIZER, "StandardAuthorizer");
@@ -240,7 +238,7 @@ class PermissionsTest {
       get(producer.send(new ProducerRecord<>("orders", "one")));
       producer.commitTransaction();
       consumer.subscribe(List.of("orders"));
-      Await.until("the record", LIMIT, () -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
+      Await.until("the record", () -> !consumer.poll(Duration.ofMillis(100)).isEmpty());
       consumer.commitSync();
       var options = new DescribeTopicsOptions().includeAuthorizedOperations(true);
       assertEquals(

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,10 +17,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(60)
 class PortInUseTest {
   @TempDir private Path folder;
 
@@ -46,7 +45,7 @@ class PortInUseTest {
                 GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of()))
                     .toCompletionStage()
                     .toCompletableFuture()
-                    .get(20, TimeUnit.SECONDS));
+                    .get(LIMIT.toSeconds(), TimeUnit.SECONDS));
     return assertInstanceOf(StartException.class, failed.getCause()).getMessage();
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,7 +22,6 @@ import io.gofka.protocol.record.RecordBatchBuilder;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.vertx.core.Future;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
@@ -48,14 +49,12 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Transactions as Kafka's own consumer and admin client see them. Nobody coordinates transactions
  * yet: they are written over the node's bus.
  */
-@Timeout(90)
 class ReadCommittedTest {
   private static final Duration POLL = Duration.ofMillis(500);
 
@@ -97,14 +96,11 @@ class ReadCommittedTest {
     return String.join(",", node.bootstrapAddresses());
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-  }
-
   private void create(String topic) throws Exception {
     NewTopic wanted = new NewTopic(topic, 1, (short) 1);
     wanted.configs(Map.of("internal.segment.bytes", "2000", "index.interval.bytes", "200"));
-    Uuid id = admin.createTopics(List.of(wanted)).topicId(topic).get(20, TimeUnit.SECONDS);
+    Uuid id =
+        admin.createTopics(List.of(wanted)).topicId(topic).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     partition =
         new TopicIdPartition(
             new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()), topic, 0);
@@ -237,7 +233,7 @@ class ReadCommittedTest {
                 return values;
               });
       end(2, EndTxnMarker.Type.COMMIT);
-      assertEquals(List.of("in it", "after"), waiting.get(20, TimeUnit.SECONDS));
+      assertEquals(List.of("in it", "after"), waiting.get(LIMIT.toSeconds(), TimeUnit.SECONDS));
     }
   }
 
@@ -250,7 +246,7 @@ class ReadCommittedTest {
         admin
             .describeProducers(List.of(kafkas()))
             .partitionResult(kafkas())
-            .get(20, TimeUnit.SECONDS);
+            .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     Map<Long, ProducerState> byId = new HashMap<>();
     state.activeProducers().forEach(producer -> byId.put(producer.producerId(), producer));
     assertEquals(2, byId.size());

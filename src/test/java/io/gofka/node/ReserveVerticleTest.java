@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,7 +35,7 @@ class ReserveVerticleTest {
           .transform(stopped -> vertx.close())
           .toCompletionStage()
           .toCompletableFuture()
-          .get(10, TimeUnit.SECONDS);
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     }
     assertEquals(List.of(), List.copyOf(failures));
     assertTrue(Files.exists(directory.resolve(FileReserve.NAME)));

@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,7 +18,6 @@ import io.gofka.schema.Version;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -90,7 +89,6 @@ class SchemaRegistryTest {
     for (GofkaNode broker : BROKERS) {
       Await.until(
           "the broker knows of the deletion",
-          Duration.ofSeconds(30),
           () ->
               await(
                       broker
@@ -180,10 +178,7 @@ class SchemaRegistryTest {
       mirror.commitTransaction();
     }
 
-    Await.until(
-        "the commit is read",
-        Duration.ofSeconds(30),
-        () -> await(registry(0).subjects("", true)).contains("s902"));
+    Await.until("the commit is read", () -> await(registry(0).subjects("", true)).contains("s902"));
     assertEquals(List.of("s902"), await(registry(0).subjects("", true)));
   }
 
@@ -236,9 +231,5 @@ class SchemaRegistryTest {
 
   private static RegistryException refusal(Future<?> call) {
     return (RegistryException) assertThrows(ExecutionException.class, () -> await(call)).getCause();
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 }

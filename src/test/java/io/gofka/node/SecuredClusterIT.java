@@ -1,5 +1,6 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -34,7 +35,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** Three nodes in this process, whose connections to each other get protected. */
 @InLongRuns
 class SecuredClusterIT {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final List<Integer> IDS = List.of(1, 2, 3);
   private static final String SECRET = "server.cluster.secret";
   private static final String OLD = "the-old-secret-of-the-cluster";
@@ -79,7 +79,7 @@ class SecuredClusterIT {
     IDS.forEach(id -> starting.add(start(id, protection)));
     await(Future.all(starting));
     try (Admin admin = Admin.create(client)) {
-      Await.until("three brokers", LIMIT, () -> admin.describeCluster().nodes().get().size() == 3);
+      Await.until("three brokers", () -> admin.describeCluster().nodes().get().size() == 3);
       NewTopic topic =
           new NewTopic("orders", 3, (short) 3).configs(Map.of("min.insync.replicas", "3"));
       admin.createTopics(List.of(topic)).all().get();

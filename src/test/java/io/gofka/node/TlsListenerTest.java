@@ -2,6 +2,7 @@ package io.gofka.node;
 
 import static io.gofka.common.tls.TestCertificates.pem;
 import static io.gofka.common.tls.TestCertificates.write;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -21,7 +22,6 @@ import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.netty.handler.ssl.OpenSsl;
-import io.vertx.core.Future;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -54,7 +53,6 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
@@ -63,7 +61,6 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's clients at the TLS listeners of one node, with each implementation of TLS. */
-@Timeout(240)
 @ParameterizedClass
 @ValueSource(strings = {"BoringSSL", "SunJSSE"})
 class TlsListenerTest {
@@ -134,10 +131,6 @@ class TlsListenerTest {
   @AfterEach
   void closeLog() {
     log.close();
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
   }
 
   private static Map<String, Object> client(int port, Map<String, String> tls, String... more) {
@@ -378,7 +371,6 @@ class TlsListenerTest {
         write(folder.resolve("node.pem"), pem(next));
         Await.until(
             "the node shows " + name,
-            Duration.ofSeconds(90),
             // Await would try again after an exception.
             () -> assertDoesNotThrow(() -> shownUnderLoad(traffic)).equals(next.certificate()));
       }
@@ -424,7 +416,6 @@ class TlsListenerTest {
       List<byte[]> read = new ArrayList<>();
       Await.until(
           "all records are read",
-          Duration.ofSeconds(90),
           () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(record -> read.add(record.value()));
             return read.size() >= sent.size();

@@ -1,5 +1,7 @@
 package io.gofka.node;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +10,6 @@ import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.disk.StrictDisks;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
-import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -34,12 +35,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A whole node on disks with the rules of Windows and macOS. */
-@Timeout(120)
 class WindowsRulesTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int RECORDS = 8;
   private static final String A = Path.of("/a").toAbsolutePath().toString();
   private static final String B = Path.of("/b").toAbsolutePath().toString();
@@ -57,10 +55,6 @@ class WindowsRulesTest {
           "retry.backoff.ms", 10);
   private GofkaNode node;
   private Admin admin;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
-  }
 
   @BeforeEach
   void start() throws Exception {
@@ -108,7 +102,9 @@ class WindowsRulesTest {
         new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
       for (String topic : topics) {
         for (String value : values(topic, 0)) {
-          producer.send(new ProducerRecord<>(topic, "key", value)).get(30, TimeUnit.SECONDS);
+          producer
+              .send(new ProducerRecord<>(topic, "key", value))
+              .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
       }
     }
@@ -141,7 +137,6 @@ class WindowsRulesTest {
     admin.alterReplicaLogDirs(Map.of(replica, directory)).all().get();
     Await.until(
         topic + " is in " + directory,
-        LIMIT,
         () -> {
           var where = admin.describeReplicaLogDirs(List.of(replica)).all().get().get(replica);
           return directory.equals(where.getCurrentReplicaLogDir())
@@ -188,13 +183,15 @@ class WindowsRulesTest {
       assertEquals(values("cut", 5), read("cut"));
       assertEquals(values("moved", 0), read("moved"));
       assertEquals(values("deleted", 0), read("deleted"));
-      clock.advance(Duration.ofDays(8)).toCompletableFuture().get(30, TimeUnit.SECONDS);
+      clock
+          .advance(Duration.ofDays(8))
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
       var first = admin.listOffsets(Map.of(partition("expiring"), OffsetSpec.earliest()));
       assertEquals(RECORDS, first.partitionResult(partition("expiring")).get().offset());
-      Await.until("the log is compacted", LIMIT, () -> read("compacted").size() <= 2);
+      Await.until("the log is compacted", () -> read("compacted").size() <= 2);
       Await.until(
           "deleted folders are gone",
-          LIMIT,
           () -> stored(A + "/logs", B + "/logs").stream().noneMatch(name -> name.contains("-0.")));
     } finally {
       done.set(true);

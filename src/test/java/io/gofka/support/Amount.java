@@ -5,7 +5,7 @@ package io.gofka.support;
  * tries a sample; {@code -Dgofka.long=true} tries as much as a release needs.
  */
 public final class Amount {
-  private static final boolean LONG = Boolean.getBoolean("gofka.long");
+  private static final boolean LONG = TestRun.CURRENT == TestRun.LONG;
 
   private Amount() {}
 
@@ -24,6 +24,15 @@ public final class Amount {
   }
 
   public static int of(int sample, int whole) {
-    return LONG ? whole : sample;
+    return of(sample, sample, whole);
+  }
+
+  /** The amount for the current {@link TestRun}. */
+  public static int of(int quick, int ci, int whole) {
+    return switch (TestRun.CURRENT) {
+      case QUICK -> quick;
+      case CI -> ci;
+      case LONG -> whole;
+    };
   }
 }

@@ -1,5 +1,7 @@
 package io.gofka.support;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -11,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 
 /** An event loop for what a test wants to happen on one; the test waits until it has happened. */
 public final class TestLoop {
-  private static final int PATIENCE_SECONDS = 60;
 
   private final ContextInternal context;
 
@@ -48,7 +49,7 @@ public final class TestLoop {
       return future
           .toCompletionStage()
           .toCompletableFuture()
-          .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       throw (Exception) failed.getCause();
     }

@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.failureOf;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
@@ -113,7 +113,6 @@ class AdminAnswersIT {
         var metadata = new MetadataRequestData().setTopics(List.of(asked));
         Await.until(
             topic + " exists",
-            LIMIT,
             () -> {
               var answer = broker.ask(metadata, 9, MetadataResponseData.class);
               return answer.topics().find(topic).partitions().size() == NUM_PARTITIONS.get(id);
@@ -359,7 +358,6 @@ class AdminAnswersIT {
       for (ConfigResource resource : List.of(broker, all)) {
         Await.until(
             resource + " has kept them",
-            LIMIT,
             () -> {
               var shown = get(admin.describeConfigs(List.of(resource)).all()).get(resource);
               return names.stream()

@@ -1,7 +1,8 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.Await;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.config.ConfigResource;
  * Every error is kept: none may come while the cluster works.
  */
 final class AdminLoad implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
 
   private final String bootstrap;
   private final String prefix;
@@ -101,7 +101,6 @@ final class AdminLoad implements AutoCloseable {
   private static void describe(Admin admin, String topic) throws Exception {
     Await.until(
         topic + " has two partitions",
-        LIMIT,
         () ->
             KafkaClients.get(admin.describeTopics(Set.of(topic)).allTopicNames())
                     .get(topic)
@@ -120,7 +119,7 @@ final class AdminLoad implements AutoCloseable {
   void awaitProgress() {
     int enough = rounds.get() + 2;
     Await.until(
-        () -> "admin calls are answered; errors: " + errors(), LIMIT, () -> rounds.get() >= enough);
+        () -> "admin calls are answered; errors: " + errors(), () -> rounds.get() >= enough);
   }
 
   /** Ends after the round that has begun. */

@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +17,6 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,6 @@ import org.junit.jupiter.api.Test;
  * The archive of the build, unpacked elsewhere, with a node that was started as the README says.
  */
 class ArchiveIT {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
-  private static final Duration BACKGROUND_LIMIT = Duration.ofMinutes(8);
 
   private static final Path FOLDER = TestFolders.create("archive with spaces");
   private static final Map<String, String> ENVIRONMENT = new HashMap<>();
@@ -50,7 +49,6 @@ class ArchiveIT {
     node = start("exec " + readme("./mvnw").lines().skip(1).findFirst().orElseThrow());
     Await.until(
         () -> "the node is ready: " + node.out() + node.err(),
-        LIMIT,
         () -> node.out().contains("is ready for"));
   }
 
@@ -120,14 +118,13 @@ class ArchiveIT {
     try (ForkedProcess other = start("GOFKA_OPTS=-Xmx200m " + own + " exec" + gofka)) {
       Await.until(
           () -> "there is an archive, and nothing else of its making: " + other.err(),
-          BACKGROUND_LIMIT,
+          LONG_LIMIT,
           ArchiveIT::hasClassArchive);
     }
     out(
         "for f in cache/gofka/*.jsa; do dd if=/dev/zero of=$f bs=1048576 seek=1 count=20 conv=notrunc; done");
     out("GOFKA_OPTS=-Xmx200m" + gofka + "topics");
-    Await.until(
-        () -> "the damaged archive is made again", BACKGROUND_LIMIT, ArchiveIT::hasClassArchive);
+    Await.until(() -> "the damaged archive is made again", LONG_LIMIT, ArchiveIT::hasClassArchive);
     String loaded = out("GOFKA_OPTS='-Xmx200m -Xlog:class+load'" + gofka + "topics");
     assertTrue(loaded.contains("TopicsCommand source: shared objects file"));
 

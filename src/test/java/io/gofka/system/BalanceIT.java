@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -40,14 +40,12 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Partitions move between three nodes while a producer writes into them, as {@code gofka cluster
  * balance} and Kafka's own admin client want it. {@code -Dgofka.peer=kafka} lets the command work
  * on Apache Kafka.
  */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 @SuppressWarnings("try") // A load is there to go on, nobody asks it.
 class BalanceIT {
   private static final String TOPIC = "balanced";
@@ -89,7 +87,6 @@ class BalanceIT {
   private void awaitWhole() {
     Await.until(
         "all replicas are in sync",
-        LIMIT,
         () -> partitions().stream().allMatch(one -> one.isr().size() == one.replicas().size()));
   }
 
@@ -131,7 +128,6 @@ class BalanceIT {
   private void assertNothingToDo() {
     Await.until(
         () -> "each broker knows of the moves:\n" + balance("--dry-run"),
-        LIMIT,
         () -> balance("--dry-run").contains("Nothing to do."));
     String told = balance();
     assertTrue(told.contains("Nothing to do."), told);
@@ -236,7 +232,6 @@ class BalanceIT {
               .all());
       Await.until(
           "nothing moves any more",
-          LIMIT,
           () -> get(admin.listPartitionReassignments().reassignments()).isEmpty());
       assertEquals(List.of(3, 1), ids(partitions().get(0)));
       assertEquals(List.of(3, 2), ids(partitions().get(1)));

@@ -29,8 +29,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Processes of {@code gofka demo} are killed on purpose, and the cluster tells how it recovers. */
 @InLongRuns
 class ChaosIT {
-  private static final Duration START = Duration.ofSeconds(60);
-  private static final Duration STORY = Duration.ofSeconds(90);
 
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -43,8 +41,8 @@ class ChaosIT {
     demo = Demo.start(TestFolders.create("chaos"), "--brokers=3", "--controllers=1");
     page = demo.page();
     demo.bootstrap();
-    Await.until("producers send", START, () -> acked() > 0);
-    Await.until("all brokers have reported to the page", START, () -> brokersThatTakeFaults() == 3);
+    Await.until("producers send", () -> acked() > 0);
+    Await.until("all brokers have reported to the page", () -> brokersThatTakeFaults() == 3);
   }
 
   private static long brokersThatTakeFaults() {
@@ -113,7 +111,6 @@ class ChaosIT {
     JsonObject[] story = {new JsonObject()};
     Await.until(
         () -> "the story ends: " + story[0].encodePrettily(),
-        STORY,
         () -> {
           story[0] = ask(to("/views/chaos?story=" + id)).getJsonObject("story", new JsonObject());
           return !story[0].getString("outcome", "").isEmpty();

@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
@@ -95,7 +95,6 @@ class ClientConsumerIT {
   private static void awaitAllCommitted(String group, long records) {
     Await.until(
         "all is committed",
-        LIMIT,
         () -> committed(group).values().stream().mapToLong(offset -> offset).sum() == records);
   }
 
@@ -108,9 +107,9 @@ class ClientConsumerIT {
     for (int kill = 0; kill < 2; kill++) {
       Map<Integer, Long> from = committed(group);
       try (var process = ConsumerProgram.start(FIXTURE.bootstrap(), topic.name(), group)) {
-        Await.until("offsets are committed", LIMIT, () -> !committed(group).equals(from));
+        Await.until("offsets are committed", () -> !committed(group).equals(from));
         long lines = lines(process);
-        Await.until("more records are handled", LIMIT, () -> lines(process) > lines + 500);
+        Await.until("more records are handled", () -> lines(process) > lines + 500);
         process.kill();
         check(ConsumerProgram.steps(process), from, committed(group), handled);
       }
@@ -166,9 +165,9 @@ class ClientConsumerIT {
     Collection<String> second = new ConcurrentLinkedQueue<>();
     var consumer = kafka.consume(topic).group(group, Position.earliest()).concurrency(4);
     var leaving = consumer.startBlocking(record -> handleSlowly(record, first));
-    Await.until("the first member works", LIMIT, () -> first.size() > 100);
+    Await.until("the first member works", () -> first.size() > 100);
     var staying = consumer.startBlocking(record -> handleSlowly(record, second));
-    Await.until("the second member works", LIMIT, () -> second.size() > 100);
+    Await.until("the second member works", () -> second.size() > 100);
     leaving.close();
     awaitAllCommitted(group, records);
     staying.close();
@@ -201,7 +200,7 @@ class ClientConsumerIT {
             .group(group, Position.earliest())
             .instanceId("i1")
             .startBlocking(record -> topics.add(record.topic()));
-    Await.until("all is handled", LIMIT, () -> topics.size() >= records);
+    Await.until("all is handled", () -> topics.size() >= records);
     consumer.close();
     assertEquals(Collections.nCopies(records, topic.name()), List.copyOf(topics));
   }
@@ -284,7 +283,7 @@ class ClientConsumerIT {
             .group(group, Position.earliest())
             .concurrency(4)
             .startBlocking(record -> handleSlowly(record, handled));
-    Await.until("the consumer works", LIMIT, () -> handled.size() > 500);
+    Await.until("the consumer works", () -> handled.size() > 500);
     FIXTURE.broker().kill();
     FIXTURE.broker().start();
     awaitAllCommitted(group, records);
@@ -313,14 +312,14 @@ class ClientConsumerIT {
                   handled.add(record.value());
                   return Uni.createFrom().voidItem();
                 });
-    Await.until("the record is handled", LIMIT, () -> handled.contains("v0"));
+    Await.until("the record is handled", () -> handled.contains("v0"));
 
     get(admin.deleteTopics(List.of(topic.name())).all());
-    Await.until("the partitions are given away", LIMIT, () -> revoked.size() == PARTITIONS);
+    Await.until("the partitions are given away", () -> revoked.size() == PARTITIONS);
     createTopic(admin, topic.name(), PARTITIONS, Map.of());
     kafka.send(topic.record("key", "of the new topic")).await().atMost(LIMIT);
 
-    Await.until("it goes on", LIMIT, () -> handled.contains("of the new topic"));
+    Await.until("it goes on", () -> handled.contains("of the new topic"));
     consumer.close();
   }
 

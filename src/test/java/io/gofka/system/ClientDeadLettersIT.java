@@ -2,7 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -149,7 +149,7 @@ class ClientDeadLettersIT {
   }
 
   private void awaitHandled(String... values) {
-    Await.until(() -> "only " + handled, LIMIT, () -> handled.containsAll(List.of(values)));
+    Await.until(() -> "only " + handled, () -> handled.containsAll(List.of(values)));
   }
 
   @ParameterizedTest
@@ -173,7 +173,7 @@ class ClientDeadLettersIT {
     var consumer = kafka.consume(Topic.of(orders.name(), Codec.string(), codec));
     start(kind, consumer, dead, this::handleUnlessPoison);
 
-    Await.until("all is done", LIMIT, () -> handled.size() + read(dead).size() >= 2);
+    Await.until("all is done", () -> handled.size() + read(dead).size() >= 2);
     assertEquals(Set.of("first", "second"), handled);
     assertEquals(List.of(), read(dead));
   }
@@ -208,7 +208,6 @@ class ClientDeadLettersIT {
     awaitLetters(second, 2);
     Await.until(
         "both have failed at all that they can read",
-        LIMIT,
         () -> events.stream().filter(ConsumerEvent.Failed.class::isInstance).count() >= 6);
     send(dead, "b", "last of one");
     send(second, "b", "last of two");

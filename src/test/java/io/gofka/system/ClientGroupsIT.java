@@ -2,7 +2,6 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
@@ -106,7 +105,6 @@ class ClientGroupsIT {
   private static void balanced(int partitions, GroupShare... members) {
     Await.until(
         () -> partitions + " partitions are shared by " + List.of(members),
-        LIMIT,
         () -> {
           List<TopicPartition> all = new ArrayList<>();
           int most = (partitions + members.length - 1) / members.length;
@@ -131,7 +129,6 @@ class ClientGroupsIT {
   private static void awaitPositions(Map<TopicPartition, Long> expected, ClientMember... members) {
     Await.until(
         () -> List.of(members) + " go on at " + expected,
-        LIMIT,
         () -> {
           Map<TopicPartition, Long> all = new TreeMap<>();
           for (ClientMember member : members) {
@@ -202,7 +199,7 @@ class ClientGroupsIT {
       balanced(1, first);
       try (var second = member(Optional.of("i1"), subscription, earliest())) {
         balanced(1, second);
-        Await.until("the first has ended", LIMIT, () -> first.failure != null);
+        Await.until("the first has ended", () -> first.failure != null);
         assertTrue(Failures.toUser(first.failure) instanceof GofkaException.Fenced);
         assertEquals(Set.of(), first.owned());
       }
@@ -255,7 +252,6 @@ class ClientGroupsIT {
         var second = member(latest())) {
       Await.until(
           "both are members",
-          LIMIT,
           () ->
               KafkaClients.get(admin.describeConsumerGroups(List.of(group)).all())
                       .get(group)

@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.common.tls.TestCertificates.pem;
 import static io.gofka.common.tls.TestCertificates.write;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,7 +28,6 @@ import io.smallrye.mutiny.Uni;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +45,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Client and command line log in over TLS, with credentials that change while records flow. */
 class ClientLoginIT {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String KAFKA = "org.apache.kafka.common.security.";
   private static final String BEARER = KAFKA + "oauthbearer.OAuthBearerLoginModule required";
 
@@ -174,7 +173,6 @@ class ClientLoginIT {
     void until(BooleanSupplier condition) {
       Await.until(
           "the end of the traffic",
-          LIMIT,
           () -> {
             send();
             return condition.getAsBoolean();
@@ -185,7 +183,7 @@ class ClientLoginIT {
     public void close() {
       try (kafka) {
         send();
-        Await.until(() -> received + " of " + sent, LIMIT, () -> received.size() >= sent);
+        Await.until(() -> received + " of " + sent, () -> received.size() >= sent);
         assertEquals(IntStream.range(0, sent).mapToObj(Integer::toString).toList(), received);
       }
     }
@@ -208,7 +206,7 @@ class ClientLoginIT {
       int before = issuer.tokenRequests.size();
       traffic.kafka.sendAndForget(Topic.ofStrings("other").record("any"));
       // With growing pauses between them, these take longer than a token lives.
-      Await.until("retries", LIMIT, () -> issuer.tokenRequests.size() > before + 6);
+      Await.until("retries", () -> issuer.tokenRequests.size() > before + 6);
       issuer.givesTokens = true;
     }
   }

@@ -1,7 +1,8 @@
 package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
+import static io.gofka.support.Hang.await;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -18,7 +19,6 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.smallrye.mutiny.Multi;
-import io.smallrye.mutiny.Uni;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -61,10 +61,6 @@ class ClientProtocolChangeIT {
     kafka.close();
   }
 
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
-  }
-
   private Gofka start(Map<String, ?> properties) {
     Gofka client = Gofka.builder(FIXTURE.bootstrap()).properties(properties).connect();
     Set<TopicPartition> owned = ConcurrentHashMap.newKeySet();
@@ -96,9 +92,8 @@ class ClientProtocolChangeIT {
     sent += 100;
     Await.until(
         () -> "partitions are shared evenly: " + members.values(),
-        LIMIT,
         () -> members.values().stream().allMatch(own -> own.size() == PARTITIONS / members.size()));
-    Await.until("all is handled", LIMIT, () -> Set.copyOf(handled).size() == sent);
+    Await.until("all is handled", () -> Set.copyOf(handled).size() == sent);
   }
 
   private GroupDetails.Type type() {
@@ -145,7 +140,7 @@ class ClientProtocolChangeIT {
     try {
       Await.until(
           "the group is classic",
-          LIMIT.plusSeconds(45), // The sessions of the former members have to end.
+          LONG_LIMIT, // The sessions of the former members have to end.
           () ->
               await(kafka.admin().groupDetails()).stream()
                   .anyMatch(

@@ -1,7 +1,7 @@
 package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.await;
 import static io.gofka.system.KafkaClients.fresh;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -83,10 +83,6 @@ class ClientQueueIT {
     kafka.close();
   }
 
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
-  }
-
   private void send(int from, int to) {
     await(
         kafka
@@ -96,11 +92,11 @@ class ClientQueueIT {
   }
 
   private void awaitHandled(int records) {
-    Await.until("all is handled", LIMIT, () -> Set.copyOf(handled).size() == records);
+    Await.until("all is handled", () -> Set.copyOf(handled).size() == records);
   }
 
   private void awaitNoLag() {
-    Await.until("all is done", LIMIT, () -> await(kafka.admin().lag(queue)).records() == 0);
+    Await.until("all is done", () -> await(kafka.admin().lag(queue)).records() == 0);
   }
 
   private RunningConsumer startWorker() {
@@ -115,7 +111,7 @@ class ClientQueueIT {
   void membersThatComeAndGoHandleEachRecordOnce() {
     send(0, 2_000);
     RunningConsumer first = startWorker();
-    Await.until("the first member works", LIMIT, () -> handled.size() > 100);
+    Await.until("the first member works", () -> handled.size() > 100);
     RunningConsumer second = startWorker();
     first.close();
     send(2_000, 4_000);
@@ -226,7 +222,7 @@ class ClientQueueIT {
               }
             });
 
-    Await.until("it has come three times", LIMIT, () -> counts.size() >= 3);
+    Await.until("it has come three times", () -> counts.size() >= 3);
     awaitNoLag();
     assertEquals(List.of(1, 2, 3), counts);
   }
@@ -268,7 +264,7 @@ class ClientQueueIT {
             .with(delivery -> handled.add(delivery.item().value()));
     awaitHandled(4);
     subscription.cancel();
-    Await.until("it has left", LIMIT, () -> await(kafka.admin().group(queue)).members().isEmpty());
+    Await.until("it has left", () -> await(kafka.admin().group(queue)).members().isEmpty());
     assertEquals(1, await(kafka.admin().lag(queue)).records());
 
     OffsetReset reset = await(kafka.admin().planReset(queue, jobs.name(), earliest()));
@@ -377,7 +373,7 @@ class ClientQueueIT {
       use(cluster.bootstrap(), 6);
       send(0, 3_000);
       startWorker();
-      Await.until("the member works", LIMIT, () -> handled.size() > 200);
+      Await.until("the member works", () -> handled.size() > 200);
 
       cluster.kill(cluster.leader(jobs.name(), 0));
       send(3_000, 4_000);

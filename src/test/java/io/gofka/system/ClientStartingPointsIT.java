@@ -2,7 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
@@ -108,7 +108,6 @@ class ClientStartingPointsIT {
   private void awaitCommitted(String name, long... offsets) {
     Await.until(
         () -> "the offsets of " + name + " are committed; handled: " + handled,
-        LIMIT,
         () -> {
           var now = committed();
           for (int i = 0; i < offsets.length; i++) {
@@ -123,7 +122,7 @@ class ClientStartingPointsIT {
 
   private void createAgain() throws Exception {
     get(admin.deleteTopics(List.of(topic)).all());
-    Await.until("the topic is gone", LIMIT, () -> !get(admin.listTopics().names()).contains(topic));
+    Await.until("the topic is gone", () -> !get(admin.listTopics().names()).contains(topic));
     createTopic(admin, topic, 1, Map.of());
   }
 
@@ -137,7 +136,6 @@ class ClientStartingPointsIT {
   private void awaitMember() {
     Await.until(
         "the member has its partitions",
-        LIMIT,
         () ->
             get(admin.describeConsumerGroups(List.of(group)).all()).get(group).members().stream()
                 .anyMatch(member -> !member.assignment().topicPartitions().isEmpty()));
@@ -208,7 +206,7 @@ class ClientStartingPointsIT {
             });
     awaitCommitted(topic, 1);
     send(topic, 0, "old");
-    Await.until("the handler runs", LIMIT, () -> handled.contains("old"));
+    Await.until("the handler runs", () -> handled.contains("old"));
 
     createAgain();
     send(topic, 0, "new 1", "new 2", "new 3");
@@ -237,7 +235,7 @@ class ClientStartingPointsIT {
         transactional
             ? described.startTransactional((record, tx) -> handler.apply(record))
             : described.start(handler);
-    Await.until("the handler runs", LIMIT, () -> handled.contains("old"));
+    Await.until("the handler runs", () -> handled.contains("old"));
     createAgain();
     send(topic, 0, "new 1", "new 2", "new 3");
 
@@ -329,7 +327,6 @@ class ClientStartingPointsIT {
                           .get(partition));
           Await.until(
               "the first record is committed",
-              LIMIT,
               () -> stored.call().filter(offset -> offset.offset() == 1).isPresent());
           assertEquals(Optional.of(0), stored.call().orElseThrow().leaderEpoch(), name);
         }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.fresh;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -21,7 +22,6 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,6 @@ import org.junit.jupiter.api.TestMethodOrder;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @InLongRuns
 class ClusterToolsIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int BLOCKED_LOOP_MS = 10_000;
   private static final int LAST = Integer.MAX_VALUE;
 
@@ -411,7 +410,6 @@ class ClusterToolsIT {
     cluster.node(dead).kill();
     Await.until(
         "broker " + dead + " is fenced",
-        LIMIT,
         () ->
             Pattern.compile("(?m)^" + dead + "\\s.*\\sfenced\\s")
                 .matcher(tool(CLUSTER, "list-endpoints", "--include-fenced-brokers"))

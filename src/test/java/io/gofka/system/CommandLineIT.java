@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.fresh;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -149,7 +149,6 @@ class CommandLineIT {
       List<ConsumerRecord<byte[], byte[]>> records = new ArrayList<>();
       Await.until(
           "all records of " + topic + " are read",
-          LIMIT,
           () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(records::add);
             return records.size() >= expected;
@@ -250,7 +249,7 @@ class CommandLineIT {
     String group = fresh("member");
     String first;
     try (ForkedProcess member = shell.startAlone("consume", topic, "--group", group)) {
-      Await.until("50 lines are printed", LIMIT, () -> member.out().lines().count() == 50);
+      Await.until("50 lines are printed", () -> member.out().lines().count() == 50);
       member.terminate();
       var ended = member.await(LIMIT);
       assertEquals(143, ended.exitCode());

@@ -22,7 +22,6 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -54,7 +53,6 @@ class CompactedTransactionsIT {
 
   @ParameterizedTest(name = "transaction.version {0}")
   @ValueSource(shorts = {1, 2})
-  @Timeout(300)
   void compactionKeepsWhatIsCommittedAndNeverShowsWhatIsAborted(short version) throws Exception {
     try (Broker started = Broker.create(SETTINGS)) {
       broker = started;
@@ -116,7 +114,6 @@ class CompactedTransactionsIT {
     awaitCompacted(List.of("a=2", "b=open", "f=7"));
     Await.until(
         "only the last committed offset of the group is left",
-        KafkaClients.LIMIT,
         () -> {
           tick();
           return read(new TopicPartition("__consumer_offsets", 0), "read_uncommitted").size() == 1;
@@ -175,7 +172,6 @@ class CompactedTransactionsIT {
   private void awaitCompacted(List<String> expected) {
     Await.until(
         () -> "only " + expected + " are left of " + read(partition, "read_uncommitted"),
-        KafkaClients.LIMIT,
         () -> {
           tick();
           return read(partition, "read_uncommitted").equals(expected);
@@ -198,7 +194,6 @@ class CompactedTransactionsIT {
       List<String> records = new ArrayList<>();
       Await.until(
           "all of " + from + " is read",
-          KafkaClients.LIMIT,
           () -> {
             for (var record : consumer.poll(Duration.ofMillis(20))) {
               if (!record.key().contains(TICK)) {

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -39,7 +40,6 @@ import org.junit.jupiter.api.Test;
 
 /** Compacted topics with real clients, over restarts and kills. */
 class CompactionIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String TICK = "tick";
 
   private static final BrokerSettings SETTINGS =
@@ -77,7 +77,6 @@ class CompactionIT {
       var records = new ArrayList<ConsumerRecord<String, String>>();
       Await.until(
           "all of " + from + " is read",
-          LIMIT,
           () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(records::add);
             return consumer.position(from) >= end;
@@ -106,7 +105,6 @@ class CompactionIT {
     try (var producer = KafkaClients.producer(broker.bootstrap(), Map.of())) {
       Await.until(
           "each key is there once",
-          LIMIT,
           () -> {
             send(producer, partition, TICK, "tock");
             records.clear();
@@ -219,7 +217,6 @@ class CompactionIT {
         int[] last = {2_000};
         Await.until(
             () -> "the offsets have shrunk, they take " + sizeOfOffsets(broker),
-            LIMIT,
             () -> {
               commit(consumer, partition, last[0]++);
               return sizeOfOffsets(broker) < 20_000;
@@ -228,7 +225,6 @@ class CompactionIT {
         broker.start();
         Await.until(
             "the last commit is there",
-            LIMIT,
             () -> consumer.committed(Set.of(partition)).get(partition).offset() == last[0] - 1);
       }
     }
@@ -239,7 +235,6 @@ class CompactionIT {
     try (var producer = KafkaClients.producer(broker.bootstrap(), Map.of())) {
       Await.until(
           "the first record is compacted away",
-          LIMIT,
           () -> {
             send(producer, partition, TICK, "tock");
             return read(broker, partition).get(0).offset() > 0;
@@ -265,7 +260,7 @@ class CompactionIT {
         var toBoth = Optional.of(new NewPartitionReassignment(List.of(1, 2)));
         KafkaClients.get(admin.alterPartitionReassignments(Map.of(partition, toBoth)).all());
 
-        Await.until("the new replica is in sync", LIMIT, () -> inSync(admin, partition) == 2);
+        Await.until("the new replica is in sync", () -> inSync(admin, partition) == 2);
       }
     }
   }
@@ -300,7 +295,7 @@ class CompactionIT {
         send(producer, partition, "deleted", null);
         assertEquals("kept", awaitCompacted(stays, partition, 1).get(0).key());
         away.start();
-        Await.until("the replica is in sync again", LIMIT, () -> inSync(admin, partition) == 2);
+        Await.until("the replica is in sync again", () -> inSync(admin, partition) == 2);
       }
       stays.stop();
       assertTrue(stays.log().contains("min.insync.replicas=2 has no effect"), stays::log);

@@ -205,8 +205,7 @@ class ConfigAdminIT {
 
   /** A broker learns its own configs from the metadata log, a little after the answer. */
   private static void awaitValue(ConfigResource resource, String key, String value) {
-    Await.until(
-        key + " is " + value, KafkaClients.LIMIT, () -> value.equals(entry(resource, key).value()));
+    Await.until(key + " is " + value, () -> value.equals(entry(resource, key).value()));
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static java.nio.file.StandardOpenOption.APPEND;
 
 import io.gofka.system.process.FrameworkProcess;
@@ -73,7 +74,7 @@ public final class ConnectFiles implements AutoCloseable {
     var request =
         HttpRequest.newBuilder(uri)
             .header("Content-Type", "application/json")
-            .timeout(KafkaClients.LIMIT)
+            .timeout(LIMIT)
             .PUT(HttpRequest.BodyPublishers.ofString(settings.encode()))
             .build();
     worker.await(

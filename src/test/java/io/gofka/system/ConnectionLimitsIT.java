@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Connections above a limit, which is altered while the broker runs. */
 class ConnectionLimitsIT {
   private static final ConfigResource ALL = new ConfigResource(ConfigResource.Type.BROKER, "");
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int SILENT_MS = 500;
 
   /** Enough for the administrator to come back. */
@@ -87,7 +87,6 @@ class ConnectionLimitsIT {
   private static void awaitLimit(boolean waits) {
     Await.until(
         () -> "another connection waits: " + waits,
-        LIMIT,
         () -> {
           try (Socket another = connection()) {
             return isSilent(another) == waits;
@@ -125,7 +124,6 @@ class ConnectionLimitsIT {
   private static void awaitClosed(boolean expected) {
     Await.until(
         () -> "connections above the limit are closed: " + expected,
-        LIMIT,
         () -> {
           List<Socket> sockets = new ArrayList<>();
           boolean closed = false;

@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.WatchedGroup.CONSUMER;
@@ -226,7 +226,7 @@ class ConsumerProtocolIT {
       assertContains(group.topic + ":0,1", tool(group, "--describe", "--members", "--verbose"));
       assertContains("GroupNotEmpty", tool(group, "--delete"));
       member.leave();
-      Await.until("it is empty", LIMIT, () -> group.describe().groupState() == GroupState.EMPTY);
+      Await.until("it is empty", () -> group.describe().groupState() == GroupState.EMPTY);
       tool(group, "--reset-offsets", "--to-earliest", "--all-topics", "--execute");
       group.awaitCommitted(0);
       assertContains("successful", tool(group, "--delete"));

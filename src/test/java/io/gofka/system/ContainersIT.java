@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -32,9 +32,6 @@ class ContainersIT {
   private static final int STOPPED = 143;
   private static final String ENDPOINT = "KAFKA_GOFKA_REMOTE_ENDPOINT";
 
-  /** The topic's records wait for a minute. */
-  private static final Duration UPLOAD_LIMIT = Duration.ofMinutes(3);
-
   private Map<String, ContainerProcess> containers = Map.of();
 
   @AfterEach
@@ -60,7 +57,6 @@ class ContainersIT {
   private static void awaitHealthy(ContainerProcess container) {
     Await.until(
         () -> container.service().name() + " is healthy:\n" + container.log(),
-        LIMIT,
         container::isHealthy);
   }
 
@@ -97,7 +93,7 @@ class ContainersIT {
           Bucket withOtherKeys = server.open(Map.of())) {
         Await.until(
             () -> "an upload: " + producer.out() + producer.err(),
-            UPLOAD_LIMIT,
+            LONG_LIMIT,
             () ->
                 objects.list("", Bucket.Depth.ALL, Bucket.NO_TOKEN).objects().stream()
                     .anyMatch(object -> object.key().endsWith(".manifest")));

@@ -7,7 +7,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Controllers that are killed, paused and restarted while clients create topics. */
 class ControllersIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int TOPICS_BETWEEN_FAULTS = 20;
 
   @InLongRuns
@@ -129,7 +127,7 @@ class ControllersIT {
 
   /** As soon as it is known as an observer. */
   private static void addVoter(Admin admin, int id) throws Exception {
-    Await.until("controller " + id + " follows the log", LIMIT, () -> observer(admin, id) != null);
+    Await.until("controller " + id + " follows the log", () -> observer(admin, id) != null);
     ReplicaState observer = observer(admin, id);
     var endpoint = new RaftVoterEndpoint("CONTROLLER", "127.0.0.1", 1); // It has told its own.
     admin.addRaftVoter(id, observer.replicaDirectoryId(), Set.of(endpoint)).all().get();
@@ -178,7 +176,6 @@ class ControllersIT {
     int before = load.acknowledged();
     Await.until(
         () -> (load.acknowledged() - before) + " more topics",
-        LIMIT,
         () -> load.acknowledged() >= before + TOPICS_BETWEEN_FAULTS);
   }
 

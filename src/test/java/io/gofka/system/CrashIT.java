@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -128,10 +127,7 @@ class CrashIT {
         int before = broker.log().length();
         int repairs = 20 * round;
         broker.launch();
-        Await.until(
-            repairs + " logs are repaired",
-            Duration.ofSeconds(60),
-            () -> repairedSince(broker, before) >= repairs);
+        Await.until(repairs + " logs are repaired", () -> repairedSince(broker, before) >= repairs);
         broker.kill();
         if (repairedSince(broker, before) < partitions) {
           inTheMiddle++;
@@ -212,7 +208,6 @@ class CrashIT {
         KafkaClients.send(producer, partition, KafkaClients.values("w", 1_000));
         Await.until(
             "the commit is there",
-            Duration.ofSeconds(60),
             () -> consumer.committed(Set.of(partition)).get(partition).offset() == 77);
         String log = broker.log().substring(before).toLowerCase(java.util.Locale.ROOT);
         if (!Broker.testsApacheKafka()) {

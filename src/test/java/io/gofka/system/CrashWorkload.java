@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.system.process.Await;
 import java.time.Duration;
@@ -223,7 +223,6 @@ final class CrashWorkload implements AutoCloseable {
     Map<Integer, Long> commitsBefore = Map.copyOf(committed);
     Await.until(
         () -> "records and commits are acknowledged; failures so far: " + failures,
-        LIMIT.multipliedBy(2),
         () ->
             !failures.isEmpty()
                 || (acknowledgements.get() >= target && !committed.equals(commitsBefore)));

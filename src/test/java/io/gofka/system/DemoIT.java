@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +16,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -27,10 +27,9 @@ import org.junit.jupiter.api.condition.DisabledIf;
 /** The command demo, and what it leaves behind: nothing. */
 @DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
 class DemoIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private static void awaitEnd(List<ProcessHandle> nodes) {
-    Await.until("all nodes have ended", LIMIT, () -> nodes.stream().noneMatch(DemoIT::runs));
+    Await.until("all nodes have ended", () -> nodes.stream().noneMatch(DemoIT::runs));
   }
 
   /** A process that has ended stays in the table until its parent has asked for its exit code. */
@@ -63,7 +62,7 @@ class DemoIT {
       assertTrue(html.contains("<title>Gofka"), html);
       String bootstrap = demo.bootstrap();
       long before = records(bootstrap);
-      Await.until("orders come in", LIMIT, () -> records(bootstrap) > before);
+      Await.until("orders come in", () -> records(bootstrap) > before);
       DemoShop.awaitProgress(bootstrap);
       List<ProcessHandle> nodes = demo.nodes();
       assertEquals(3, nodes.size());
@@ -105,7 +104,7 @@ class DemoIT {
     List<Path> left = content(temporary);
     assertEquals(1, left.size());
     try (Demo next = Demo.start(temporary, "--controllers", "1", "--brokers", "1", "--empty")) {
-      Await.until("the folder is deleted", LIMIT, () -> !Files.exists(left.get(0)));
+      Await.until("the folder is deleted", () -> !Files.exists(left.get(0)));
       next.process().terminate();
       next.process().await(LIMIT);
     }

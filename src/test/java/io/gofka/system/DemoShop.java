@@ -1,11 +1,12 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.client.Gofka;
 import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.system.process.Await;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,7 +16,6 @@ import org.apache.kafka.clients.admin.TransactionState;
 
 /** The transactional producer, the share group and the Streams application of a demo. */
 final class DemoShop {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
 
   private DemoShop() {}
 
@@ -25,18 +25,16 @@ final class DemoShop {
         Admin admin = KafkaClients.admin(bootstrap)) {
       Await.until(
           "the warehouse has an open transaction",
-          LIMIT,
           () ->
               KafkaClients.get(admin.describeTransactions(List.of("warehouse")).all())
                       .get("warehouse")
                       .state()
                   == TransactionState.ONGOING);
-      Await.until("the couriers have parcels", LIMIT, () -> delivered(admin) > 0);
+      Await.until("the couriers have parcels", () -> delivered(admin) > 0);
       long before = delivered(admin);
-      Await.until("the couriers deliver further parcels", LIMIT, () -> delivered(admin) > before);
+      Await.until("the couriers deliver further parcels", () -> delivered(admin) > before);
       Await.until(
           "a window closes, and is joined with the stock",
-          LIMIT,
           () -> {
             var next = kafka.read(Topic.ofStrings("sales"), Position.latest()).toUni();
             JsonObject sold = new JsonObject(next.await().atMost(LIMIT).value());

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,7 +20,6 @@ import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,6 @@ import org.junit.jupiter.api.Test;
 
 /** Nodes of the built jar that find each other by Hazelcast. */
 class DiscoveryIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String READY = " is ready for ";
 
   private final Path folder = TestFolders.create("discovery");
@@ -51,7 +50,6 @@ class DiscoveryIT {
   private static void awaitOutput(ForkedProcess process, String text) {
     Await.until(
         () -> "\"" + text + "\" in:\n" + process.out() + process.err(),
-        LIMIT,
         () -> process.out().contains(text));
   }
 
@@ -140,7 +138,7 @@ class DiscoveryIT {
               "128m",
               FindingProgram.class.getName(),
               List.of("5701", "nodes.test")));
-      ForkedProcess.Result result = start(network.on(1, command)).await(LIMIT.multipliedBy(2));
+      ForkedProcess.Result result = start(network.on(1, command)).await(LIMIT);
       assertEquals(0, result.exitCode(), result.all());
       assertTrue(result.out().contains("found by service"), result.all());
       server.close();

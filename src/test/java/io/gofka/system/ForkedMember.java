@@ -36,7 +36,6 @@ record ForkedMember(ForkedProcess process) implements AutoCloseable {
   void awaitPartitions(int count) {
     Await.until(
         () -> "the member has " + count + " partitions:\n" + process.out() + process.err(),
-        KafkaClients.LIMIT,
         () -> printed("owns ").reduce((earlier, later) -> later).equals(Optional.of("" + count)));
   }
 

@@ -35,7 +35,6 @@ import org.junit.jupiter.api.condition.DisabledIf;
 /** All that a node has lies on one small disk that is full to the last block. */
 @DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
 class FullDiskIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int DISK_BYTES = 32 << 20;
   private static final int VALUE_BYTES = 20_000;
   private static final int SENT_AT_ONCE = 20;
@@ -63,7 +62,7 @@ class FullDiskIT {
                     Map.of(partition, RecordsToDelete.beforeOffset(acknowledged.size() / 2)))
                 .all());
         try (var producer = producer(broker)) {
-          Await.until("records are taken again", LIMIT, () -> isTaken(producer, partition));
+          Await.until("records are taken again", () -> isTaken(producer, partition));
         }
       }
     } finally {
@@ -83,7 +82,6 @@ class FullDiskIT {
         get(admin.deleteTopics(List.of("full")).all());
         Await.until(
             "its room is free",
-            Duration.ofSeconds(30),
             () -> Files.getFileStore(disk.root()).getUsableSpace() > DISK_BYTES / 2);
       }
     } finally {

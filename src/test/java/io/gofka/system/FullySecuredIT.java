@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -63,7 +62,7 @@ class FullySecuredIT {
   void usersGetWhatTheirAclsAllowAlsoWhenTheLeaderIsKilled() throws Exception {
     startAll();
     try (Admin admin = admin("admin", "admin-pw")) {
-      Await.until("three brokers", LIMIT, () -> get(admin.describeCluster().nodes()).size() == 3);
+      Await.until("three brokers", () -> get(admin.describeCluster().nodes()).size() == 3);
       var orders = new ResourcePattern(ResourceType.TOPIC, "orders", PatternType.LITERAL);
       var reads =
           new AccessControlEntry("User:shop", "*", AclOperation.READ, AclPermissionType.ALLOW);
@@ -126,7 +125,7 @@ class FullySecuredIT {
       nodes.add(ForkedProcess.start(Java.command("192m", options)));
     }
     for (ForkedProcess node : nodes) {
-      Await.until(() -> node.out() + node.err(), LIMIT, () -> node.out().contains(" is ready "));
+      Await.until(() -> node.out() + node.err(), () -> node.out().contains(" is ready "));
     }
   }
 

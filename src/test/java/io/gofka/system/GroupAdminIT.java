@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.consumer;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.failureOf;
@@ -71,7 +70,6 @@ class GroupAdminIT {
     member.subscribe(List.of(topic));
     Await.until(
         "a member has its share",
-        LIMIT,
         () -> {
           member.poll(Duration.ofMillis(20));
           return !member.assignment().isEmpty();
@@ -105,7 +103,6 @@ class GroupAdminIT {
     try (var member = member(group, topic, null)) {
       Await.until(
           "the group is stable",
-          LIMIT,
           () -> {
             member.poll(Duration.ofMillis(20));
             return get(admin.describeConsumerGroups(List.of(group)).all()).get(group).groupState()
@@ -236,7 +233,7 @@ class GroupAdminIT {
     String group = fresh("gone");
     commit(group, partition, 4);
     get(admin.deleteTopics(List.of(partition.topic())).all());
-    Await.until("the offset is forgotten", LIMIT, () -> offsets(group).isEmpty());
+    Await.until("the offset is forgotten", () -> offsets(group).isEmpty());
   }
 
   @Test

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.consumer;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
@@ -91,7 +90,6 @@ class GroupIT {
       String topic, int partitions, List<Consumer<String, String>> members) {
     Await.until(
         () -> "members share " + partitions + " partitions: " + shares(members),
-        LIMIT,
         () -> {
           members.forEach(member -> member.poll(Duration.ofMillis(20)));
           var all = new ArrayList<TopicPartition>();
@@ -169,7 +167,6 @@ class GroupIT {
       lively.subscribe(List.of(topic));
       Await.until(
           () -> "each has a partition:\n" + silent.out(),
-          LIMIT,
           () -> {
             lively.poll(Duration.ofMillis(20));
             return silent.out().contains(GroupMember.READY) && lively.assignment().size() == 1;
@@ -278,7 +275,6 @@ class GroupIT {
       read(member, 10);
       Await.until(
           "the position is committed",
-          LIMIT,
           () -> {
             member.poll(Duration.ofMillis(20));
             OffsetAndMetadata committed = member.committed(Set.of(partition)).get(partition);
@@ -317,7 +313,6 @@ class GroupIT {
       member.subscribe(java.util.regex.Pattern.compile(prefix + "-.*"));
       Await.until(
           "one topic is assigned",
-          LIMIT,
           () -> {
             member.poll(Duration.ofMillis(20));
             return member.assignment().size() == 1;
@@ -325,7 +320,6 @@ class GroupIT {
       createTopic(admin, prefix + "-b");
       Await.until(
           "two topics are assigned",
-          LIMIT,
           () -> {
             member.poll(Duration.ofMillis(20));
             return member.assignment().size() == 2;

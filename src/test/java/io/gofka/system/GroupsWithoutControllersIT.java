@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.clients.admin.Admin;
@@ -29,10 +28,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What groups do while no controller answers. */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class GroupsWithoutControllersIT {
   private static final int BROKERS = 3;
   private static final int CONTROLLER = 1;
@@ -51,7 +48,6 @@ class GroupsWithoutControllersIT {
   private static void pollUntil(Consumer<?, ?> one, Consumer<?, ?> other, int partitionsEach) {
     Await.until(
         () -> "each has " + partitionsEach + ": " + one.assignment() + other.assignment(),
-        LIMIT,
         () -> {
           one.poll(Duration.ofMillis(50));
           other.poll(Duration.ofMillis(50));
@@ -120,14 +116,14 @@ class GroupsWithoutControllersIT {
       Broker alone = cluster.node(coordinator);
       List<Broker> others = cluster.nodes().stream().filter(node -> node != alone).toList();
       others.forEach(Broker::pause);
-      Await.until("it misses the controllers", LIMIT, () -> alone.log().contains(ALONE));
+      Await.until("it misses the controllers", () -> alone.log().contains(ALONE));
       assertEquals(503, readiness(alone));
       others.forEach(Broker::resume);
       assertEquals(5, committed(cluster, "kept", LIMIT));
       commit(cluster, "kept", 6);
       assertEquals(6, committed(cluster, "kept", LIMIT));
       for (Broker node : cluster.nodes()) {
-        Await.until("a node is ready", LIMIT, () -> readiness(node) == 200);
+        Await.until("a node is ready", () -> readiness(node) == 200);
       }
     }
   }
@@ -146,7 +142,7 @@ class GroupsWithoutControllersIT {
 
         cluster.node(CONTROLLER).kill();
         for (Broker broker : brokers(cluster)) {
-          Await.until("a broker misses the controller", LIMIT, () -> broker.log().contains(ALONE));
+          Await.until("a broker misses the controller", () -> broker.log().contains(ALONE));
         }
         for (Broker broker : brokers(cluster)) {
           assertEquals(200, readiness(broker));
@@ -184,6 +180,6 @@ class GroupsWithoutControllersIT {
     assertEquals(503, readiness(cluster.node(coordinator)));
     cluster.node(silent).resume();
     assertEquals(10, committed(cluster, "new", LIMIT));
-    Await.until("it is ready again", LIMIT, () -> readiness(cluster.node(coordinator)) == 200);
+    Await.until("it is ready again", () -> readiness(cluster.node(coordinator)) == 200);
   }
 }

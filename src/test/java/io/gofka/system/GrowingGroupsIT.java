@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,16 +13,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A cluster whose first consumer comes before its last node: what it commits gets safe later. */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 @InLongRuns
 class GrowingGroupsIT {
   private static final int NODES = 3;
@@ -76,7 +72,6 @@ class GrowingGroupsIT {
         cluster.node(3).start();
         Await.until(
             () -> "all offsets have three replicas in sync",
-            LIMIT,
             () -> allIn(offsetsPartitions(admin), NODES));
       }
 

@@ -29,7 +29,6 @@ final class HoldingMember {
     try (var process = ForkedProcess.start(command)) {
       Await.until(
           () -> "the member has records: " + process.err(),
-          KafkaClients.LIMIT,
           () -> process.out().lines().anyMatch(HoldingMember::isReport));
       process.kill();
       String line = process.out().lines().filter(HoldingMember::isReport).findAny().orElseThrow();

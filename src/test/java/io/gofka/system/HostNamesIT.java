@@ -12,18 +12,14 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A broker finds its controller by a name whose address changes while the broker runs. */
-@Timeout(600)
 class HostNamesIT {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String READY = " is ready for ";
   private static final String FOLLOWS = "Metadata comes from controller-1 at controller.test";
   private static final int BROKERS_HOST = 3;
@@ -163,7 +159,6 @@ class HostNamesIT {
   private static void awaitLine(Path log, String text, int times) {
     Await.until(
         () -> "%s has \"%s\" %d times:%n%s".formatted(log, text, times, read(log)),
-        LIMIT,
         () -> read(log).lines().filter(line -> line.contains(text)).count() >= times);
   }
 

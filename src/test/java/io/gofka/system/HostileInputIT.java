@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -53,7 +54,6 @@ class HostileInputIT {
   private static final int FRAME_LIMIT = 1024 * 1024;
   private static final long HEAP_GROWTH = 24L * 1024 * 1024;
   private static final long RESIDENT_LIMIT = 420L * 1024 * 1024;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final BrokerFixture FIXTURE =
@@ -364,7 +364,6 @@ class HostileInputIT {
       var idleSince = new AtomicLong(System.nanoTime());
       Await.until(
           "all greedy connections are held back",
-          LIMIT,
           () -> {
             for (SocketChannel channel : greedy) {
               batch.clear();
@@ -415,7 +414,6 @@ class HostileInputIT {
     good.close();
     Await.until(
         () -> "sockets are closed: " + sockets() + ", at first " + socketsBefore,
-        LIMIT,
         () -> sockets() <= socketsBefore);
     long heapAfter = liveHeapBytes();
     assertTrue(
@@ -467,7 +465,6 @@ class HostileInputIT {
       int target = rounds.get() + 20;
       Await.until(
           () -> "the good client goes on; it says " + failure,
-          LIMIT,
           () -> {
             if (failure != null) {
               throw new AssertionError("the good client failed", failure);

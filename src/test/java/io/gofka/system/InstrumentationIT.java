@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
+import static io.gofka.support.Hang.LIMIT;
 import static io.opentelemetry.api.common.AttributeKey.longKey;
 import static io.opentelemetry.api.common.AttributeKey.stringKey;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -74,7 +75,6 @@ import org.junit.jupiter.api.Test;
 
 /** Client and Streams with a registry for Prometheus and the SDK of OpenTelemetry. */
 class InstrumentationIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final String TRACE = "1234567890abcdef1234567890abcdef";
   private static final String PARENT = "00000000000000aa";
   private static final String TRACEPARENT = "00-" + TRACE + "-" + PARENT + "-01";
@@ -270,7 +270,7 @@ class InstrumentationIT {
               reject.complete(delivery::reject);
             });
 
-    Await.until("a delivery", LIMIT, reject::isDone);
+    Await.until("a delivery", reject::isDone);
     assertEquals(List.of(), exporter.getFinishedSpanItems());
     reject.join().run();
 
@@ -297,7 +297,7 @@ class InstrumentationIT {
             .formatted(group, in.name());
     try (Gofka second = connect(registry, otel)) {
       second.consume(out).group("other-" + group, latest()).startBlocking(record -> {});
-      Await.until(registry::scrape, LIMIT, () -> registry.scrape().contains(lag));
+      Await.until(registry::scrape, () -> registry.scrape().contains(lag));
       assertEquals(2 * 32 * 1024 * 1024, value("gofka.client.buffer.limit.bytes"));
     } finally {
       released.complete(null);
@@ -425,7 +425,6 @@ class InstrumentationIT {
   private void awaitValue(long expected, String meter, String... tags) {
     Await.until(
         registry::scrape,
-        LIMIT,
         () -> registry.find(meter).tags(tags).meter() != null && value(meter, tags) == expected);
   }
 
@@ -439,7 +438,7 @@ class InstrumentationIT {
             exporter.getFinishedSpanItems().stream()
                 .filter(span -> span.getName().equals(name))
                 .toList();
-    Await.until(count + " spans " + name, LIMIT, () -> ended.get().size() == count);
+    Await.until(count + " spans " + name, () -> ended.get().size() == count);
     return ended.get();
   }
 

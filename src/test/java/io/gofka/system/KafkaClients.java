@@ -1,8 +1,9 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
-import io.gofka.system.process.Patience;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +33,6 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Clients of this Kafka line, as the tests want them: short timeouts, plain types. */
 public final class KafkaClients {
   public static final List<String> CODECS = List.of("none", "gzip", "snappy", "lz4", "zstd");
-  public static final Duration LIMIT = Patience.of(Duration.ofSeconds(60));
 
   /** A client turns to another broker then. It may ask one that is paused, on any machine. */
   private static final Duration REQUEST_LIMIT = Duration.ofSeconds(20);
@@ -112,7 +112,7 @@ public final class KafkaClients {
     for (int p = 0; p < partitions; p++) {
       ends.put(new TopicPartition(topic, p), OffsetSpec.latest());
     }
-    Await.until(topic + " is led", LIMIT, () -> get(admin.listOffsets(ends).all()) != null);
+    Await.until(topic + " is led", () -> get(admin.listOffsets(ends).all()) != null);
   }
 
   static TopicPartition createTopic(Admin admin, String topic) throws Exception {

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.docker.IsolatedContainers.ready;
 import static io.gofka.system.docker.IsolatedContainers.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -85,7 +86,6 @@ class KafkaSetUpsIT {
     try (var admin = KafkaClients.admin(bootstrap(id))) {
       Await.until(
           replicas + " brokers",
-          KafkaClients.LIMIT,
           () -> KafkaClients.get(admin.describeCluster().nodes()).size() == replicas);
       KafkaClients.get(
           admin.createTopics(List.of(new NewTopic(ORDERS.topic(), 1, (short) replicas))).all());
@@ -134,7 +134,7 @@ class KafkaSetUpsIT {
         single(logs, "SERVER_DATA_DIR=/var/lib/gofka"), "own:/var/lib/gofka", "data:/var/lib/logs");
     for (int start = 0; start < 2; start++) {
       ForkedProcess.Result refused =
-          containers.start("kafka-1", single(logs), "data:/var/lib/logs").await(KafkaClients.LIMIT);
+          containers.start("kafka-1", single(logs), "data:/var/lib/logs").await(LIMIT);
       assertEquals(1, refused.exitCode());
       assertTrue(refused.all().contains("/var/lib/logs/logs has partitions"), refused.all());
     }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,7 +18,6 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Kafka's own command line tools, unmodified, each in a JVM of its own. */
 class KafkaToolsIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("tools"));
@@ -470,7 +469,6 @@ class KafkaToolsIT {
     Path[] found = new Path[1];
     Await.until(
         "there is a segment of " + partition,
-        LIMIT,
         () -> {
           try (var paths = Files.walk(FIXTURE.broker().dataDir())) {
             found[0] =

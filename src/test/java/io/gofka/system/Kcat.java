@@ -1,15 +1,15 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.ForkedProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 /** The program kcat: librdkafka on the command line. */
 public final class Kcat {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private Kcat() {}
 

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -144,12 +145,11 @@ class KcatIT {
         var two = Kcat.start(FIXTURE.bootstrap(), null, member)) {
       Await.until(
           "both partitions are read",
-          KafkaClients.LIMIT,
           () -> Stream.of(one, two).mapToLong(m -> m.out().lines().count()).sum() >= 2_000);
       one.terminate(); // Commits and leaves.
       two.terminate();
-      one.await(KafkaClients.LIMIT);
-      two.await(KafkaClients.LIMIT);
+      one.await(LIMIT);
+      two.await(LIMIT);
     }
     List<String> second = KafkaClients.values("second ", 500);
     Kcat.run(FIXTURE.bootstrap(), linesFile(second), "-P", "-t", topic, "-p", "1");
@@ -157,12 +157,9 @@ class KcatIT {
     var expected = new ArrayList<String>();
     second.forEach(line -> expected.add("1 " + line));
     try (var again = Kcat.start(FIXTURE.bootstrap(), null, member)) {
-      Await.until(
-          "the new lines are read",
-          KafkaClients.LIMIT,
-          () -> again.out().lines().count() >= expected.size());
+      Await.until("the new lines are read", () -> again.out().lines().count() >= expected.size());
       again.terminate();
-      again.await(KafkaClients.LIMIT);
+      again.await(LIMIT);
       assertEquals(expected, again.out().lines().toList());
     }
   }

@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.history.Entry;
 import io.gofka.system.history.History;
 import io.gofka.system.process.Await;
@@ -26,7 +28,6 @@ final class KcatLoad implements AutoCloseable {
 
   private static final int PARTITION = 1;
   private static final long PAUSE_NANOS = 5_000_000;
-  private static final Duration LIMIT = Duration.ofSeconds(90);
 
   private final History history;
   private final ForkedProcess producer;
@@ -121,7 +122,6 @@ final class KcatLoad implements AutoCloseable {
   void endConsumer(long records) {
     Await.until(
         () -> "kcat gets " + records + " records:\n" + consumer.err(),
-        LIMIT,
         () -> consumer.out().lines().count() >= records || !consumer.isAlive());
     if (!consumer.isAlive()) {
       history.surfaced("kcat's consumer ended: " + consumer.err());

@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -160,7 +160,6 @@ class KubernetesHostsIT {
   private void awaitReady(Pod pod) {
     Await.until(
         () -> pod.name() + " is ready:\n" + containers.get(pod).out() + containers.get(pod).err(),
-        LIMIT,
         () -> status(pod, "/health/ready") == 200);
   }
 

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,7 +39,7 @@ class KubernetesIT {
   }
 
   private static void awaitReady(PodProcess pod) {
-    Await.until(() -> pod.name() + " is ready:\n" + pod.log(), LIMIT, pod::isReady);
+    Await.until(() -> pod.name() + " is ready:\n" + pod.log(), pod::isReady);
   }
 
   private void assertNothingIsUnderReplicated() throws Exception {
@@ -75,7 +74,7 @@ class KubernetesIT {
     pods = PodProcess.of(Manifests.of(Manifests.FOLDER.resolve(folder)));
     PodProcess first = pods.get(0);
     first.start();
-    Await.until("a pod without others is live", LIMIT, first::isLive);
+    Await.until("a pod without others is live", first::isLive);
     assertTrue(!first.isReady());
     pods.stream().skip(1).forEach(PodProcess::start);
     pods.forEach(KubernetesIT::awaitReady);
@@ -112,7 +111,7 @@ class KubernetesIT {
       assertNothingIsUnderReplicated();
       pod.terminate();
       pod.start();
-      Await.until(() -> pod.name() + " is live:\n" + pod.log(), LIMIT, pod::isLive);
+      Await.until(() -> pod.name() + " is live:\n" + pod.log(), pod::isLive);
       absent.decrementAndGet();
       awaitReady(pod);
     } catch (Exception failure) {

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -12,7 +13,6 @@ import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +24,6 @@ import org.junit.jupiter.api.condition.DisabledIf;
 /** What a node stores doesn't depend on the language of the machine on which it was written. */
 @DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
 class LanguageIT {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** Four that have digits of their own, and one whose small i has another capital. */
   private static final List<List<String>> LANGUAGES =
@@ -55,7 +54,7 @@ class LanguageIT {
     try (var node = ForkedProcess.start(Java.command("128m", command), Map.of(), null)) {
       Await.until(
           () -> options + ": the node is ready: " + node.out() + node.err(),
-          LIMIT,
+          LONG_LIMIT,
           () -> node.out().contains(bootstrap()) || !node.isAlive());
       String value = "with " + options;
       KafkaClients.send(bootstrap(), WRITTEN, List.of(value));
@@ -65,7 +64,7 @@ class LanguageIT {
           KafkaClients.valuesOf(KafkaClients.readAll(bootstrap(), WRITTEN, written.size())),
           () -> options + ": " + node.out());
       node.terminate();
-      assertEquals(143, node.await(LIMIT).exitCode(), node::out);
+      assertEquals(143, node.await(LONG_LIMIT).exitCode(), node::out);
     }
   }
 
@@ -93,7 +92,7 @@ class LanguageIT {
         ForkedProcess.run(
             List.of(
                 "sh", "-c", "cd \"$1\" && mv \"$2\" " + persian, "sh", "" + metadata, "" + usual),
-            LIMIT);
+            LONG_LIMIT);
     assertEquals(0, renamed.exitCode(), renamed::all);
     assertFalse(Files.exists(usual));
     run(List.of("-Dsun.jnu.encoding=ANSI_X3.4-1968"));

@@ -1,6 +1,7 @@
 package io.gofka.system;
 
 import static io.gofka.bench.streams.Workload.LAST_VALUE;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,6 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -83,7 +83,7 @@ class LargeStateIT {
       Results.Sum expected = testbed.fill(LAST_VALUE, 110_000, "full-in");
       testbed.createTopics("full");
       try (ForkedProcess instance = start(testbed, "full")) {
-        ForkedProcess.Result stopped = instance.await(Duration.ofSeconds(60));
+        ForkedProcess.Result stopped = instance.await(LIMIT);
         assertEquals(1, stopped.exitCode());
         assertTrue(
             stopped.err().contains("The disk of the state folder " + disk.root() + " is full"),

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -56,7 +57,6 @@ class LogDirectoriesIT {
   private static final int BROKER = 1;
   private static final int VALUE_BYTES = 64 * 1024;
   private static final String RATE = "replica.alter.log.dirs.io.max.bytes.per.second";
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+/metrics)");
 
   private Path large;
@@ -96,14 +96,17 @@ class LogDirectoriesIT {
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       process.getInputStream().readAllBytes();
-      return process.waitFor(60, TimeUnit.SECONDS) && process.exitValue() == 0;
+      return process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS) && process.exitValue() == 0;
     } catch (IOException missing) {
       return false;
     }
   }
 
   private TopicPartition topicIn(String name, Path directory) throws Exception {
-    admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get(60, TimeUnit.SECONDS);
+    admin
+        .createTopics(List.of(new NewTopic(name, 1, (short) 1)))
+        .all()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     var partition = new TopicPartition(name, 0);
     moveTo(partition, directory);
     return partition;
@@ -113,8 +116,8 @@ class LogDirectoriesIT {
     admin
         .alterReplicaLogDirs(Map.of(replica(partition), directory.toString()))
         .all()
-        .get(60, TimeUnit.SECONDS);
-    Await.until("the log has moved", LIMIT, () -> directory.equals(directoryOf(partition)));
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    Await.until("the log has moved", () -> directory.equals(directoryOf(partition)));
   }
 
   private static TopicPartitionReplica replica(TopicPartition partition) {
@@ -126,7 +129,7 @@ class LogDirectoriesIT {
         admin
             .describeReplicaLogDirs(List.of(replica(partition)))
             .all()
-            .get(60, TimeUnit.SECONDS)
+            .get(LIMIT.toSeconds(), TimeUnit.SECONDS)
             .get(replica(partition));
     return Path.of(info.getCurrentReplicaLogDir());
   }
@@ -153,7 +156,8 @@ class LogDirectoriesIT {
   /** None as long as nobody has set one: Kafka doesn't tell of it either. */
   private Optional<String> rate() throws Exception {
     var resource = new ConfigResource(ConfigResource.Type.BROKER, Integer.toString(BROKER));
-    var configs = admin.describeConfigs(List.of(resource)).all().get(60, TimeUnit.SECONDS);
+    var configs =
+        admin.describeConfigs(List.of(resource)).all().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     return Optional.ofNullable(configs.get(resource).get(RATE)).map(ConfigEntry::value);
   }
 
@@ -203,7 +207,6 @@ class LogDirectoriesIT {
       Files.delete(ballast);
       Await.until(
           "writes are accepted again",
-          Duration.ofSeconds(90),
           () -> {
             try {
               producer.send(new ProducerRecord<>("full", 0, null, "again")).get();
@@ -226,8 +229,8 @@ class LogDirectoriesIT {
     assertFalse(errors.isEmpty());
     assertTrue(errors.get(0).contains("ERROR") && errors.get(0).contains("full-0"), errors.get(0));
     String refused = "gofka_log_partitions{directory=\"" + small + "\",state=\"writes_refused\"} 1";
-    Await.until(refused, LIMIT, () -> metrics().lines().anyMatch(refused::equals));
-    Await.until("the directory has failed", LIMIT, () -> failureOf(small).isPresent());
+    Await.until(refused, () -> metrics().lines().anyMatch(refused::equals));
+    Await.until("the directory has failed", () -> failureOf(small).isPresent());
     assertInstanceOf(KafkaStorageException.class, failureOf(small).orElseThrow());
     assertEquals(Optional.empty(), failureOf(large));
   }
@@ -241,7 +244,7 @@ class LogDirectoriesIT {
 
   private Optional<Throwable> failureOf(Path directory) throws Exception {
     var described = admin.describeLogDirs(List.of(BROKER)).allDescriptions();
-    var directories = described.get(60, TimeUnit.SECONDS).get(BROKER);
+    var directories = described.get(LIMIT.toSeconds(), TimeUnit.SECONDS).get(BROKER);
     return Optional.ofNullable(directories.get(directory.toString()).error());
   }
 
@@ -262,12 +265,12 @@ class LogDirectoriesIT {
           admin
               .alterReplicaLogDirs(Map.of(replica(moved), small.toString()))
               .all()
-              .get(60, TimeUnit.SECONDS);
+              .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         }
       }
       producer.flush();
     }
-    Await.until("the log has moved", LIMIT, () -> small.equals(directoryOf(moved)));
+    Await.until("the log has moved", () -> small.equals(directoryOf(moved)));
     assertEquals(
         sent, KafkaClients.valuesOf(KafkaClients.readAll(broker.bootstrap(), moved, sent.size())));
     broker.kill();
@@ -307,7 +310,7 @@ class LogDirectoriesIT {
 
       reassign(
           plan, "--execute", "--additional", "--replica-alter-log-dirs-throttle", "1000000000");
-      Await.until("the log has moved", LIMIT, () -> to.equals(directoryOf(partition)));
+      Await.until("the log has moved", () -> to.equals(directoryOf(partition)));
       String done = reassign(plan, "--verify");
       assertTrue(done.contains("throttled-0-1 completed successfully"), done);
       assertEquals(Optional.empty(), rate(), "the tool has taken its rate back");

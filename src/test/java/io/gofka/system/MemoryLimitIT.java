@@ -82,8 +82,7 @@ class MemoryLimitIT {
             "-jar",
             GofkaProcess.jar().toString());
     node = ForkedProcess.start(Java.command("240m", options), environment, null);
-    Await.until(
-        "the node is ready", KafkaClients.LIMIT, () -> node.out().contains(" is ready for "));
+    Await.until("the node is ready", () -> node.out().contains(" is ready for "));
     classesAtStart = Files.readAllLines(loaded);
     threadsAtStart = threads();
   }

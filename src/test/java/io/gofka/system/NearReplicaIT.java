@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -13,7 +12,6 @@ import io.gofka.system.process.GofkaProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -23,14 +21,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Consumers that say where they stand read from the replica there (KIP-392), and from the leader
  * when it is gone. Each of three nodes stands in a rack of its own. {@code -Dgofka.peer=kafka} asks
  * Apache Kafka the same.
  */
-@Timeout(value = 10, unit = TimeUnit.MINUTES)
 class NearReplicaIT {
   private static final int NODES = 3;
   private static final TopicPartition PARTITION = new TopicPartition("near", 0);
@@ -80,7 +76,7 @@ class NearReplicaIT {
   }
 
   private void awaitInSync(int count) {
-    Await.until(count + " replicas are in sync", LIMIT, () -> describe().isr().size() == count);
+    Await.until(count + " replicas are in sync", () -> describe().isr().size() == count);
   }
 
   private org.apache.kafka.common.TopicPartitionInfo describe() throws Exception {

@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.Cluster;
@@ -40,9 +42,8 @@ final class Nemesis implements AutoCloseable {
   private static final Duration TAKE_OVER_LIMIT = Duration.ofSeconds(20);
 
   /** Longer than a client goes on asking by itself. */
-  private static final Duration ANSWER_LIMIT = KafkaClients.LIMIT.multipliedBy(3).dividedBy(2);
+  private static final Duration ANSWER_LIMIT = LIMIT.multipliedBy(3).dividedBy(2);
 
-  private static final Duration MOVE_LIMIT = Duration.ofSeconds(60);
   private static final long POLL_NANOS = 50_000_000;
 
   private interface Action {
@@ -159,7 +160,6 @@ final class Nemesis implements AutoCloseable {
     answer(admin.alterPartitionReassignments(moves).all());
     Await.until(
         "the replicas have moved",
-        MOVE_LIMIT,
         () -> answer(admin.listPartitionReassignments(moves.keySet()).reassignments()).isEmpty());
   }
 

@@ -63,7 +63,6 @@ final class NumbersLoad implements AutoCloseable {
       List<String> names = topics.stream().map(NewTopic::name).toList();
       Await.until(
           "the topics are known",
-          KafkaClients.LIMIT,
           () -> KafkaClients.get(admin.describeTopics(names).allTopicNames()) != null);
     }
     // With more in flight, a first batch that a new leader refuses can be overtaken by the second.

@@ -26,7 +26,6 @@ public final class OpenTransactions {
     var open = new AtomicReference<List<String>>();
     Await.until(
         () -> "no transaction is open: " + open,
-        KafkaClients.LIMIT,
         () -> {
           open.set(find(admin));
           return open.get().isEmpty();

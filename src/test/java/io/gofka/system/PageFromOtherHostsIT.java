@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -19,7 +20,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** The HTTP server of a node on a host of its own, open at all addresses as in the image. */
 class PageFromOtherHostsIT {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String BASIC =
       "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(UTF_8));
 
@@ -71,7 +70,7 @@ class PageFromOtherHostsIT {
     environment.put("KAFKA_LISTENERS", "SASL_PLAINTEXT://0.0.0.0:9092");
     environment.put("LOGIN_USERS_ANN", "secret");
     node = gofka(environment, "server");
-    Await.until(() -> node.out() + node.err(), LIMIT, () -> log().contains(" is ready for "));
+    Await.until(() -> node.out() + node.err(), () -> log().contains(" is ready for "));
   }
 
   private String log() {

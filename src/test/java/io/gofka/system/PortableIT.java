@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,7 +19,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
  */
 @InLongRuns
 class PortableIT {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private final Path folder = TestFolders.create("portable with spaces");
   private final Map<String, String> environment = new HashMap<>();
@@ -144,7 +143,7 @@ class PortableIT {
     assertEquals(3, nodes.size());
     jvm.destroyForcibly();
     Await.until(
-        "all nodes have ended", LIMIT, () -> nodes.stream().noneMatch(PortableIT::runsJava));
+        "all nodes have ended", LONG_LIMIT, () -> nodes.stream().noneMatch(PortableIT::runsJava));
   }
 
   @Test
@@ -181,7 +180,7 @@ class PortableIT {
   }
 
   private String run(String... words) {
-    ForkedProcess.Result result = start(words).await(LIMIT);
+    ForkedProcess.Result result = start(words).await(LONG_LIMIT);
     assertEquals(0, result.exitCode(), result::all);
     return result.out();
   }
@@ -189,7 +188,7 @@ class PortableIT {
   private static ForkedProcess ready(ForkedProcess process) {
     Await.until(
         () -> "it is ready: " + process.out() + process.err(),
-        LIMIT,
+        LONG_LIMIT,
         () -> process.out().contains("bootstrap address") || !process.isAlive());
     assertTrue(process.isAlive(), () -> process.out() + process.err());
     return process;
@@ -208,6 +207,7 @@ class PortableIT {
     List<ProcessHandle> javas = script.isAlive() ? javas(script.handle()) : List.of();
     javas.forEach(ProcessHandle::destroyForcibly);
     script.close();
-    Await.until("its JVMs have ended", LIMIT, () -> javas.stream().noneMatch(PortableIT::runsJava));
+    Await.until(
+        "its JVMs have ended", LONG_LIMIT, () -> javas.stream().noneMatch(PortableIT::runsJava));
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.await;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -9,13 +10,11 @@ import io.gofka.node.GofkaNode;
 import io.gofka.node.Machine;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.system.process.Await;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -31,25 +30,15 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A node in memory loses everything that it has not synced. */
-@Timeout(120)
 class PowerFailureTest {
-  private static final Duration LIMIT = Duration.ofSeconds(40);
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final Map<String, String> FSYNC = Map.of("gofka.durability", "fsync");
 
   private final Machine machine = Machine.inMemory(new MovableClock(), 1, 64 << 20);
   private final List<KafkaProducer<String, String>> producers = new ArrayList<>();
   private String bootstrap;
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
 
   @BeforeEach
   void start() throws Exception {
@@ -121,7 +110,7 @@ class PowerFailureTest {
       producer.send(new ProducerRecord<>(ORDERS.topic(), "first")).get();
       get(admin.alterConsumerGroupOffsets("billing", offsets).all());
       mirror("create old --source " + source);
-      Await.until("the offset is copied", LIMIT, () -> offsets.equals(offsetsOf("billing")));
+      Await.until("the offset is copied", () -> offsets.equals(offsetsOf("billing")));
       mirror("promote old --force --yes");
     } finally {
       await(other.kill());
@@ -236,7 +225,6 @@ class PowerFailureTest {
       consumer.seek(ORDERS, 0);
       Await.until(
           () -> last + " is read after " + values,
-          LIMIT,
           () -> {
             consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
             return values.contains(last);

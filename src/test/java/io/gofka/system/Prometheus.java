@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -72,13 +73,13 @@ final class Prometheus implements AutoCloseable {
   static void promtool(Path in, String name, String... what) {
     List<String> command = Stream.concat(Stream.of("promtool", name), Stream.of(what)).toList();
     try (var promtool = ForkedProcess.start(command, Map.of(), in)) {
-      var result = promtool.await(KafkaClients.LIMIT);
+      var result = promtool.await(LIMIT);
       assertEquals(0, result.exitCode(), result.all());
     }
   }
 
   void awaitReady() {
-    Await.until(process::err, KafkaClients.LIMIT, () -> process.err().contains("Server is ready"));
+    Await.until(process::err, () -> process.err().contains("Server is ready"));
   }
 
   List<Series> query(String expression) throws IOException, InterruptedException {

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -272,7 +271,6 @@ class PrometheusIT {
   private void until(String what, Callable<Boolean> condition) {
     Await.until(
         what,
-        LIMIT,
         () -> {
           if (condition.call()) {
             return true;

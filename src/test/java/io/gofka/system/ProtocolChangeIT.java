@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.WatchedGroup.CONSUMER;
 import static io.gofka.system.WatchedGroup.COOPERATIVE;
@@ -109,15 +108,15 @@ class ProtocolChangeIT {
                 new Subscription.ToTopic(group.topic),
                 Position.earliest(),
                 new GroupSettings(6_000, 200, 10_000))) {
-      Await.until("it has all partitions", LIMIT, () -> ours.owned().size() == 4);
+      Await.until("it has all partitions", () -> ours.owned().size() == 4);
       assertEquals(GroupType.CLASSIC, group.describe().type());
 
       var modern = group.join(CONSUMER);
       group.awaitShares(2);
-      Await.until("it has two partitions", LIMIT, () -> ours.owned().size() == 2);
+      Await.until("it has two partitions", () -> ours.owned().size() == 2);
 
       modern.leave();
-      Await.until("it has all partitions again", LIMIT, () -> ours.owned().size() == 4);
+      Await.until("it has all partitions again", () -> ours.owned().size() == 4);
       group.awaitType(GroupType.CLASSIC);
     }
   }
@@ -179,7 +178,7 @@ class ProtocolChangeIT {
                 group.join(COOPERATIVE, "client.rack", "rack-1"),
                 group.join(CONSUMER, "client.rack", "rack-2"),
                 group.join(CONSUMER, "client.rack", "rack-3"));
-        Await.until("each reads in its rack", LIMIT, () -> readInTheirRacks(group, members));
+        Await.until("each reads in its rack", () -> readInTheirRacks(group, members));
         group.send();
         group.awaitCommitted(6);
 

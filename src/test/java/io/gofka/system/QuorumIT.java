@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,7 +15,6 @@ import io.gofka.system.process.ClusterPlace;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -33,7 +33,6 @@ import org.junit.jupiter.api.Test;
 
 /** Controllers in processes of their own: how they begin, what they survive, whom they refuse. */
 class QuorumIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final BrokerSettings SETTINGS =
       BrokerSettings.ofCluster("quorum", "256m")
           .with("offsets.topic.num.partitions", "2")
@@ -63,15 +62,18 @@ class QuorumIT {
   }
 
   private static void create(Admin admin, String topic) throws Exception {
-    admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1))).all().get(60, TimeUnit.SECONDS);
+    admin
+        .createTopics(List.of(new NewTopic(topic, 1, (short) 1)))
+        .all()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static Set<String> topics(Admin admin) throws Exception {
-    return admin.listTopics().names().get(60, TimeUnit.SECONDS);
+    return admin.listTopics().names().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static QuorumInfo quorum(Admin admin) throws Exception {
-    return admin.describeMetadataQuorum().quorumInfo().get(60, TimeUnit.SECONDS);
+    return admin.describeMetadataQuorum().quorumInfo().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static Set<Integer> ids(List<ReplicaState> replicas) {
@@ -81,8 +83,9 @@ class QuorumIT {
   private void awaitBrokers(Admin admin, int count) {
     Await.until(
         count + " brokers are there",
-        LIMIT,
-        () -> admin.describeCluster().nodes().get(60, TimeUnit.SECONDS).size() == count);
+        () ->
+            admin.describeCluster().nodes().get(LIMIT.toSeconds(), TimeUnit.SECONDS).size()
+                == count);
   }
 
   @Test
@@ -203,19 +206,15 @@ class QuorumIT {
       stranger.start();
       Await.until(
           () -> "the stranger is refused by name:\n" + one.log(),
-          LIMIT,
           () -> one.log().contains("node gofka-3 to cluster") || told(one, "gofka-3"));
 
       namesake.launch();
-      Await.until(
-          () -> "the namesake is refused:\n" + namesake.log(),
-          Duration.ofSeconds(90),
-          () -> !namesake.isRunning());
+      Await.until(() -> "the namesake is refused:\n" + namesake.log(), () -> !namesake.isRunning());
       assertTrue(namesake.log().contains("gofka-2"), namesake.log());
       try (Admin admin = admin(one.bootstrap())) {
         create(admin, "unmoved");
         Set<Integer> brokers =
-            admin.describeCluster().nodes().get(60, TimeUnit.SECONDS).stream()
+            admin.describeCluster().nodes().get(LIMIT.toSeconds(), TimeUnit.SECONDS).stream()
                 .map(Node::id)
                 .collect(Collectors.toSet());
         assertEquals(Set.of(1, 2), brokers);

@@ -2,7 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Codec;
@@ -15,19 +15,16 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.smallrye.mutiny.Multi;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Consume, transform and produce with the reactive client, while nodes are killed. */
 @InLongRuns
 class ReactiveExactlyOnceIT {
   private static final int RECORDS_PER_ROUND = 3_000;
   private static final int KEYS = 50;
-  private static final Duration RECOVERY = Duration.ofMinutes(2);
   private static final Topic<Integer, Integer> INPUT =
       Topic.of("input", Codec.int32(), Codec.int32());
   private static final Topic<Integer, Integer> OUTPUT =
@@ -37,7 +34,6 @@ class ReactiveExactlyOnceIT {
 
   /** Each node is killed once, so every leader and both coordinators are. */
   @Test
-  @Timeout(400)
   void eachOutputIsThereOnceAndInOrderAlthoughLeadersAndCoordinatorsAreKilled() {
     var settings =
         BrokerSettings.ofCluster("reactive-exactly-once", "250m")
@@ -56,7 +52,7 @@ class ReactiveExactlyOnceIT {
           int first = written;
           written += RECORDS_PER_ROUND;
           write(kafka, first, written);
-          Await.until("handlers are busy", RECOVERY, () -> highest.get() > first + 100);
+          Await.until("handlers are busy", () -> highest.get() > first + 100);
           node.kill();
           awaitOutputs(kafka, written);
           node.launch();
@@ -93,14 +89,12 @@ class ReactiveExactlyOnceIT {
         .collect()
         .asList()
         .await()
-        .atMost(RECOVERY);
+        .atMost(LIMIT);
   }
 
   private static void awaitOutputs(Gofka kafka, int count) {
     Await.until(
-        "all outputs are committed",
-        RECOVERY,
-        () -> outputs(kafka).stream().distinct().count() == count);
+        "all outputs are committed", () -> outputs(kafka).stream().distinct().count() == count);
   }
 
   private static void awaitAllInSync(Cluster cluster) {
@@ -108,7 +102,6 @@ class ReactiveExactlyOnceIT {
       var topics = List.of("input", "output", "__consumer_offsets", "__transaction_state");
       Await.until(
           "all replicas are in sync",
-          RECOVERY,
           () ->
               KafkaClients.get(admin.describeTopics(topics).allTopicNames()).values().stream()
                   .flatMap(topic -> topic.partitions().stream())
@@ -123,6 +116,6 @@ class ReactiveExactlyOnceIT {
         .collect()
         .asList()
         .await()
-        .atMost(RECOVERY);
+        .atMost(LIMIT);
   }
 }

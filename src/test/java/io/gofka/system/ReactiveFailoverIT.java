@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,7 +39,7 @@ class ReactiveFailoverIT {
 
   private static int killLeader(Cluster cluster, Admin admin, AtomicInteger answered)
       throws Exception {
-    Await.until("records are acknowledged", LIMIT, () -> answered.get() > RECORDS / 10);
+    Await.until("records are acknowledged", () -> answered.get() > RECORDS / 10);
     int leader = leader(admin);
     cluster.node(leader).kill();
     return leader;
@@ -65,7 +65,7 @@ class ReactiveFailoverIT {
                 .asList()
                 .subscribeAsCompletionStage();
         int first = killLeader(cluster, admin, answered);
-        Await.until("another leader goes on", LIMIT, () -> answered.get() > RECORDS / 5);
+        Await.until("another leader goes on", () -> answered.get() > RECORDS / 5);
         cluster.node(first).launch();
         int second = killLeader(cluster, admin, answered); // One node is left until they are back.
         assertTrue(answered.get() < RECORDS, "records are left for the next leader");

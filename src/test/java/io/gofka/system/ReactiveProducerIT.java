@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -185,7 +185,7 @@ class ReactiveProducerIT {
               .subscribeAsCompletionStage();
       for (int kills = 1; kills <= 2; kills++) {
         int progress = kills * count / 5;
-        Await.until("records are acknowledged", LIMIT, () -> answered.get() > progress);
+        Await.until("records are acknowledged", () -> answered.get() > progress);
         broker.kill();
         broker.start();
       }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Codec;
@@ -13,7 +14,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.smallrye.mutiny.Multi;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
  */
 @InLongRuns
 class ReactiveRestartIT {
-  private static final Duration LIMIT = Duration.ofSeconds(100);
   private static final int RECORDS = 100_000;
   private static final int RESTARTS = 3;
 
@@ -55,8 +54,7 @@ class ReactiveRestartIT {
                 .subscribeAsCompletionStage();
         for (int restart = 1; restart <= RESTARTS; restart++) {
           int enough = restart * RECORDS / 10;
-          Await.until(
-              "records are acknowledged", LIMIT, () -> answered.get() > enough || sent.isDone());
+          Await.until("records are acknowledged", () -> answered.get() > enough || sent.isDone());
           broker.stop();
           broker.start();
         }

@@ -2,7 +2,8 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -66,7 +67,6 @@ class ReactiveTransactionsIT {
         KafkaClients.get(admin.updateFeatures(Map.of("transaction.version", lower)).all());
         Await.until(
             "the broker has the level",
-            LIMIT,
             () -> {
               var range =
                   KafkaClients.get(admin.describeFeatures().featureMetadata())
@@ -100,10 +100,6 @@ class ReactiveTransactionsIT {
     return Topic.of(name, Codec.int32(), Codec.int32());
   }
 
-  private static <T> T await(Uni<T> uni) {
-    return uni.await().atMost(LIMIT);
-  }
-
   private static Throwable failure(CompletableFuture<?> result) {
     return assertThrows(
             ExecutionException.class, () -> result.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
@@ -132,7 +128,6 @@ class ReactiveTransactionsIT {
   private void assertCommitted(List<Integer> expected, Topic<Integer, Integer> topic) {
     Await.until(
         () -> expected.size() + " records are committed, not " + committed(topic).size(),
-        LIMIT,
         () -> Set.copyOf(committed(topic)).containsAll(expected));
     assertEquals(expected, committed(topic));
   }
@@ -270,7 +265,6 @@ class ReactiveTransactionsIT {
 
     Await.until(
         "all offsets are committed",
-        LIMIT,
         () -> !committed(dead).isEmpty() && await(kafka.admin().lag(id)).records() == 0);
     assertCommitted(range(0, 99), output);
     assertCommitted(List.of(99), dead);
@@ -302,7 +296,6 @@ class ReactiveTransactionsIT {
                     });
         Await.until(
             "the new member works",
-            LIMIT,
             () -> {
               await(write(kafka, input, written.get(), written.addAndGet(20)));
               return own.get() > 0;

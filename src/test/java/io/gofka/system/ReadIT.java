@@ -5,6 +5,7 @@ import static io.gofka.client.Position.at;
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
 import static io.gofka.client.Position.offset;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.values;
@@ -41,7 +42,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client reads without a group what other clients have written. */
 class ReadIT {
-  private static final Duration LIMIT = KafkaClients.LIMIT;
 
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("read"));
@@ -216,7 +216,6 @@ class ReadIT {
   private static void awaitCommitted(Topic<String, String> topic, List<String> values) {
     Await.until(
         "the last record can be read",
-        LIMIT,
         () ->
             valuesOf(kafka.read(topic, earliest(), latest()))
                 .contains(values.get(values.size() - 1)));
@@ -239,7 +238,6 @@ class ReadIT {
     Topic<String, String> topic = topic(partition);
     Await.until(
         "old values are gone",
-        LIMIT,
         () -> {
           try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), Map.of())) {
             for (int i = 0; i < 100; i++) {

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -107,7 +106,6 @@ class RebalanceStoriesIT {
     String[] last = {""};
     Await.until(
         () -> "'" + line + "' prints " + List.of(patterns) + ", not\n" + last[0],
-        LIMIT,
         () -> {
           last[0] = gofka(line);
           return Stream.of(patterns).allMatch(one -> Pattern.compile(one).matcher(last[0]).find());
@@ -132,7 +130,7 @@ class RebalanceStoriesIT {
   }
 
   private static void awaitOwned(JavaMember member, int partitions) {
-    Await.until("a member owns " + partitions, LIMIT, () -> member.owned().size() == partitions);
+    Await.until("a member owns " + partitions, () -> member.owned().size() == partitions);
   }
 
   @ParameterizedTest
@@ -221,9 +219,7 @@ class RebalanceStoriesIT {
       worker.subscribe(List.of("jobs"));
       AtomicInteger read = new AtomicInteger();
       Await.until(
-          "all is read",
-          LIMIT,
-          () -> read.addAndGet(worker.poll(Duration.ofMillis(100)).count()) == 7);
+          "all is read", () -> read.addAndGet(worker.poll(Duration.ofMillis(100)).count()) == 7);
       worker.commitSync();
       prints("groups workers", "share group, Stable", "START", "jobs +0 +7 +0", "jobs\\[0]");
       prints("groups history workers", "worker#\\S{4} at 127.0.0.1 joined", "jobs\\[0] to worker#");
@@ -263,7 +259,6 @@ class RebalanceStoriesIT {
               List.of("/api/v1/groups/audit/history", "/api/v1/views/group?group=audit")) {
             Await.until(
                 path + " has the story",
-                LIMIT,
                 () ->
                     get(Browser.pageOf(node), path).body().contains("4 partitions newly assigned"));
           }

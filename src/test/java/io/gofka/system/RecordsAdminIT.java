@@ -160,7 +160,6 @@ class RecordsAdminIT {
     // A check while the producer still wrote may have removed only the first of four segments.
     Await.until(
         "less than two segments are left",
-        KafkaClients.LIMIT,
         () -> offset(partition, OffsetSpec.earliest()).offset() > 190);
     long start = offset(partition, OffsetSpec.earliest()).offset();
     var left = KafkaClients.readAll(bootstrap, partition, (int) (400 - start));
@@ -178,9 +177,7 @@ class RecordsAdminIT {
     }
     // The active segment goes too, once all in it is too old.
     Await.until(
-        "the old record is gone",
-        KafkaClients.LIMIT,
-        () -> offset(partition, OffsetSpec.earliest()).offset() == 1);
+        "the old record is gone", () -> offset(partition, OffsetSpec.earliest()).offset() == 1);
     send(bootstrap, partition, List.of("new"));
     assertEquals(1, KafkaClients.readAll(bootstrap, partition, 1).get(0).offset());
   }

@@ -11,7 +11,6 @@ import io.gofka.system.process.Ports;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -34,7 +33,6 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -64,7 +62,6 @@ class ReleasedDataIT {
 
   @ParameterizedTest(name = "killed: {0}")
   @ValueSource(booleans = {false, true})
-  @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the release.
   void opensWholeAndIsWrittenOn(boolean killed) throws Exception {
     openDataOf(EarlierRelease.LATEST, killed);
   }
@@ -72,7 +69,6 @@ class ReleasedDataIT {
   @InLongRuns
   @ParameterizedTest(name = "killed: {0}")
   @ValueSource(booleans = {false, true})
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void dataOfTheFirstReleaseOpensToo(boolean killed) throws Exception {
     openDataOf(EarlierRelease.FIRST, killed);
   }

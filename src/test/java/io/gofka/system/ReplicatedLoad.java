@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.history.Entry;
 import io.gofka.system.history.History;
 import io.gofka.system.history.HistoryChecker;
@@ -44,7 +46,6 @@ final class ReplicatedLoad implements AutoCloseable {
   private static final long PAUSE_NANOS = 20_000_000;
   private static final Duration POLL = Duration.ofMillis(100);
   private static final Duration PATIENCE = Duration.ofSeconds(5);
-  private static final Duration LIMIT = Duration.ofSeconds(90);
 
   private final String bootstrap;
   private final String topic;
@@ -187,7 +188,6 @@ final class ReplicatedLoad implements AutoCloseable {
     }
     Await.until(
         () -> "every partition takes records; errors: " + history.surfaced(),
-        LIMIT,
         () ->
             before.entrySet().stream()
                 .allMatch(entry -> history.acknowledgements(entry.getKey()) > entry.getValue()));
@@ -198,7 +198,6 @@ final class ReplicatedLoad implements AutoCloseable {
     try (Admin admin = admin()) {
       Await.until(
           "all replicas are in sync",
-          LIMIT,
           () ->
               KafkaClients.get(admin.describeTopics(Set.of(topic)).allTopicNames())
                   .get(topic)
@@ -271,7 +270,6 @@ final class ReplicatedLoad implements AutoCloseable {
     var entries = new ArrayList<Entry>();
     Await.until(
         partition + " is read back",
-        LIMIT,
         () -> {
           for (ConsumerRecord<String, String> record : consumer.poll(POLL)) {
             entries.add(Entry.of(record.offset(), record.value()));
@@ -285,7 +283,6 @@ final class ReplicatedLoad implements AutoCloseable {
   List<String> endConsumersAndCheck() throws Exception {
     Await.until(
         () -> "the group has got everything; errors: " + history.surfaced(),
-        LIMIT,
         () ->
             ends.entrySet().stream()
                 .allMatch(end -> history.committed(end.getKey().partition()) >= end.getValue()));

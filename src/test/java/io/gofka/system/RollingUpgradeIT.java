@@ -12,13 +12,11 @@ import io.gofka.system.process.Cluster;
 import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.GofkaProcess;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
@@ -28,7 +26,6 @@ import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * A cluster whose nodes change to this release one after the other, and back, while clients work at
@@ -44,8 +41,6 @@ class RollingUpgradeIT {
   private static final List<String> NEW_FEATURES =
       List.of("group.version", "share.version", "streams.version");
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-
   /** How often all nodes change. */
   private static final int TIMES = Amount.of(1, 3);
 
@@ -59,7 +54,6 @@ class RollingUpgradeIT {
   private static final Path NOW = GofkaProcess.jar();
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the earlier release.
   void clientsHearNothingOfAnUpgradeAndOfTheWayBack() throws Exception {
     Path before = EarlierRelease.LATEST.jar();
     try (var cluster = Cluster.combined(NODES, SETTINGS)) {
@@ -87,7 +81,6 @@ class RollingUpgradeIT {
 
   @InLongRuns
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void featuresAreRaisedWhenAllNodesHaveThemAndKeepOthersOut() throws Exception {
     Path before = WITHOUT_NEW_GROUPS.jar();
     try (var cluster = Cluster.combined(NODES, SETTINGS)) {
@@ -112,7 +105,6 @@ class RollingUpgradeIT {
 
   @InLongRuns
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void controllersAndBrokersOfTheirOwnAreUpgradedInAnyOrder() throws Exception {
     Path before = EarlierRelease.FIRST.jar();
     try (var cluster = Cluster.separate(NODES, NODES, SETTINGS)) {
@@ -181,7 +173,6 @@ class RollingUpgradeIT {
     }
     Await.until(
         () -> "share groups are offered",
-        LIMIT,
         () -> {
           // A new client each time, because it remembers which APIs a broker has listed.
           try (var admin = KafkaClients.admin(cluster.bootstrap())) {
@@ -215,7 +206,6 @@ class RollingUpgradeIT {
     node.launch();
     Await.until(
         () -> "it says why it is refused:\n" + node.log().substring(length),
-        LIMIT,
         () ->
             NEW_FEATURES.stream()
                 .anyMatch(

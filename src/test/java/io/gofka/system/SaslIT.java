@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -17,7 +18,6 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -30,7 +30,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** kcat and Kafka's tools log in at a broker whose controller is another process. */
 @InLongRuns
 class SaslIT {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
   private static final String MODULES = "org.apache.kafka.common.security.";
   private static final String INVALID = "Invalid username or password";
   private static final String TOOLS = "org.apache.kafka.tools.";
@@ -50,7 +49,7 @@ class SaslIT {
     NODES.add(node(1, "controller", ports[2], ports[2], controller));
     NODES.add(node(2, "broker", ports[3], ports[2], broker));
     for (ForkedProcess node : NODES) {
-      Await.until(node::out, LIMIT, () -> node.out().contains(" is ready for "));
+      Await.until(node::out, LONG_LIMIT, () -> node.out().contains(" is ready for "));
     }
   }
 
@@ -112,7 +111,7 @@ class SaslIT {
     ForkedProcess node = NODES.get(1);
     Await.until(
         node::out,
-        LIMIT,
+        LONG_LIMIT,
         () -> node.out().lines().anyMatch(line -> line.contains(user) && line.contains(reason)));
   }
 
@@ -124,7 +123,7 @@ class SaslIT {
 
   private static void assertKcatIsTold(String reason, String... args) {
     try (ForkedProcess kcat = Kcat.start(broker, null, args)) {
-      Await.until(kcat::err, LIMIT, () -> kcat.err().contains(reason));
+      Await.until(kcat::err, LONG_LIMIT, () -> kcat.err().contains(reason));
     }
   }
 
@@ -193,7 +192,7 @@ class SaslIT {
                 "--command-config",
                 file.toString()));
     options.addAll(List.of(args.split(" ", -1)));
-    return ForkedProcess.run(Java.command("256m", options), LIMIT);
+    return ForkedProcess.run(Java.command("256m", options), LONG_LIMIT);
   }
 
   private static String succeeds(String mainClass, String login, String args) throws IOException {

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.system.process.ForkedProcess;
@@ -29,8 +30,7 @@ final class SchemaClients {
     boolean installed =
         Files.isDirectory(MODULES.resolve("@confluentinc/schemaregistry"))
             && Files.isExecutable(Path.of(PYTHON))
-            && ForkedProcess.run(List.of(PYTHON, "-c", IMPORTS), KafkaClients.LIMIT).exitCode()
-                == 0;
+            && ForkedProcess.run(List.of(PYTHON, "-c", IMPORTS), LIMIT).exitCode() == 0;
     if (!installed) {
       System.err.println(
           "SKIPPED: Confluent's clients for Python and Node.js are not installed (see .ci/run)");
@@ -48,7 +48,7 @@ final class SchemaClients {
 
   /** Waits for a good end, and returns what it has printed. */
   static List<String> linesOf(ForkedProcess script) {
-    ForkedProcess.Result result = script.await(KafkaClients.LIMIT);
+    ForkedProcess.Result result = script.await(LIMIT);
     assertEquals(0, result.exitCode(), result::all);
     return result.out().lines().toList();
   }

@@ -2,7 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -163,7 +163,6 @@ class SchemaClientsIT {
     long ofNode = node.out().lines().count() + (long) ROUNDS * LANGUAGES.size();
     Await.until(
         "both clients go on",
-        LIMIT,
         () ->
             !python.isAlive()
                 || !node.isAlive()

@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -53,7 +54,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The codecs for schemas with a node's registry, which they reach through a gate. */
 class SchemaCodecsIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @RegisterExtension static final WatchedVertx WATCHED = new WatchedVertx();
 
@@ -211,7 +211,7 @@ class SchemaCodecsIT {
                   }
                 })
             .start(record -> Uni.createFrom().item(handled.add(idOf(record))));
-    Await.until("both parcels are handled", LIMIT, () -> handled.size() == 2);
+    Await.until("both parcels are handled", () -> handled.size() == 2);
     consumer.close();
     assertEquals(List.of("p-1", "p-2"), handled);
     assertEquals(1, cluster.records(dead).size());
@@ -329,7 +329,6 @@ class SchemaCodecsIT {
     try (var running = app.on(kafka).start()) {
       Await.until(
           "the state has all keys",
-          LIMIT,
           () -> result(onEventLoop(() -> running.scan(last).collect().asList())).size() == 6);
       for (int number = 0; number < 6; number++) {
         var found = running.get(last, "k" + number);

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The command line and the client with TLS, logins, ACLs and quotas; also against Apache Kafka. */
 @InLongRuns
 class SecuredCommandLineIT {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String STORE_PASSWORD = "store-hush";
   private static final int LOGIN_LIFETIME_MS = 3_000;
   private static final String MODULES = "org.apache.kafka.common.security.";
@@ -154,7 +154,6 @@ class SecuredCommandLineIT {
     Result[] last = new Result[1];
     Await.until(
         () -> line + ": " + last[0],
-        LIMIT,
         () -> {
           last[0] = run(address, line);
           return wish.test(last[0]);

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.values;
 import static io.gofka.system.KafkaClients.valuesOf;
@@ -120,7 +119,6 @@ class ShareConsumerIT {
       held.clear(); // The client returns a renewed record from a poll that begins after the answer.
       Await.until(
           "the record is renewed",
-          LIMIT,
           () -> {
             member.poll(POLL).forEach(held::add);
             return !held.isEmpty();
@@ -236,7 +234,6 @@ class ShareConsumerIT {
     List<String> kept = List.of("a1", "b1", "c3", "x3", "y3", "z4");
     Await.until(
         "the log is compacted",
-        LIMIT,
         () ->
             valuesOf(KafkaClients.readAll(FIXTURE.bootstrap(), queue.partition(), kept.size()))
                 .equals(kept));
@@ -272,7 +269,6 @@ class ShareConsumerIT {
     try (var producer = KafkaClients.producer(FIXTURE.bootstrap(), Map.of())) {
       Await.until(
           "a record comes",
-          LIMIT,
           () -> {
             KafkaClients.send(producer, queue.partition(), List.of("new"));
             member.poll(POLL).forEach(got::add);

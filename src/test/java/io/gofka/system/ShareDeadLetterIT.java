@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -112,7 +111,6 @@ class ShareDeadLetterIT {
     var delivered = new ArrayList<ConsumerRecord<String, String>>();
     Await.until(
         "node " + node + " logs: " + text,
-        LIMIT,
         () -> {
           member.poll(ShareQueue.POLL).forEach(delivered::add);
           return cluster.node(node).log().contains(text);

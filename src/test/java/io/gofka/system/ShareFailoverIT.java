@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -186,7 +185,7 @@ class ShareFailoverIT {
     int id = leaderOf(topic);
     cluster.node(id).pause();
     try {
-      Await.until(topic + " has another leader", LIMIT, () -> isLedByAnother(topic, id));
+      Await.until(topic + " has another leader", () -> isLedByAnother(topic, id));
     } finally {
       cluster.node(id).resume();
     }
@@ -214,7 +213,6 @@ class ShareFailoverIT {
                   + partition
                   + " are acknowledged; failures: "
                   + workers.stream().map(worker -> worker.failures).toList(),
-          LIMIT.multipliedBy(2),
           () -> commits(partition) >= enough);
     }
   }
@@ -230,14 +228,13 @@ class ShareFailoverIT {
     var ends = new TreeMap<Integer, Long>();
     get(queue.admin.listOffsets(latest).all())
         .forEach((partition, end) -> ends.put(partition.partition(), end.offset()));
-    Await.until("the start offsets are " + ends, LIMIT, () -> queue.startOffsets().equals(ends));
+    Await.until("the start offsets are " + ends, () -> queue.startOffsets().equals(ends));
   }
 
   private void awaitAllReplicasInSync() {
     var internalToo = new ListTopicsOptions().listInternal(true);
     Await.until(
         "all replicas are in sync",
-        LIMIT,
         () ->
             describe(get(queue.admin.listTopics(internalToo).names())).values().stream()
                 .flatMap(topic -> topic.partitions().stream())

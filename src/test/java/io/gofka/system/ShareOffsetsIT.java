@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.failureOf;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.values;
@@ -76,7 +75,6 @@ class ShareOffsetsIT {
     try (var member = queue.member(EXPLICIT)) {
       Await.until(
           "the member has all partitions",
-          LIMIT,
           () -> {
             member.poll(ShareQueue.POLL);
             return describe().members().stream()
@@ -131,7 +129,7 @@ class ShareOffsetsIT {
   }
 
   private void awaitEmpty() {
-    Await.until("the group is empty", LIMIT, () -> describe().groupState() == GroupState.EMPTY);
+    Await.until("the group is empty", () -> describe().groupState() == GroupState.EMPTY);
   }
 
   private ShareGroupDescription describe() throws Exception {
@@ -142,7 +140,6 @@ class ShareOffsetsIT {
     var seen = new TreeMap<Integer, String>();
     Await.until(
         () -> "the offsets are " + expected + ", not " + seen,
-        LIMIT,
         () -> {
           seen.putAll(offsets());
           return seen.equals(expected);

@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 
 import io.gofka.system.process.Await;
@@ -168,7 +168,6 @@ final class ShareQueue implements AutoCloseable {
     var seen = new HashMap<Integer, Long>();
     Await.until(
         () -> "the start offset of " + name + " is " + offset + ", not " + seen,
-        LIMIT,
         () -> {
           seen.putAll(startOffsets());
           return seen.equals(Map.of(0, offset));

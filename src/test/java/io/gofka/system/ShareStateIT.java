@@ -9,7 +9,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.testing.GofkaCluster;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -40,7 +39,6 @@ import org.junit.jupiter.api.Test;
 class ShareStateIT {
   private static final String GROUP = "workers";
   private static final byte SHARE_KEY_TYPE = 2;
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private WireClient client;
   private Uuid topicId;
@@ -77,9 +75,8 @@ class ShareStateIT {
       assertEquals(Errors.INVALID_REQUEST, find(GROUP + ":" + topicId + ":0", 5));
       Await.until(
           () -> "there is a coordinator",
-          LIMIT,
           () -> find(GROUP + ":" + topicId + ":0", 6) == Errors.NONE);
-      Await.until(() -> "it is loaded", LIMIT, () -> summary().startsWith("NONE"));
+      Await.until(() -> "it is loaded", () -> summary().startsWith("NONE"));
       assertEquals("NONE state 0 leader 0 start -1 complete -1", summary());
       assertOnlyTheCoordinatorDeletesRecords(admin);
       assertEquals("INVALID_REQUEST", read(1));

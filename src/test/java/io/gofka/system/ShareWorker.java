@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -70,7 +72,7 @@ final class ShareWorker implements AutoCloseable {
       member.acknowledge(record, poison ? AcknowledgeType.RELEASE : AcknowledgeType.ACCEPT);
     }
     member
-        .commitSync(KafkaClients.LIMIT)
+        .commitSync(LIMIT)
         .forEach(
             (partition, error) -> {
               if (error.isEmpty()) {
@@ -85,7 +87,7 @@ final class ShareWorker implements AutoCloseable {
   /** Lets the current commit end, and stops. */
   void finish() throws InterruptedException {
     stopping = true;
-    thread.join(KafkaClients.LIMIT.toMillis());
+    thread.join(LIMIT.toMillis());
     if (thread.isAlive()) {
       throw new AssertionError("a member hangs at " + List.of(thread.getStackTrace()));
     }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static java.util.stream.Collectors.joining;
 
 import io.gofka.system.process.ClassArchive;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,6 @@ import java.util.Map;
  * commands ask the cluster of the test, and its folder belongs to it alone.
  */
 public final class Shell {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   /** Several JVMs run at the same time, because commands are joined by pipes. */
   private static final String HEAP = "200m";

@@ -207,10 +207,7 @@ class SmallHeapIT {
         assertEquals(Errors.NONE, join(client, "g1"));
 
         KafkaClients.get(admin.deleteConsumerGroups(List.of("g2", "g3")).all());
-        Await.until(
-            () -> "a new group has room",
-            KafkaClients.LIMIT,
-            () -> commit(client, "new") == Errors.NONE);
+        Await.until(() -> "a new group has room", () -> commit(client, "new") == Errors.NONE);
 
         assertTrue(acceptedUntilRefusal(number -> initTransactions(client, number)) > 200);
         assertEquals(Errors.NONE, initTransactions(client, 0));

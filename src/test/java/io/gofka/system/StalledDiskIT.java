@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -42,9 +43,6 @@ class StalledDiskIT {
   private static final int SESSION_MS = 6_000;
   private static final Duration STALL = Duration.ofMillis(SESSION_MS + 3_000);
   private static final long PAUSE_NANOS = 2_000_000;
-
-  /** Short enough that what is waited for is named before the test's own time is over. */
-  private static final Duration LIMIT = Duration.ofSeconds(40);
 
   @Test
   void membersAndControllerDoNotFeelADiskThatStalls() throws Exception {
@@ -92,7 +90,7 @@ class StalledDiskIT {
       producer = KafkaClients.producer(bootstrap, Map.of("linger.ms", "0"));
       start("consumer", this::consume);
       start("producer", this::produce);
-      Await.until("records come", LIMIT, () -> read.get() > 100);
+      Await.until("records come", () -> read.get() > 100);
     }
 
     private void start(String name, Runnable work) {
@@ -138,7 +136,7 @@ class StalledDiskIT {
     /** All that was sent is acknowledged and read, and the member has kept its partitions. */
     void finish() throws Exception {
       int before = read.get();
-      Await.until("records come again", LIMIT, () -> read.get() > before + 100);
+      Await.until("records come again", () -> read.get() > before + 100);
       assertEquals(0, revoked.get(), "partitions were taken from a member that was alive");
       close();
       for (Future<RecordMetadata> each : sent) {
@@ -156,7 +154,7 @@ class StalledDiskIT {
     @Override
     public void close() {
       finished.set(true);
-      Await.until("clients have ended", LIMIT, () -> threads.stream().noneMatch(Thread::isAlive));
+      Await.until("clients have ended", () -> threads.stream().noneMatch(Thread::isAlive));
       producer.close();
     }
   }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +22,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.condition.DisabledIf;
 /** Starts that cannot go well say why in one sentence; those that can say where clients connect. */
 @DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
 class StartupIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Pattern READY =
       Pattern.compile("is ready for Kafka clients, bootstrap address 127\\.0\\.0\\.1:(\\d+)");
 
@@ -71,8 +70,7 @@ class StartupIT {
   }
 
   private static int awaitReady(ForkedProcess node) {
-    Await.until(
-        "the node is ready", LIMIT, () -> READY.matcher(node.out()).find() || !node.isAlive());
+    Await.until("the node is ready", () -> READY.matcher(node.out()).find() || !node.isAlive());
     Matcher ready = READY.matcher(node.out());
     assertTrue(ready.find(), node.out());
     return Integer.parseInt(ready.group(1));

@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -53,7 +55,7 @@ final class SteadyInput implements AutoCloseable {
   /** Ends the input, and returns the number of steps. All their records are acknowledged. */
   int finish() throws InterruptedException {
     thread.shutdown();
-    if (!thread.awaitTermination(KafkaClients.LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+    if (!thread.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
       throw new AssertionError("step " + steps + " of the input is not acknowledged");
     }
     if (failure.get() != null) {

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,10 +21,8 @@ import io.gofka.streams.Streams;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
-import io.smallrye.mutiny.Uni;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka streams}, beside an application that counts words. */
 class StreamsCommandIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Topic<String, String> LINES = Topic.ofStrings("lines");
 
   /** It begins like the internal topics. */
@@ -40,10 +38,6 @@ class StreamsCommandIT {
 
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("streams-command"));
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
-  }
 
   /** What it prints, also to the standard error. */
   private static String gofka(int exitCode, String line) {
@@ -89,7 +83,6 @@ class StreamsCommandIT {
       assertEquals(List.of(1L), firstCounts(kafka, 1));
       Await.until(
           "it has reported",
-          LIMIT,
           () -> gofka(0, "streams").matches("APPLICATION.*\nwords +1 +2 +\\d+ +0 +running\n"));
       String shown = gofka(0, "streams words");
       assertTrue(

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.NumbersApplication.NAME;
 import static org.apache.kafka.common.acl.AclOperation.CREATE;
@@ -21,7 +22,6 @@ import io.gofka.system.process.Cluster;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Ports;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +51,6 @@ import org.junit.jupiter.api.Timeout;
  * restore begins before what its folder had.
  */
 class StreamsFaultsIT {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
 
   /** With fewer than 7, not every instance is killed, and the test fails. */
   private static final int ROUNDS = Integer.getInteger("gofka.streams.rounds", 25);
@@ -145,7 +144,7 @@ class StreamsFaultsIT {
         var repartition = new TopicPartition(NAME + ".by-account.repartition", 0);
         Await.until(
             "committed records are deleted",
-            LIMIT,
+            LONG_LIMIT,
             () ->
                 get(admin
                             .listOffsets(Map.of(repartition, OffsetSpec.earliest()))
@@ -257,7 +256,7 @@ class StreamsFaultsIT {
   private void await(String what, BooleanSupplier condition) {
     Await.until(
         () -> what + "; " + load,
-        LIMIT,
+        LONG_LIMIT,
         () -> {
           instances.forEach(NumbersInstance::requireAlive);
           load.read();

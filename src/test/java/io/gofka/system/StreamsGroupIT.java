@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.StreamsRecords.FEW_STEPS;
 import static io.gofka.system.StreamsRecords.PARTITIONS;
@@ -28,7 +29,6 @@ import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.FrameworkProcess;
 import io.gofka.system.process.KafkaTool;
 import io.gofka.system.process.TestFolders;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -71,7 +71,6 @@ import org.junit.jupiter.api.Test;
 /** Kafka Streams with {@code group.protocol=streams}: a word count and a join. */
 class StreamsGroupIT {
   private static final String APPLICATION_ID = "shop";
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** Three subtopologies; the count and the join have state. */
   private static final int TASKS = 3 * PARTITIONS;
@@ -282,7 +281,6 @@ class StreamsGroupIT {
           send(bootstrap, 0, 1);
           Await.until(
               "both have stopped",
-              LIMIT,
               () -> instances.stream().allMatch(each -> each.state() == KafkaStreams.State.ERROR));
         });
   }
@@ -429,7 +427,6 @@ class StreamsGroupIT {
   private void await(String what, Callable<Boolean> condition) {
     Await.until(
         () -> what,
-        LIMIT,
         () -> {
           instances.forEach(
               instance -> assertNotEquals(KafkaStreams.State.ERROR, instance.state()));

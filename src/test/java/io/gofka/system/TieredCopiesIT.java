@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static io.gofka.system.TieredRestoreIT.assertPrints;
@@ -24,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -32,7 +30,6 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Clusters from copied disks, a mistyped prefix and an upgrade, with SeaweedFS. */
 class TieredCopiesIT {
@@ -86,7 +83,6 @@ class TieredCopiesIT {
       long round = lastRound();
       Await.until(
           "the copy has run for two delete delays",
-          LIMIT,
           () -> lastRound() > round + ROUNDS_OF_TWO_DELAYS);
       assertEquals("staging", read(staging, "written", 301).get(300));
       staging.stop();
@@ -102,7 +98,6 @@ class TieredCopiesIT {
         var written = new TieredTopic("written", admin, bucket);
         Await.until(
             "the copy's upload is deleted",
-            LIMIT,
             () ->
                 written.keys().stream().filter(key -> key.endsWith(".manifest")).count() == 1
                     && written.orphans().isEmpty());
@@ -136,7 +131,6 @@ class TieredCopiesIT {
 
   @InLongRuns
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the earlier release.
   void bothReleasesShareATieredTopicAndMarksBeginWithTheLastUpgrade() throws Exception {
     Path before = EarlierRelease.LATEST.jar();
     List<String> topics = List.of("a", "b", "c");
@@ -218,7 +212,6 @@ class TieredCopiesIT {
     String[] printed = {""};
     Await.until(
         () -> pattern + " in " + printed[0],
-        LIMIT,
         () -> {
           printed[0] = TieredRestoreIT.gofka(node, 0, "tiered");
           return printed[0].matches("(?s).*" + pattern + ".*");

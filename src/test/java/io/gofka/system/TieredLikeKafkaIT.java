@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -427,7 +427,7 @@ class TieredLikeKafkaIT {
     /** Segments are deleted a moment after the local start has moved. */
     void awaitDisk(TieredTopic topic, long localStart, int mostRecords) {
       topic.awaitOffset(OffsetSpec.earliestLocal(), localStart);
-      Await.until("segments are deleted", LIMIT, () -> recordsOnTheDisk(topic) <= mostRecords);
+      Await.until("segments are deleted", () -> recordsOnTheDisk(topic) <= mostRecords);
     }
 
     private long recordsOnTheDisk(TieredTopic topic) throws Exception {
@@ -467,7 +467,6 @@ class TieredLikeKafkaIT {
       String[] answer = {""};
       Await.until(
           "an answer at " + offset,
-          LIMIT,
           () -> {
             var part =
                 wire.ask(request, 12, FetchResponseData.class)

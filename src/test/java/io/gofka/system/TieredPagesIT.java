@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.TieredTopic.ONLY_IN_THE_BUCKET;
 
 import io.gofka.platform.bucket.Bucket;

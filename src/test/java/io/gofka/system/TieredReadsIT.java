@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -51,7 +51,6 @@ class TieredReadsIT {
   private static void awaitAllInBucketOnly(Admin admin, TopicPartition partition, long end) {
     Await.until(
         partition + " is only in the bucket",
-        LIMIT,
         () -> offset(admin, partition, OffsetSpec.earliestLocal()) == end);
   }
 
@@ -96,7 +95,6 @@ class TieredReadsIT {
               mirror, "mirror create old --topics " + queue.name + " --source " + node.bootstrap());
           Await.until(
               "the mirror's failure",
-              LIMIT,
               () -> gofka(mirror, "mirror old").contains("KAFKA_STORAGE_ERROR"));
           assertTrue(member.poll(Duration.ofSeconds(7)).isEmpty());
           assertTrue(own.isAlive());

@@ -90,9 +90,7 @@ class TieredRepairIT {
               .boxed()
               .toList();
       Await.until(
-          () -> "the topic is compacted",
-          KafkaClients.LIMIT,
-          () -> left.equals(offsets(node, topic, left.size())));
+          () -> "the topic is compacted", () -> left.equals(offsets(node, topic, left.size())));
       topic.set("cleanup.policy", "delete");
       topic.set("local.retention.ms", "1000");
       topic.set("gofka.remote.upload.ms", "1000");

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -111,7 +110,6 @@ class TieredRestoreIT {
   private void awaitUpload(String topic, int end) {
     Await.until(
         "the upload",
-        LIMIT,
         () ->
             status(topic)
                     .getJsonArray("partitions")
@@ -270,7 +268,7 @@ class TieredRestoreIT {
       assertPrints(0, "tiered restore clicks", "seems to be still running");
 
       gofka(owner, 0, "topics delete clicks unlent --yes");
-      Await.until("the other folder is emptied", LIMIT, () -> keys(bucket, unlent).isEmpty());
+      Await.until("the other folder is emptied", () -> keys(bucket, unlent).isEmpty());
       assertReads("clicks", 100);
     }
   }
@@ -335,8 +333,7 @@ class TieredRestoreIT {
 
     server.pause();
     try {
-      Await.until(
-          "the check", LIMIT, () -> gofka(0, "tiered").contains("The bucket doesn't answer"));
+      Await.until("the check", () -> gofka(0, "tiered").contains("The bucket doesn't answer"));
       assertPrints(1, "tiered restore clicks --timeout 1", "took too long, and nothing is changed");
     } finally {
       server.resume();
@@ -449,7 +446,7 @@ class TieredRestoreIT {
               node.close();
               node = server.node(SETTINGS, Map.of(name, value));
               node.start();
-              Await.until(name, LIMIT, () -> gofka(0, "tiered").contains(name));
+              Await.until(name, () -> gofka(0, "tiered").contains(name));
               assertPrints(0, "tiered", "no broker reaches it");
               assertPrints(1, "tiered restore", name);
             });

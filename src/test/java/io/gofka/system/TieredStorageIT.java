@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static io.gofka.system.TieredRestoreIT.assertPrints;
@@ -105,7 +104,7 @@ class TieredStorageIT {
     String foreign = "unknown/views-1/0/1-0-00000000.log";
     bucket.put(foreign, new byte[1]);
     get(admin.deleteTopics(List.of("views")).all());
-    Await.until(() -> "an empty folder: " + topic.keys(), LIMIT, () -> topic.keys().size() <= 1);
+    Await.until(() -> "an empty folder: " + topic.keys(), () -> topic.keys().size() <= 1);
     assertEquals(Set.of(foreign), topic.keys());
     assertFalse(node.log().contains("Tiered storage fails"));
   }
@@ -145,7 +144,6 @@ class TieredStorageIT {
     String[] last = {""};
     Await.until(
         () -> pattern + " in " + last[0],
-        LIMIT,
         () -> {
           last[0] = http.send(request, BodyHandlers.ofString()).body();
           return last[0].matches(pattern);
@@ -258,7 +256,7 @@ class TieredStorageIT {
           var sent = producer.send(new ProducerRecord<>(topic.name(), 0, "k", value));
           timesMs.put(value, sent.get().timestamp());
           long nowMs = System.currentTimeMillis();
-          Await.until("the next millisecond", LIMIT, () -> System.currentTimeMillis() > nowMs);
+          Await.until("the next millisecond", () -> System.currentTimeMillis() > nowMs);
         }
         if (name.startsWith("x")) {
           producer.abortTransaction();

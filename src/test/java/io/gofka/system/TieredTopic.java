@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 
@@ -47,7 +46,6 @@ record TieredTopic(String name, Admin admin, Bucket bucket) {
     long[] seen = {-1};
     Await.until(
         () -> "%s of %s is %s, not %s".formatted(spec.getClass(), name, expected, seen[0]),
-        LIMIT.multipliedBy(2),
         () -> (seen[0] = offset(spec)) == expected);
   }
 

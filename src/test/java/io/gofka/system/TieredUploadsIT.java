@@ -1,6 +1,7 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.KafkaClients.valuesOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -107,7 +108,6 @@ class TieredUploadsIT {
     void awaitEnd() throws Exception {
       Await.until(
           () -> "a consumer has read " + values.size() + " records, not " + position,
-          LIMIT.multipliedBy(2),
           () -> position.get() == values.size() || ended.isDone());
       if (ended.isDone()) {
         ended.get();
@@ -177,7 +177,7 @@ class TieredUploadsIT {
 
   private void assertNeitherLossNorOrphan() throws Exception {
     awaitUploaded();
-    Await.until("segments are deleted", LIMIT, () -> topic.offset(OffsetSpec.earliestLocal()) > 0);
+    Await.until("segments are deleted", () -> topic.offset(OffsetSpec.earliestLocal()) > 0);
     readers.add(new Reader());
     for (Reader reader : readers) {
       reader.awaitEnd();
@@ -206,7 +206,7 @@ class TieredUploadsIT {
         topic.orphans().stream().filter(key -> key.endsWith(".log")).forEach(interrupted::add);
         slowlyRead.addAll(valuesOf(KafkaClients.read(slow, 20)));
         cluster.start();
-        Await.until("all are in sync", LIMIT, () -> partition().isr().size() == 3);
+        Await.until("all are in sync", () -> partition().isr().size() == 3);
       }
 
       first.awaitEnd();
@@ -218,7 +218,7 @@ class TieredUploadsIT {
       first.awaitEnd();
       Await.until(
           "the pause is over, and the leader has named the failure",
-          LIMIT.plusMinutes(3),
+          LONG_LIMIT,
           () ->
               System.nanoTime() - pausedAt > PAUSE.toNanos()
                   && BUCKET_FAILS.matcher(leader().log()).find());
@@ -239,10 +239,7 @@ class TieredUploadsIT {
     send(400); // Four segments wait, so one upload follows the other.
     server.resume();
     Set<String> before = topic.keys();
-    Await.until(
-        "an upload has begun",
-        LIMIT.multipliedBy(2),
-        () -> !before.containsAll(topic.keys()) || isUploaded());
+    Await.until("an upload has begun", () -> !before.containsAll(topic.keys()) || isUploaded());
     leader.kill();
     send(100);
     awaitUploaded();
@@ -260,8 +257,7 @@ class TieredUploadsIT {
     append(early, 0);
     send(250); // Two segments and a half.
     long lateOffset = append(late, 0);
-    Await.until(
-        "two segments are uploaded", LIMIT, () -> topic.offset(OffsetSpec.latestTiered()) > 200);
+    Await.until("two segments are uploaded", () -> topic.offset(OffsetSpec.latestTiered()) > 200);
     long pending = topic.offset(OffsetSpec.earliestPendingUpload());
     assertEquals(0, topic.offset(OffsetSpec.earliestLocal()), "the leader has all records");
 
@@ -295,7 +291,6 @@ class TieredUploadsIT {
     get(admin.alterPartitionReassignments(Map.of(CLICKS, target)).all());
     Await.until(
         "the replicas are " + List.of(replicas),
-        LIMIT,
         () -> {
           TopicPartitionInfo partition = partition();
           return partition.leader().id() == replicas[0]
@@ -316,7 +311,6 @@ class TieredUploadsIT {
       long[] id = {-1};
       Await.until(
           "a producer id",
-          LIMIT,
           () ->
               (id[0] = client.ask(request, 4, InitProducerIdResponseData.class).producerId()) >= 0);
       return id[0];
@@ -352,7 +346,6 @@ class TieredUploadsIT {
   }
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES)
   void logMovesBetweenDirectoriesDuringUploads() throws Exception {
     List<Path> directories = List.of(TestFolders.create("left"), TestFolders.create("right"));
     var settings = SETTINGS.with("log.dirs", directories.get(0) + "," + directories.get(1));
@@ -370,7 +363,7 @@ class TieredUploadsIT {
       String target = directories.get(1 - current).toString();
       get(admin.alterReplicaLogDirs(Map.of(replica, target)).all());
       send(50);
-      Await.until("the log has moved", LIMIT, () -> directoryOf(replica).equals(target));
+      Await.until("the log has moved", () -> directoryOf(replica).equals(target));
       server.resume();
       awaitUploaded();
     }

@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.Await;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,10 +48,9 @@ public final class TopicReader implements AutoCloseable {
 
   /** Reads all that can be read now, and returns all records so far. */
   List<ConsumerRecord<String, String>> readToEnd() {
-    Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment(), KafkaClients.LIMIT);
+    Map<TopicPartition, Long> ends = consumer.endOffsets(consumer.assignment(), LIMIT);
     Await.until(
         "the reader is at " + ends,
-        KafkaClients.LIMIT,
         () -> {
           poll();
           return ends.keySet().stream().allMatch(p -> consumer.position(p) >= ends.get(p));

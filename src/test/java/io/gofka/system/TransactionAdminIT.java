@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -126,7 +126,7 @@ class TransactionAdminIT {
     OrphanedTransaction.open(FIXTURE.bootstrap(), partition.topic(), 900_001);
     sendBehind(partition);
     // While the other test's coordinator loads, the state is unknown.
-    Await.until("it is listed", LIMIT, () -> gofka(0, "--hanging").contains("hanging, orphaned"));
+    Await.until("it is listed", () -> gofka(0, "--hanging").contains("hanging, orphaned"));
     assertMatches(
         partition.topic() + " +0 +0 +2 +billing\n",
         gofka(0, "describe", "--producer-id", "900001"));

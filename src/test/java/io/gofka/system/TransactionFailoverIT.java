@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -151,7 +150,6 @@ class TransactionFailoverIT {
       var ofNode = new DescribeFeaturesOptions().nodeId(id);
       Await.until(
           "node " + id + " has " + FEATURE + " " + version,
-          LIMIT,
           () -> {
             var features = get(admin.describeFeatures(ofNode).featureMetadata());
             return features.finalizedFeatures().get(FEATURE).maxVersionLevel() == version;
@@ -173,7 +171,6 @@ class TransactionFailoverIT {
       int enough = copier.commits() + FEW_COMMITS;
       Await.until(
           () -> copier.transactionalId() + " commits; its failures: " + copier.failures(),
-          LIMIT.multipliedBy(2),
           () -> {
             reader.poll();
             return copier.commits() >= enough;
@@ -185,7 +182,6 @@ class TransactionFailoverIT {
     var internalToo = new ListTopicsOptions().listInternal(true);
     Await.until(
         "all replicas are in sync",
-        LIMIT,
         () ->
             get(admin.describeTopics(get(admin.listTopics(internalToo).names())).allTopicNames())
                 .values()
@@ -200,7 +196,6 @@ class TransactionFailoverIT {
     var ends = get(admin.listOffsets(latest).all());
     Await.until(
         "the group's offsets are at " + ends,
-        LIMIT,
         () -> {
           var offsets = admin.listConsumerGroupOffsets(TransactionalCopier.GROUP);
           var committed = get(offsets.partitionsToOffsetAndMetadata());

@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -122,7 +124,7 @@ final class TransactionalCopier implements AutoCloseable {
   /** Lets the current transaction end, and stops. */
   void finish() throws InterruptedException {
     stopping = true;
-    thread.join(KafkaClients.LIMIT.toMillis());
+    thread.join(LIMIT.toMillis());
     if (thread.isAlive()) {
       throw new AssertionError(transactionalId + " hangs at " + List.of(thread.getStackTrace()));
     }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,7 +15,6 @@ import io.gofka.common.Loggers;
 import io.gofka.support.InLongRuns;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,18 +28,15 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A cluster without transactions, as after an upgrade, says how to get them. */
 @InLongRuns
-@Timeout(120)
 class TransactionsSwitchedOffTest {
   private static final String REMEDY = "kafka-features.sh upgrade --feature transaction.version=2";
 
   private static GofkaCluster cluster;
 
   @BeforeAll
-  @Timeout(120)
   static void start() throws Exception {
     cluster = GofkaCluster.start();
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrap()))) {
@@ -96,9 +93,7 @@ class TransactionsSwitchedOffTest {
   }
 
   private static void assertNamesRemedy(Uni<?> call) {
-    var refused =
-        assertThrows(
-            GofkaException.Refused.class, () -> call.await().atMost(Duration.ofMinutes(1)));
+    var refused = assertThrows(GofkaException.Refused.class, () -> call.await().atMost(LIMIT));
     assertTrue(refused.getMessage().contains(REMEDY), refused.getMessage());
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -16,7 +17,6 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +32,6 @@ import org.junit.jupiter.api.Test;
  * left to {@code BillingExampleIT}.
  */
 class TutorialsIT {
-  private static final Duration LIMIT = Duration.ofMinutes(4);
   private static final int ATTEMPTS = 10;
   private static final Pattern PORT = Pattern.compile("\\b(909\\d|808\\d|420\\d\\d)\\b");
 
@@ -90,7 +89,7 @@ class TutorialsIT {
       } else if (commands.contains("PID")) {
         ForkedProcess secondNode = terminals.get(1);
         assertPrints(step.output(), commands.replace("PID", "" + secondNode.pid()));
-        assertEquals(137, secondNode.await(LIMIT).exitCode(), "128 + SIGKILL");
+        assertEquals(137, secondNode.await(LONG_LIMIT).exitCode(), "128 + SIGKILL");
       } else if (!commands.startsWith("./mvnw")) {
         assertPrints(step.output(), commands);
       }
@@ -120,7 +119,7 @@ class TutorialsIT {
     for (ForkedProcess terminal : terminals) {
       Await.until(
           () -> commands + " is ready: " + terminal.out() + terminal.err(),
-          LIMIT,
+          LONG_LIMIT,
           () -> terminal.out().contains("is ready for"));
     }
   }
@@ -149,7 +148,7 @@ class TutorialsIT {
   private ForkedProcess.Result run(String commands) {
     ForkedProcess shell = start(commands);
     try {
-      return shell.await(LIMIT);
+      return shell.await(LONG_LIMIT);
     } finally {
       shell.killWithChildren();
     }

@@ -1,11 +1,11 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,12 +20,9 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Two replicas lead in turns, and neither sees what the other has written. */
-@Timeout(120)
 class UncleanElectionsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(40);
 
   private final GofkaCluster cluster =
       GofkaCluster.builder()
@@ -67,7 +64,6 @@ class UncleanElectionsTest {
       producer.commitTransaction();
       Await.until(
           "the transaction is complete",
-          LIMIT,
           () ->
               get(admin.describeTransactions(List.of("billing")).description("billing")).state()
                   == TransactionState.COMPLETE_COMMIT);

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -119,7 +118,6 @@ final class WatchedGroup implements AutoCloseable {
     }
     Await.until(
         () -> "these are read: " + missing + " by " + members,
-        LIMIT,
         () -> {
           missing.removeAll(timesRead.keySet());
           Stream.of(others).forEach(other -> missing.removeAll(other.values()));
@@ -136,7 +134,6 @@ final class WatchedGroup implements AutoCloseable {
     List<Integer> wanted = Stream.of(counts).sorted().toList();
     Await.until(
         () -> "members have " + wanted + " partitions: " + members,
-        LIMIT,
         () -> wanted.equals(members.stream().map(each -> each.owned().size()).sorted().toList()));
   }
 
@@ -144,7 +141,6 @@ final class WatchedGroup implements AutoCloseable {
   void awaitSameGeneration() {
     Await.until(
         () -> "all have finished the last rebalance: " + members,
-        LIMIT,
         () -> members.stream().map(each -> each.generation).distinct().count() == 1);
   }
 
@@ -153,13 +149,12 @@ final class WatchedGroup implements AutoCloseable {
   }
 
   void awaitType(GroupType type) {
-    Await.until("the group's type is " + type, LIMIT, () -> describe().type() == type);
+    Await.until("the group's type is " + type, () -> describe().type() == type);
   }
 
   void awaitCommitted(long records) {
     Await.until(
         records + " records are committed",
-        LIMIT,
         () ->
             records
                 == get(admin.listConsumerGroupOffsets(id).partitionsToOffsetAndMetadata())
@@ -263,7 +258,7 @@ final class WatchedGroup implements AutoCloseable {
 
     /** Waits until polling fails, and returns the failure. */
     RuntimeException awaitFailure() {
-      Await.until("the member fails", LIMIT, end::isDone);
+      Await.until("the member fails", end::isDone);
       members.remove(this);
       return failure;
     }

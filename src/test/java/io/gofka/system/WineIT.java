@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -11,7 +12,6 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.Test;
 @InLongRuns
 class WineIT {
   private static final String VARIABLE = "GOFKA_WINDOWS_JDK";
-  private static final Duration LIMIT = Duration.ofMinutes(8);
 
   @Test
   void nodeCommandLineDemoAndTestClusterRunOnWindows() throws IOException {
@@ -48,11 +47,11 @@ class WineIT {
         List.of(
             "wine", Path.of(jdk, "bin", "java.exe").toString(), "@" + inWine(arguments(folder)));
     try (ForkedProcess process = ForkedProcess.start(java, environment, null)) {
-      ForkedProcess.Result result = process.await(LIMIT);
+      ForkedProcess.Result result = process.await(LONG_LIMIT);
       assertEquals(0, result.exitCode(), result::all);
     } finally {
       // Ends what is left in this prefix.
-      ForkedProcess.start(List.of("wineserver", "--kill"), environment, null).await(LIMIT);
+      ForkedProcess.start(List.of("wineserver", "--kill"), environment, null).await(LONG_LIMIT);
       TestFolders.delete(prefix);
     }
   }

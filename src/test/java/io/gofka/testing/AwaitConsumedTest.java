@@ -1,5 +1,6 @@
 package io.gofka.testing;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.util.Map;
@@ -26,7 +27,7 @@ class AwaitConsumedTest {
       assertThrows(TimeoutException.class, () -> consumed.get(100, TimeUnit.MILLISECONDS));
       commit(admin, partition, 1);
     }
-    consumed.get(20, TimeUnit.SECONDS);
+    consumed.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static void commit(Admin admin, TopicPartition partition, long offset) throws Exception {

@@ -1,5 +1,6 @@
 package io.gofka.testing;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,7 +21,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nothing is left of a cluster, however it ends. */
 class ClusterEndTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   /** What libraries keep for the whole process is there from now on. */
   @BeforeAll
@@ -75,7 +75,7 @@ class ClusterEndTest {
     try (GofkaCluster cluster = GofkaCluster.builder().nodes(2).topics("orders").start()) {
       cluster.send("orders", "a", "1");
       // Netty has one for all its users, which ends by itself.
-      Await.until("only daemons are left", LIMIT, () -> areDaemons(before));
+      Await.until("only daemons are left", () -> areDaemons(before));
     }
   }
 
@@ -86,7 +86,7 @@ class ClusterEndTest {
     Thread sender = new Thread(() -> cluster.send("orders", "a", "nobody takes it"));
     sender.setUncaughtExceptionHandler((thread, interrupted) -> {});
     sender.start();
-    Await.until("it waits", LIMIT, () -> sender.getState() == Thread.State.TIMED_WAITING);
+    Await.until("it waits", () -> sender.getState() == Thread.State.TIMED_WAITING);
     sender.interrupt();
     sender.join();
     long start = System.nanoTime();
@@ -137,11 +137,9 @@ class ClusterEndTest {
     use.run();
     Await.until(
         () -> "no new threads are left: " + newSince(threadsBefore),
-        LIMIT,
         () -> newSince(threadsBefore).isEmpty());
     Await.until(
         () -> handles() + " files and connections are open, before it were " + handlesBefore,
-        LIMIT,
         () -> handles() <= handlesBefore);
   }
 

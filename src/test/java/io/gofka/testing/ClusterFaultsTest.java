@@ -58,8 +58,7 @@ class ClusterFaultsTest {
 
       cluster.restart(killed);
       cluster.awaitReplicated();
-      Await.until(
-          "it leads again", Duration.ofSeconds(90), () -> cluster.leader(orders, 0) == killed);
+      Await.until("it leads again", () -> cluster.leader(orders, 0) == killed);
     }
   }
 

@@ -1,5 +1,7 @@
 package io.gofka.bench.streams;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
@@ -30,7 +32,6 @@ import org.apache.kafka.common.serialization.LongSerializer;
 
 /** Around an {@link Application}: its topics, its input, its process and a reader of its output. */
 public final class Testbed implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofMinutes(10);
   private static final Duration POLL = Duration.ofMillis(20);
 
   private final Path folder = TestFolders.create("streams");
@@ -122,7 +123,7 @@ public final class Testbed implements AutoCloseable {
         Supplier<String> lacking,
         ForkedProcess application,
         Consumer<ConsumerRecord<Long, byte[]>> onRecord) {
-      long endNanos = System.nanoTime() + LIMIT.toNanos();
+      long endNanos = System.nanoTime() + LONG_LIMIT.toNanos();
       while (!isDone.getAsBoolean()) {
         if (!application.isAlive() || System.nanoTime() > endNanos) {
           throw new AssertionError(lacking.get() + "\n" + application.err());

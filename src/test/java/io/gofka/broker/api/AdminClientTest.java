@@ -1,5 +1,6 @@
 package io.gofka.broker.api;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -51,11 +52,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The admin requests as Kafka's own client makes them and understands the answers. */
-@Timeout(60)
 class AdminClientTest {
   private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
   private static final ConfigResource ALL_BROKERS =
@@ -102,11 +101,14 @@ class AdminClientTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(60, TimeUnit.SECONDS);
+    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static void assertRefused(Class<? extends Exception> error, KafkaFuture<?> future) {

@@ -1,5 +1,6 @@
 package io.gofka.broker.api;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -40,11 +41,9 @@ import org.apache.kafka.common.errors.VoterNotFoundException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The admin requests of a cluster as Kafka's own client makes them, to a cluster of one node. */
-@Timeout(60)
 class ClusterAdminClientTest {
   private static final TopicPartition PARTITION = new TopicPartition("t", 0);
   private static final String ELR = "eligible.leader.replicas.version";
@@ -82,11 +81,14 @@ class ClusterAdminClientTest {
   }
 
   private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
+    return future
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(60, TimeUnit.SECONDS);
+    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static void assertRefused(Class<? extends Exception> error, KafkaFuture<?> future) {

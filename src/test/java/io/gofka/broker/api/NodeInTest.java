@@ -1,8 +1,9 @@
 package io.gofka.broker.api;
 
+import static io.gofka.support.Hang.await;
+
 import io.gofka.node.GofkaNode;
 import io.gofka.node.config.NodeConfigReader;
-import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -93,9 +94,5 @@ public final class NodeInTest {
   public void stop() throws Exception {
     admin.close();
     await(node.stop());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(120, TimeUnit.SECONDS);
   }
 }

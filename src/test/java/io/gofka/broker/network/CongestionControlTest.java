@@ -1,10 +1,11 @@
 package io.gofka.broker.network;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.netty.channel.Channel;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.net.NetSocketInternal;
@@ -37,10 +38,6 @@ class CongestionControlTest {
     await(vertx.close());
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-  }
-
   /** What the listener has, and what the connection, once {@code connections} were accepted. */
   private List<String> chosen(String listener, String local, int connections) throws Exception {
     BlockingQueue<List<String>> chosen = new LinkedBlockingQueue<>();
@@ -58,7 +55,7 @@ class CongestionControlTest {
     List<String> last = List.of();
     for (int i = 0; i < connections; i++) {
       try (var client = new Socket(local, server.actualPort())) {
-        last = chosen.poll(20, TimeUnit.SECONDS);
+        last = chosen.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertTrue(client.isConnected());
       }
     }

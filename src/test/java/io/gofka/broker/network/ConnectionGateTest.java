@@ -1,5 +1,6 @@
 package io.gofka.broker.network;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.api.RequestContext.Connection;
@@ -18,10 +19,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The gate between a listener and connections that the test makes up. */
-@Timeout(30)
 class ConnectionGateTest {
   private static final int MANY = 1_000;
 
@@ -29,7 +28,11 @@ class ConnectionGateTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    vertx
+        .close()
+        .toCompletionStage()
+        .toCompletableFuture()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private static ConnectionLimits limits(int connections) {

@@ -1,5 +1,7 @@
 package io.gofka.broker.network;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -46,10 +48,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The listener on real sockets, with handlers that the test answers for. */
-@Timeout(30)
 class KafkaServerVerticleTest {
   private final Vertx vertx = Vertx.vertx();
   private final ApiRegistry registry = new ApiRegistry();
@@ -143,10 +143,6 @@ class KafkaServerVerticleTest {
     await(vertx.close());
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
-  }
-
   private Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.actualPort());
     socket.setSoTimeout(10_000);
@@ -197,7 +193,7 @@ class KafkaServerVerticleTest {
   }
 
   private Promise<Reply> nextHeartbeat() throws InterruptedException {
-    Promise<Reply> held = heartbeats.poll(10, TimeUnit.SECONDS);
+    Promise<Reply> held = heartbeats.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
     assertTrue(held != null, "no request has reached its handler");
     return held;
   }

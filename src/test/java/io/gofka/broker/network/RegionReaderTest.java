@@ -35,10 +35,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A connection whose records are read, with a region that tells how far it has been read. */
-@Timeout(60)
 class RegionReaderTest {
   private static final int REGION_BYTES = 64 << 20;
 

@@ -1,5 +1,6 @@
 package io.gofka.chaos.area;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -47,12 +48,10 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The calls of the page Chaos, on a node whose faults are real. */
-@Timeout(60)
 class FaultsTest {
   private final Vertx vertx = Vertx.vertx();
   private final Context context = vertx.getOrCreateContext();
@@ -127,7 +126,10 @@ class FaultsTest {
 
   private static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
+      return future
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failure) {
       if (failure.getCause() instanceof RuntimeException cause) {
         throw cause;
@@ -273,7 +275,7 @@ class FaultsTest {
     String id =
         call(area, "faults.begin", fault("fence", "1").put("seconds", 30).put("by", "Ann"))
             .getString("id");
-    assertTrue(announced.poll(10, TimeUnit.SECONDS).brokerSilent());
+    assertTrue(announced.poll(LIMIT.toSeconds(), TimeUnit.SECONDS).brokerSilent());
 
     JsonObject reported = report(area).getJsonObject(id);
     assertEquals("fence", reported.getString("kind"));
@@ -291,7 +293,7 @@ class FaultsTest {
     assertEquals(22.5, shown.getDouble("left"));
 
     call(area, "faults.undo", new JsonObject().put("id", id));
-    assertEquals(NodeFaults.NONE, announced.poll(10, TimeUnit.SECONDS));
+    assertEquals(NodeFaults.NONE, announced.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
     assertEquals(new JsonObject(), report(area));
   }
 

@@ -9,7 +9,6 @@ import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
@@ -54,7 +53,7 @@ class NodeProcessShellTest {
 
   /** A signal takes effect some time after it was sent. */
   private static void await(String what, Callable<Boolean> condition) {
-    Await.until(what, Duration.ofSeconds(20), condition);
+    Await.until(what, condition);
   }
 
   @Test

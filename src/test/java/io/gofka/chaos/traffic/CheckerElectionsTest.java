@@ -1,5 +1,6 @@
 package io.gofka.chaos.traffic;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,6 @@ import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.vertx.core.Context;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,13 +24,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The checker among unclean elections between two replicas. */
-@Timeout(120)
 class CheckerElectionsTest {
   private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
-  private static final Duration LIMIT = Duration.ofSeconds(40);
   private static final int SEEDS = 200;
 
   /** Two logs of record numbers; the reader goes back to where they part, as the client does. */
@@ -123,14 +120,13 @@ class CheckerElectionsTest {
       cluster.awaitReplicated();
       cluster.kill(follower);
       send(client, loop, checker, 3, 8);
-      Await.until("all records are read", LIMIT, () -> on(loop, allRead));
+      Await.until("all records are read", () -> on(loop, allRead));
 
       cluster.kill(leader);
       cluster.restart(follower);
       send(client, loop, checker, 8, 10);
 
-      Await.until(
-          "5 records are lost", LIMIT, () -> on(loop, () -> allRead.get() && checker.lost() == 5));
+      Await.until("5 records are lost", () -> on(loop, () -> allRead.get() && checker.lost() == 5));
       assertEquals(0, on(loop, checker::duplicates));
       on(loop, shell::close).await();
     } finally {

@@ -1,5 +1,6 @@
 package io.gofka.cli.cluster;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -16,7 +17,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.ManualClock;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.InLongRuns;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.io.StringWriter;
@@ -28,16 +28,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the command makes of a cluster of three brokers, the third of which is new. */
-@Timeout(60)
 class BalanceCommandTest {
   private final Vertx vertx = Vertx.vertx();
   private final CommandLineCalls command = new CommandLineCalls();
@@ -56,10 +53,6 @@ class BalanceCommandTest {
   @AfterEach
   void stop() throws Exception {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
   }
 
   private int run(String... arguments) {

@@ -20,10 +20,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Brokers 1 and 2 lead t-0 and t-1. They tell offsets, and never answer a fetch. */
-@Timeout(50)
 class MissingLeaderTest {
   private final Vertx vertx = Vertx.vertx();
   private final CommandLineCalls calls = new CommandLineCalls();

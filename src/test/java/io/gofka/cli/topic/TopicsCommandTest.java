@@ -11,10 +11,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The state of a topic whose first partition is being moved to broker 3, which is behind. */
-@Timeout(60)
 class TopicsCommandTest {
   private final Vertx vertx = Vertx.vertx();
   private ScriptedPartitions cluster;

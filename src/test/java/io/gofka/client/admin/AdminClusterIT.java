@@ -2,6 +2,7 @@ package io.gofka.client.admin;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.BrokerDescription;
@@ -18,8 +19,6 @@ import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
 import io.gofka.system.process.GofkaProcess;
-import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -32,7 +31,6 @@ import org.junit.jupiter.api.Test;
 /** The client's administration where one broker learns later than another. */
 @InLongRuns
 class AdminClusterIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int ROUNDS = 10;
   private static final int PARTITIONS = 6;
 
@@ -62,10 +60,6 @@ class AdminClusterIT {
   void stop() {
     clients.forEach(Gofka::close);
     cluster.close();
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
   }
 
   @Test

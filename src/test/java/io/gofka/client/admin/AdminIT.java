@@ -1,5 +1,6 @@
 package io.gofka.client.admin;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,7 +33,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client's administration, against a broker. */
 class AdminIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("admin"));
@@ -49,10 +49,6 @@ class AdminIT {
   @AfterAll
   static void close() {
     kafka.close();
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
   }
 
   @Test
@@ -131,7 +127,6 @@ class AdminIT {
     assertEquals(Source.FILE, sourceAtBroker("offsets.topic.num.partitions"));
     Await.until( // A broker applies them a little later.
         "the broker has both",
-        LIMIT,
         () ->
             sourceAtBroker("log.cleaner.threads") == Source.ALL_BROKERS
                 && sourceAtBroker("max.connections") == Source.OWN);

@@ -1,5 +1,6 @@
 package io.gofka.client.admin;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -34,10 +35,7 @@ import io.gofka.protocol.message.StreamsGroupDescribeResponse;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.Subtopology;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.TaskIds;
 import io.gofka.protocol.message.StreamsGroupDescribeResponse.Topology;
-import io.gofka.system.process.Patience;
-import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -48,7 +46,6 @@ import org.junit.jupiter.api.Test;
 
 /** The node has one group of each type, with the name of the type. */
 class GroupTypesTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final Vertx vertx = Vertx.vertx();
   private ScriptedCluster nodes;
@@ -64,10 +61,6 @@ class GroupTypesTest {
   void stop() {
     kafka.close();
     vertx.close().await();
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(Patience.of(LIMIT));
   }
 
   private ApiMessage answer(int nodeId, Asked asked) {

@@ -4,6 +4,7 @@ import static io.gofka.client.Position.at;
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
 import static io.gofka.client.Position.offset;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +45,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What the client's administration says and does about groups of Kafka's own consumers. */
 class GroupsIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("groups"));
@@ -70,10 +70,6 @@ class GroupsIT {
   static void close() {
     producer.close();
     kafka.close();
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
   }
 
   /** A topic whose partitions have 10 records each, the oldest 10 hours old, the newest 1 hour. */
@@ -145,7 +141,7 @@ class GroupsIT {
   private static void assertMemberIsShown(String name, String protocol) {
     try (var member = consumer(name, protocol)) {
       member.subscribe(List.of("members"));
-      Await.until("it consumes", LIMIT, () -> !member.poll(Duration.ofMillis(100)).isEmpty());
+      Await.until("it consumes", () -> !member.poll(Duration.ofMillis(100)).isEmpty());
 
       GroupDescription group = await(admin.group(name));
       assertEquals(State.STABLE, group.state());
@@ -319,7 +315,7 @@ class GroupsIT {
     Plan forget = await(admin.planDeleteOffsets("working", "busy"));
     try (var member = consumer("working")) {
       member.subscribe(List.of("busy"));
-      Await.until("it consumes", LIMIT, () -> !member.poll(Duration.ofMillis(100)).isEmpty());
+      Await.until("it consumes", () -> !member.poll(Duration.ofMillis(100)).isEmpty());
       for (Plan plan : List.of(again, deletion, forget)) {
         var busy = assertThrows(GofkaException.Refused.class, () -> await(plan.apply()));
         assertTrue(busy.getMessage().contains("stop its consumers first"), busy.getMessage());

@@ -1,5 +1,6 @@
 package io.gofka.client.admin;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -11,7 +12,6 @@ import io.gofka.client.connection.ScriptedNode.Asked;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.ListPartitionReassignmentsResponse;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -19,16 +19,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What becomes of a question when the node that was asked goes away. */
-@Timeout(60)
 class PartitionAdminTest {
   private final Vertx vertx = Vertx.vertx();
 
   @AfterEach
   void stop() throws Exception {
-    vertx.close().await(40, TimeUnit.SECONDS);
+    vertx.close().await(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private ScriptedNode node(ApiKey offered, Consumer<Asked> script) throws Exception {
@@ -51,7 +49,7 @@ class PartitionAdminTest {
     String bootstrap =
         Stream.of(nodes).map(node -> node.address().toString()).collect(Collectors.joining(","));
     try (Gofka kafka = Gofka.connect(bootstrap)) {
-      return ClientAdmin.of(kafka).moving().await().atMost(Duration.ofSeconds(40));
+      return ClientAdmin.of(kafka).moving().await().atMost(LIMIT);
     }
   }
 

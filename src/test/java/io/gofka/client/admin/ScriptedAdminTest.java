@@ -1,5 +1,6 @@
 package io.gofka.client.admin;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,10 +35,7 @@ import io.gofka.protocol.message.ListOffsetsResponse;
 import io.gofka.protocol.message.OffsetFetchRequest;
 import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.Patience;
-import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Map;
@@ -49,12 +47,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Errors, old versions and large numbers, which a real broker doesn't show on demand. */
-@Timeout(60)
 class ScriptedAdminTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final Vertx vertx = Vertx.vertx();
   private final Queue<ErrorCode> creations = new ArrayDeque<>();
@@ -79,10 +74,6 @@ class ScriptedAdminTest {
   void stop() {
     kafka.close();
     vertx.close().await();
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(Patience.of(LIMIT));
   }
 
   private synchronized ApiMessage answer(int nodeId, Asked asked) {
@@ -206,7 +197,6 @@ class ScriptedAdminTest {
         kafka.admin().ensureTopic("leaderless", 2).subscribeAsCompletionStage();
     Await.until(
         "each node is asked again",
-        LIMIT,
         () -> IntStream.rangeClosed(1, 3).allMatch(id -> nodes.node(id).asked.size() > 5));
     assertFalse(ready.isDone());
     nodes.lead(new TopicPartition("leaderless", 1), 3);

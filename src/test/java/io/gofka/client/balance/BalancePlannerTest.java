@@ -23,7 +23,6 @@ import java.util.Set;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 class BalancePlannerTest {
   private static final long MB = 1_000_000;
@@ -301,7 +300,6 @@ class BalancePlannerTest {
   }
 
   @Test
-  @Timeout(60)
   void largeClusterIsPlannedInSeconds() {
     Random random = new Random(1);
     for (int id = 0; id < 12; id++) {

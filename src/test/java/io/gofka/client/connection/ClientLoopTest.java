@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,14 +12,12 @@ import io.vertx.core.Promise;
 import io.vertx.core.ThreadingModel;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Answers arrive where their subscriber can take them. */
 class ClientLoopTest {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private final Vertx vertx = Vertx.vertx();
   private final ClientLoop loop =
@@ -26,7 +25,7 @@ class ClientLoopTest {
 
   @AfterEach
   void close() throws Exception {
-    vertx.close().await(10, TimeUnit.SECONDS);
+    vertx.close().await(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private Uni<String> question() {
@@ -45,7 +44,7 @@ class ClientLoopTest {
             answered.fail(late);
           }
         });
-    assertEquals("answer", answered.future().await(20, TimeUnit.SECONDS));
+    assertEquals("answer", answered.future().await(LIMIT.toSeconds(), TimeUnit.SECONDS));
   }
 
   @Test
@@ -54,7 +53,7 @@ class ClientLoopTest {
     Promise<Boolean> onWorker = Promise.promise();
     worker.runOnContext(
         v -> question().subscribe().with(text -> onWorker.complete(Context.isOnWorkerThread())));
-    assertTrue(onWorker.future().await(10, TimeUnit.SECONDS));
+    assertTrue(onWorker.future().await(LIMIT.toSeconds(), TimeUnit.SECONDS));
   }
 
   @Test
@@ -68,6 +67,6 @@ class ClientLoopTest {
                         question()
                             .subscribe()
                             .with(text -> promise.complete(Vertx.currentContext()))));
-    assertSame(caller, answeredOn.await(10, TimeUnit.SECONDS));
+    assertSame(caller, answeredOn.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
   }
 }

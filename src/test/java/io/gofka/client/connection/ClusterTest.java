@@ -34,15 +34,12 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The client's view of a cluster whose nodes and leaders change. */
-@Timeout(60)
 class ClusterTest {
   private static final int THROTTLE_MS = 200;
   private static final int IDLE_MS = 50;
   private static final int CONNECTIONS = 2_000;
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final TopicPartition FIRST = new TopicPartition("t", 0);
 
   private final Vertx vertx = Vertx.vertx();
@@ -174,7 +171,7 @@ class ClusterTest {
     Cluster cluster = new Cluster(loop, nodes.addresses(), settings(60_000, 100));
     on(() -> cluster.topic("t"));
     nodes.lead(FIRST, 3);
-    Await.until("the new leader", LIMIT, () -> on(() -> leader(cluster)) == 3);
+    Await.until("the new leader", () -> on(() -> leader(cluster)) == 3);
   }
 
   private static Future<Integer> leader(Cluster cluster) {
@@ -341,7 +338,7 @@ class ClusterTest {
             settings(IDLE_MS, ClientSettings.defaults().metadataMaxAgeMs()));
     NodeConnections connections = cluster.connections();
     on(() -> connections.send(3, question()));
-    Await.until("no connection", LIMIT, () -> nodes.node(3).connections() == 0);
+    Await.until("no connection", () -> nodes.node(3).connections() == 0);
     on(() -> connections.send(3, question()));
     assertEquals(
         List.of(

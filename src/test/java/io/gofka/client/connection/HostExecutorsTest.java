@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.common.Clock;
 import io.gofka.system.process.Await;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +68,7 @@ class HostExecutorsTest {
     assertEquals(List.of(), List.copyOf(ran));
 
     nowMs = HostExecutors.MAX_WAIT_MS;
-    Await.until("the tasks have run", Duration.ofSeconds(10), () -> ran.size() >= tasks.size());
+    Await.until("the tasks have run", () -> ran.size() >= tasks.size());
     CompletableFuture.runAsync(held.remove()).join();
 
     assertEquals(tasks, List.copyOf(ran));

@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -27,21 +28,17 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class KafkaConnectionTest {
   private static final int LONG_MS = 20_000;
   private static final int SHORT_MS = 200;
@@ -282,7 +279,7 @@ class KafkaConnectionTest {
         () -> connection.send(ApiKey.PRODUCE, version -> request, ProduceResponse.class));
 
     paused.forEach(NetSocket::resume);
-    Await.until("it is gone", Duration.ofSeconds(20), () -> node.connections() == 0);
+    Await.until("it is gone", () -> node.connections() == 0);
     assertEquals(1, node.asked.size(), "only ApiVersions has arrived");
   }
 
@@ -350,9 +347,5 @@ class KafkaConnectionTest {
     ClientException failure = assertInstanceOf(ClientException.class, failed.getCause());
     assertEquals(kind, failure.kind(), failure.getMessage());
     return failure;
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
   }
 }

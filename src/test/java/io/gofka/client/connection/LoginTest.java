@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,7 +17,6 @@ import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.message.MetadataResponse;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,8 +24,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 class LoginTest {
-  /** Shorter than the time for which the client tries again what may pass. */
-  private static final Duration DEADLINE = Duration.ofSeconds(60);
 
   private static final Topic<String, String> ORDERS =
       Topic.of("orders", Codec.string(), Codec.string());
@@ -53,11 +51,11 @@ class LoginTest {
   }
 
   private static String denial(Uni<?> call) {
-    return assertThrows(AccessDenied.class, () -> call.await().atMost(DEADLINE)).getMessage();
+    return assertThrows(AccessDenied.class, () -> call.await().atMost(LIMIT)).getMessage();
   }
 
   private void listTopics() {
-    assertTrue(kafka.admin().topics().await().atMost(DEADLINE).isEmpty());
+    assertTrue(kafka.admin().topics().await().atMost(LIMIT).isEmpty());
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.gofka.client.connection;
 
+import static io.gofka.support.Hang.await;
+
 import io.gofka.common.HostPort;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -10,7 +12,6 @@ import io.gofka.protocol.message.ResponseHeader;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.buffer.BufferInternal;
@@ -20,7 +21,6 @@ import io.vertx.core.net.NetSocket;
 import io.vertx.core.parsetools.RecordParser;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -89,10 +89,6 @@ public final class ScriptedNode {
                         .setReceiveBufferSize(RECEIVE_BYTES))
                 .connectHandler(socket -> serve(socket, script))
                 .listen(port, "127.0.0.1"));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(10, TimeUnit.SECONDS);
   }
 
   /** Takes no more connections, and breaks those that it has. */

@@ -1,5 +1,6 @@
 package io.gofka.client.consume;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -70,9 +71,7 @@ class BuilderTest {
       assertThrows(IllegalStateException.class, () -> running.seek(Position.earliest()));
       assertThrows(IllegalStateException.class, () -> running.pausePartitions(List.of()));
       var refused =
-          assertThrows(
-              GofkaException.Refused.class,
-              () -> running.closed().await().atMost(Duration.ofSeconds(30)));
+          assertThrows(GofkaException.Refused.class, () -> running.closed().await().atMost(LIMIT));
       assertTrue(refused.getMessage().startsWith("queue workers: the cluster has no share groups"));
     } finally {
       vertx.close().await();

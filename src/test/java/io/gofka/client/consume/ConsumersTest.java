@@ -1,5 +1,7 @@
 package io.gofka.client.consume;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LIMIT_MS;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -48,7 +50,6 @@ import org.junit.jupiter.api.Test;
 
 /** Consumers with real threads and a cluster in memory. */
 class ConsumersTest {
-  private static final long PATIENCE_MS = 20_000;
   private static final TopicPartition P0 = new TopicPartition("orders", 0);
   private static final TopicPartition P1 = new TopicPartition("orders", 1);
 
@@ -94,7 +95,7 @@ class ConsumersTest {
   }
 
   private static void await(Callable<Boolean> condition) {
-    Await.until("what the test waits for happens", Duration.ofMillis(PATIENCE_MS), condition);
+    Await.until("what the test waits for happens", condition);
   }
 
   private boolean isCommitted(TopicPartition partition, long offset) {
@@ -262,9 +263,7 @@ class ConsumersTest {
             .onFailure(FailurePolicy.deadLetter("missing"))
             .start(record -> Uni.createFrom().voidItem());
     var failure =
-        assertThrows(
-            GofkaException.Refused.class,
-            () -> consumer.closed().await().atMost(Duration.ofMillis(PATIENCE_MS)));
+        assertThrows(GofkaException.Refused.class, () -> consumer.closed().await().atMost(LIMIT));
     assertTrue(failure.getMessage().contains("missing"), failure.getMessage());
     assertFalse(cluster.joined.future().isComplete());
   }
@@ -284,9 +283,7 @@ class ConsumersTest {
                 });
     assign(P0);
     var failure =
-        assertThrows(
-            IllegalStateException.class,
-            () -> consumer.closed().await().atMost(Duration.ofMillis(PATIENCE_MS)));
+        assertThrows(IllegalStateException.class, () -> consumer.closed().await().atMost(LIMIT));
     assertSame(poison, failure);
     assertEquals(5, cluster.committed.get(P0));
     assertTrue(cluster.hasLeft);
@@ -298,7 +295,7 @@ class ConsumersTest {
     BlockingQueue<UniEmitter<?>> open = new LinkedBlockingQueue<>();
     orders().start(record -> Uni.createFrom().emitter(open::add));
     assign(P0);
-    UniEmitter<?> first = open.poll(PATIENCE_MS, TimeUnit.MILLISECONDS);
+    UniEmitter<?> first = open.poll(LIMIT_MS, TimeUnit.MILLISECONDS);
     Future<Void> moved = loop.call(() -> cluster.member.onRevoked(Set.of(P0), "it rebalances"));
     onLoop(() -> {});
     assertFalse(moved.isComplete());
@@ -324,7 +321,7 @@ class ConsumersTest {
                   handled.add(record.offset());
                 });
     assign(P0, P1);
-    begun.poll(PATIENCE_MS, TimeUnit.MILLISECONDS);
+    begun.poll(LIMIT_MS, TimeUnit.MILLISECONDS);
     consumer.close();
     assertEquals(begun.size() + 1, handled.size());
     assertEquals(handled.size(), cluster.committed.values().stream().mapToLong(o -> o).sum());
@@ -442,9 +439,7 @@ class ConsumersTest {
     RunningConsumer consumer = orders().start(record -> Uni.createFrom().voidItem());
     assign(P0);
     var failure =
-        assertThrows(
-            IllegalStateException.class,
-            () -> consumer.closed().await().atMost(Duration.ofMillis(PATIENCE_MS)));
+        assertThrows(IllegalStateException.class, () -> consumer.closed().await().atMost(LIMIT));
     assertTrue(failure.getMessage().contains("OutOfMemoryError"), failure.getMessage());
     assertEquals(0, cluster.committed.getOrDefault(P0, 0L));
     assertTrue(cluster.hasLeft);
@@ -457,7 +452,7 @@ class ConsumersTest {
     orders()
         .startBlocking(record -> loop.run(() -> onEventLoop.add(Context.isOnEventLoopThread())));
     assign(P0);
-    assertEquals(true, onEventLoop.poll(PATIENCE_MS, TimeUnit.MILLISECONDS));
+    assertEquals(true, onEventLoop.poll(LIMIT_MS, TimeUnit.MILLISECONDS));
   }
 
   @Test

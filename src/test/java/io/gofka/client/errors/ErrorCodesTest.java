@@ -1,5 +1,7 @@
 package io.gofka.client.errors;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Admin;
@@ -20,19 +22,16 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,7 +40,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Each API answers each of its error codes once: what the client does then is held against {@link
  * Remedies}, and so is the client's own table.
  */
-@Timeout(120)
 class ErrorCodesTest {
   private static final Topic<String, String> TOPIC = Topic.ofStrings("t");
 
@@ -76,8 +74,8 @@ class ErrorCodesTest {
                         "0"))));
     proxy = new ErrorProxy(VERTX, port, new HostPort("127.0.0.1", own));
     try (Gofka kafka = Gofka.connect("127.0.0.1:" + own)) {
-      kafka.admin().ensureTopic("t", 1).await().atMost(Duration.ofSeconds(20));
-      kafka.send(TOPIC.record("key", "value")).await().atMost(Duration.ofSeconds(20));
+      kafka.admin().ensureTopic("t", 1).await().atMost(LIMIT);
+      kafka.send(TOPIC.record("key", "value")).await().atMost(LIMIT);
     }
   }
 
@@ -85,10 +83,6 @@ class ErrorCodesTest {
   static void stop() throws Exception {
     await(node.stop());
     await(VERTX.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
   }
 
   private static Gofka client(Case each) {

@@ -1,6 +1,7 @@
 package io.gofka.client.errors;
 
 import static io.gofka.client.Position.earliest;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Gofka;
@@ -16,7 +17,6 @@ import io.gofka.system.process.Ports;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -28,7 +28,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** A transactional consumer that gets no answer to its commit asks the group how it has ended. */
 @InLongRuns
 class LostCommitTest {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final Topic<String, String> BILLS = Topic.ofStrings("bills");
 
@@ -96,7 +95,7 @@ class LostCommitTest {
         .instanceId("one")
         .startTransactional(
             (record, tx) -> tx.send(BILLS.record(record.value())).invoke(() -> hasSent.set(true)));
-    Await.until("the consumer asks for its offsets", LIMIT, hasAskedGroup::get);
+    Await.until("the consumer asks for its offsets", hasAskedGroup::get);
   }
 
   private void assertEachOrderIsBilledOnce() {

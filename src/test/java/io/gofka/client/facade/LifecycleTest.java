@@ -1,5 +1,6 @@
 package io.gofka.client.facade;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -36,13 +37,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 
 /** Opening and closing a client, from wherever a program may do it. */
-@Timeout(60)
 class LifecycleTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   private static final Topic<String, String> TOPIC = Topic.ofStrings("t");
 
@@ -83,7 +81,7 @@ class LifecycleTest {
     assertFalse(before.containsAll(threads()));
     kafka.close();
     closed.await().atMost(LIMIT);
-    Await.until(() -> "its threads end: " + threads(), LIMIT, () -> before.containsAll(threads()));
+    Await.until(() -> "its threads end: " + threads(), () -> before.containsAll(threads()));
   }
 
   @Test
@@ -204,7 +202,7 @@ class LifecycleTest {
     lifecycle.await();
     lifecycle.whenClosed().await().atMost(LIMIT);
     assertEquals(List.of("consumers", "producer", "connections"), closed);
-    Await.until(() -> "its threads end: " + threads(), LIMIT, () -> before.containsAll(threads()));
+    Await.until(() -> "its threads end: " + threads(), () -> before.containsAll(threads()));
     release.countDown();
   }
 

@@ -1,5 +1,6 @@
 package io.gofka.client.facade;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Gofka;
@@ -11,14 +12,12 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
 import java.io.File;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A program that closes its client ends, and has sent everything. */
 class ProgramEndIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("ends"));

@@ -1,5 +1,6 @@
 package io.gofka.client.fetch;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -43,7 +44,6 @@ import io.smallrye.mutiny.helpers.test.AssertSubscriber;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,14 +54,11 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Fetching from nodes that do what a test says: each of two nodes leads one partition. */
-@Timeout(60)
 class FetcherTest {
   private static final TopicPartition FIRST = new TopicPartition("t", 0);
   private static final TopicPartition SECOND = new TopicPartition("t", 1);
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int RECORDS = 10;
   private static final long TRUNCATED_TO = 7;
 
@@ -303,7 +300,7 @@ class FetcherTest {
     Future<List<Long>> read = loop.call(reader::read);
     TestLoop.await(read);
     nodes.lead(FIRST, 2);
-    Await.until("node 1 waits for records", LIMIT, () -> atTheEndOfNode1().isPresent());
+    Await.until("node 1 waits for records", () -> atTheEndOfNode1().isPresent());
     atTheEndOfNode1().orElseThrow().asked().answer(moved());
     assertEquals(TRUNCATED_TO, TestLoop.await(lostFrom.future()));
     on(reader.fetcher::close);
@@ -413,7 +410,7 @@ class FetcherTest {
             .subscribe()
             .withSubscriber(AssertSubscriber.create(Long.MAX_VALUE));
     subscriber.awaitItems(2 * RECORDS, LIMIT);
-    Await.until("node 1 waits for records", LIMIT, () -> atTheEndOfNode1().isPresent());
+    Await.until("node 1 waits for records", () -> atTheEndOfNode1().isPresent());
     Promise<Void> closed = Promise.promise();
     atTheEndOfNode1().orElseThrow().asked().from().closeHandler(closed::tryComplete);
     subscriber.cancel();

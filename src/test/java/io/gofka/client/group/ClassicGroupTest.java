@@ -1,6 +1,7 @@
 package io.gofka.client.group;
 
 import static io.gofka.client.Position.earliest;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -31,7 +32,6 @@ import org.junit.jupiter.api.Test;
 
 /** Members of this client join a classic group of Kafka's Java client, and leave it as it is. */
 class ClassicGroupTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private static GofkaCluster cluster;
   private static Admin admin;
@@ -96,7 +96,6 @@ class ClassicGroupTest {
   private void awaitMembers(int count) {
     Await.until(
         count + " members are stable",
-        LIMIT,
         () -> {
           javaMembers.forEach(member -> member.poll(Duration.ofMillis(20)));
           ConsumerGroupDescription now = described();
@@ -109,7 +108,7 @@ class ClassicGroupTest {
   void majorityOfNewMembersChangesNeitherProtocolNorAssignor() throws Exception {
     startJavaMember(RangeAssignor.class, CooperativeStickyAssignor.class);
     startMember(Map.of());
-    Await.until("it has joined", LIMIT, () -> described().members().size() == 2);
+    Await.until("it has joined", () -> described().members().size() == 2);
     startMember(Map.of());
     startMember(Map.of());
     startMember(Map.of("session.timeout.ms", 30_000));
@@ -131,7 +130,7 @@ class ClassicGroupTest {
   void memberThatAsksForTheConsumerProtocolConvertsTheGroup() throws Exception {
     startJavaMember(RangeAssignor.class);
     startMember(Map.of("group.protocol", "consumer"));
-    Await.until("it is converted", LIMIT, () -> described().type() == GroupType.CONSUMER);
+    Await.until("it is converted", () -> described().type() == GroupType.CONSUMER);
     assertEquals(2, described().members().size());
   }
 

@@ -19,7 +19,6 @@ import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -32,14 +31,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member and its requests, with a scripted coordinator for a group of one. */
-@Timeout(60)
 class GroupMemberTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final TopicPartition FIRST = new TopicPartition("orders", 0);
   private static final TopicPartition SECOND = new TopicPartition("orders", 1);
 
@@ -123,7 +119,7 @@ class GroupMemberTest {
   }
 
   private void awaitPositions(Map<TopicPartition, Long> expected) {
-    Await.until(() -> positions + " become " + expected, LIMIT, () -> positions.equals(expected));
+    Await.until(() -> positions + " become " + expected, () -> positions.equals(expected));
   }
 
   private Future<Void> commit(Map<TopicPartition, Long> offsets) {
@@ -217,7 +213,7 @@ class GroupMemberTest {
     coordinator.parksJoins = true;
     coordinator.heartbeatError = ErrorCode.REBALANCE_IN_PROGRESS;
     int joins = nodes.received(ApiKey.JOIN_GROUP).size();
-    Await.until("it joins again", LIMIT, () -> nodes.received(ApiKey.JOIN_GROUP).size() > joins);
+    Await.until("it joins again", () -> nodes.received(ApiKey.JOIN_GROUP).size() > joins);
     TestLoop.await(commit(Map.of(FIRST, 8L)));
     assertEquals(8L, coordinator.committed.get(FIRST));
   }
@@ -274,8 +270,7 @@ class GroupMemberTest {
     begin();
     awaitPositions(Map.of(FIRST, 0L, SECOND, 0L));
     int heartbeats = nodes.received(ApiKey.HEARTBEAT).size();
-    Await.until(
-        "heartbeats go on", LIMIT, () -> nodes.received(ApiKey.HEARTBEAT).size() > heartbeats + 3);
+    Await.until("heartbeats go on", () -> nodes.received(ApiKey.HEARTBEAT).size() > heartbeats + 3);
     assertEquals(2, nodes.received(ApiKey.JOIN_GROUP).size());
   }
 
@@ -284,11 +279,11 @@ class GroupMemberTest {
     topic = "bills";
     ifNoOffset = new Place.Latest();
     begin();
-    Await.until("it has joined", LIMIT, () -> !nodes.received(ApiKey.HEARTBEAT).isEmpty());
+    Await.until("it has joined", () -> !nodes.received(ApiKey.HEARTBEAT).isEmpty());
     nodes.create("bills", 1);
     coordinator.heartbeatError = ErrorCode.REBALANCE_IN_PROGRESS; // Before it looks for topics.
     int joins = nodes.received(ApiKey.JOIN_GROUP).size();
-    Await.until("it joins again", LIMIT, () -> nodes.received(ApiKey.JOIN_GROUP).size() > joins);
+    Await.until("it joins again", () -> nodes.received(ApiKey.JOIN_GROUP).size() > joins);
     coordinator.heartbeatError = ErrorCode.NONE;
     awaitPositions(Map.of(new TopicPartition("bills", 0), 0L));
   }
@@ -298,9 +293,9 @@ class GroupMemberTest {
     coordinator.fetchError = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     failureIsExpected = true;
     begin();
-    Await.until("it fails", LIMIT, () -> failure.get() != null);
+    Await.until("it fails", () -> failure.get() != null);
     loop.run(member::leave); // As its owner does then.
-    Await.until("it leaves", LIMIT, () -> !nodes.received(ApiKey.LEAVE_GROUP).isEmpty());
+    Await.until("it leaves", () -> !nodes.received(ApiKey.LEAVE_GROUP).isEmpty());
   }
 
   @Test
@@ -309,7 +304,7 @@ class GroupMemberTest {
     join();
     failureIsExpected = true;
     coordinator.heartbeatError = ErrorCode.UNKNOWN_MEMBER_ID;
-    Await.until("it fails", Duration.ofSeconds(10), () -> failure.get() != null);
+    Await.until("it fails", () -> failure.get() != null);
   }
 
   @Test

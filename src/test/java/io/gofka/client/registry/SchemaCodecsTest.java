@@ -1,5 +1,6 @@
 package io.gofka.client.registry;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -43,7 +44,6 @@ class SchemaCodecsTest {
   public record Order(String id, long cents) {}
 
   private static final LocalDate DAY = LocalDate.of(2026, 1, 2);
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final SchemaRegistry registry = SchemaRegistry.inMemory();
   private final Codec<Parcel> parcels = AvroCodec.of(registry, Parcel.class);

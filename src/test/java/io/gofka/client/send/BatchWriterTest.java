@@ -1,5 +1,6 @@
 package io.gofka.client.send;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -22,9 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class BatchWriterTest {
   private static final int REQUESTS = 1_000;
 
@@ -67,7 +66,7 @@ class BatchWriterTest {
           assertTrue(writer.prepare(call(1_000, Codec.GZIP)).isComplete());
           assertTrue(writer.prepare(call(1_000_000, Codec.NONE)).isComplete());
           CountDownLatch asserted = new CountDownLatch(1);
-          loop.offload(() -> asserted.await(20, TimeUnit.SECONDS));
+          loop.offload(() -> asserted.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
           Future<Void> large = writer.prepare(call(1_000_000, Codec.GZIP));
           assertFalse(large.isComplete(), "it waits for the worker thread, which is busy");
           asserted.countDown();

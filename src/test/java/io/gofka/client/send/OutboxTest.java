@@ -1,5 +1,6 @@
 package io.gofka.client.send;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -65,7 +66,10 @@ class OutboxTest {
           .start();
     }
     while (taken.size() < threads * perThread) {
-      assertEquals(1, wakeUps.poll(30, TimeUnit.SECONDS), "it is woken up while records are there");
+      assertEquals(
+          1,
+          wakeUps.poll(LIMIT.toSeconds(), TimeUnit.SECONDS),
+          "it is woken up while records are there");
       shared.drainTo(taken::add);
     }
   }

@@ -1,5 +1,6 @@
 package io.gofka.client.send;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -48,12 +49,9 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The producer with real connections, to nodes that do what the test says. */
-@Timeout(60)
 class ProducerTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Duration SHORT_LIMIT = Duration.ofSeconds(5);
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final int BUFFER_BYTES = 100_000;
@@ -340,7 +338,7 @@ class ProducerTest {
                         .invoke(taken::incrementAndGet))
                 .collect()
                 .asList());
-    Await.until("a request is there", LIMIT, () -> !stored.unanswered.isEmpty());
+    Await.until("a request is there", () -> !stored.unanswered.isEmpty());
 
     assertTrue(taken.get() * value.length <= BUFFER_BYTES, taken + " records were taken");
     assertFalse(count.isDone());

@@ -1,5 +1,6 @@
 package io.gofka.client.transaction;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,7 +24,6 @@ import io.gofka.protocol.message.ProduceResponse.TopicProduceResponse;
 import io.gofka.support.InLongRuns;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -31,7 +31,6 @@ import org.junit.jupiter.api.Test;
 
 /** Transactions on clusters that don't have the feature {@code transaction.version}. */
 class OlderClustersTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
 
   private final Vertx vertx = Vertx.vertx();

@@ -1,5 +1,6 @@
 package io.gofka.cluster.discovery;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.hazelcast.core.Hazelcast;
@@ -13,22 +14,16 @@ import io.gofka.platform.bus.Bus;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
-import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(600) // Every wait has a limit of its own.
 class DiscoveryVerticleTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final String group = "verticle-" + ProcessHandle.current().pid();
   private final List<Integer> ports = Stream.of(Ports.free(), Ports.free()).sorted().toList();
@@ -36,10 +31,6 @@ class DiscoveryVerticleTest {
   private final Vertx vertx = Vertx.vertx();
   private final Vertx otherVertx = Vertx.vertx();
   private final List<FoundNodes> announced = new CopyOnWriteArrayList<>();
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
-  }
 
   @AfterEach
   void close() throws Exception {
@@ -70,7 +61,6 @@ class DiscoveryVerticleTest {
   private void awaitLast(List<FoundNode> nodes) {
     Await.until(
         () -> nodes + " after " + announced,
-        LIMIT,
         () -> !announced.isEmpty() && announced.get(announced.size() - 1).nodes().equals(nodes));
   }
 

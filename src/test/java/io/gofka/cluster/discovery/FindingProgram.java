@@ -5,7 +5,6 @@ import io.gofka.common.HostPort;
 import io.gofka.common.Role;
 import io.gofka.system.process.Await;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -16,7 +15,6 @@ import java.util.Set;
  */
 public final class FindingProgram {
   private static final HostPort MULTICAST = new HostPort("224.2.2.3", 54327);
-  private static final Duration LIMIT = Duration.ofSeconds(40);
 
   private FindingProgram() {}
 
@@ -41,10 +39,9 @@ public final class FindingProgram {
     two.start();
     Await.until(
         () -> way + ": " + one.others() + two.others(),
-        LIMIT,
         () -> one.others().size() == 1 && two.others().size() == 1);
     one.stop();
-    Await.until(way + ": the other one has left", LIMIT, () -> two.others().isEmpty());
+    Await.until(way + ": the other one has left", () -> two.others().isEmpty());
     two.stop();
     System.out.println("found by " + way);
   }

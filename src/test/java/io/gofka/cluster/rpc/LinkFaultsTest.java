@@ -18,7 +18,6 @@ import io.gofka.metadata.raft.shell.RaftAddresses;
 import io.gofka.platform.PlatformAddresses;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -26,10 +25,8 @@ import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The links between two nodes, cut and slowed on purpose by one of them. */
-@Timeout(60)
 class LinkFaultsTest {
   private static final BrokerHeartbeat HEARTBEAT = new BrokerHeartbeat(1, 2, 3, false, false);
 
@@ -126,7 +123,7 @@ class LinkFaultsTest {
     assertTrue(slowMs >= 250, "only " + slowMs + " ms");
     broker.announce(PlatformAddresses.FAULTS_CHANGED, NodeFaults.NONE);
     // On a slow link, no heartbeat is as quick as that; on a busy machine, not each one.
-    Await.until("a quick heartbeat", Duration.ofSeconds(20), () -> tookMs(this::beat) < 250);
+    Await.until("a quick heartbeat", () -> tookMs(this::beat) < 250);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -81,7 +82,7 @@ class NodeConnectionTest {
 
   private static Throwable failure(Future<?> failing) throws Exception {
     try {
-      failing.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      failing.toCompletionStage().toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       return failed.getCause();
     }
@@ -141,7 +142,7 @@ class NodeConnectionTest {
             .call(NodeMethods.COMMAND, command, 10_000)
             .toCompletionStage()
             .toCompletableFuture()
-            .get(20, TimeUnit.SECONDS);
+            .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     assertTrue(arrived.isEmpty());
     return ErrorCode.of((short) reply.getRefusal().getErrorCode());
   }

@@ -20,7 +20,6 @@ import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who gets a connection to a node with {@code server.cluster.tls}. */
 class NodeTlsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final Instant FROM = Instant.EPOCH;
   private static final Instant UNTIL = Instant.parse("2200-01-01T00:00:00Z");
   private static final CertificateAuthority CA = new CertificateAuthority("CN=ours", FROM, UNTIL);
@@ -109,7 +107,6 @@ class NodeTlsTest {
     String[] outcome = {""};
     Await.until(
         () -> expected + " in " + outcome[0] + logged(),
-        LIMIT,
         () -> {
           outcome[0] = dial(dialer(tls), address);
           return (outcome[0] + logged()).contains(expected);
@@ -173,7 +170,6 @@ class NodeTlsTest {
   private void dialUntilRefusedInHandshake(NodeDialer dialer) {
     Await.until(
         this::logged,
-        LIMIT,
         () ->
             !dial(dialer, server.address()).equals(CONNECTED)
                 && logged().contains("it has no certificate of a CA"));
@@ -189,7 +185,7 @@ class NodeTlsTest {
 
     TlsMaterial before = own.load().current();
     Files.writeString(folder.resolve("b-ca.pem"), OTHER.identity().chainPem());
-    Await.until(() -> "the files are read", LIMIT, () -> !own.load().current().equals(before));
+    Await.until(() -> "the files are read", () -> !own.load().current().equals(before));
 
     assertNotEquals(CONNECTED, dial(dialer, server.address()));
 
@@ -198,7 +194,7 @@ class NodeTlsTest {
   }
 
   private void awaitOutcome(NodeDialer dialer, String expected) {
-    Await.until(() -> expected, LIMIT, () -> dial(dialer, server.address()).equals(expected));
+    Await.until(() -> expected, () -> dial(dialer, server.address()).equals(expected));
   }
 
   @Test

@@ -1,5 +1,7 @@
 package io.gofka.cluster.rpc;
 
+import static io.gofka.support.Hang.LIMIT_MS;
+
 import io.gofka.cluster.rpc.replica.ReplicaShards;
 import io.gofka.common.ClusterSecret;
 import io.gofka.common.HostPort;
@@ -41,8 +43,6 @@ import java.util.function.Supplier;
 public final class TalkingNode implements AutoCloseable {
   /** For a node that follows nobody's metadata. */
   public static final RpcSettings SETTINGS = settings(List.of(), false, 50);
-
-  public static final long DEADLINE_MS = 20_000;
 
   public final Vertx vertx;
   public final Bus bus;
@@ -223,9 +223,9 @@ public final class TalkingNode implements AutoCloseable {
 
   public static <T> T next(BlockingQueue<T> queue) {
     try {
-      T head = queue.poll(DEADLINE_MS, TimeUnit.MILLISECONDS);
+      T head = queue.poll(LIMIT_MS, TimeUnit.MILLISECONDS);
       if (head == null) {
-        throw new AssertionError("nothing has come in " + DEADLINE_MS + " ms");
+        throw new AssertionError("nothing has come in " + LIMIT_MS + " ms");
       }
       return head;
     } catch (InterruptedException interrupted) {
@@ -235,10 +235,7 @@ public final class TalkingNode implements AutoCloseable {
 
   public static <T> T await(Future<T> future) {
     try {
-      return future
-          .toCompletionStage()
-          .toCompletableFuture()
-          .get(DEADLINE_MS, TimeUnit.MILLISECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(LIMIT_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof RuntimeException cause) {
         throw cause;

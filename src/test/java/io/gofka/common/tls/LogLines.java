@@ -5,7 +5,6 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.gofka.common.Loggers;
 import io.gofka.system.process.Await;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -39,7 +38,6 @@ public final class LogLines extends AppenderBase<ILoggingEvent> implements AutoC
     lines.clear();
     Await.until(
         () -> part + " in " + lines,
-        Duration.ofSeconds(90),
         () -> {
           if (count(part) == 0) {
             attempt.run();

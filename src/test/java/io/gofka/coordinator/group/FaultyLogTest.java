@@ -26,12 +26,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** What becomes of requests when the log does what logs seldom do. */
-@Timeout(60)
 class FaultyLogTest {
   private final CoordinatorNode node = new CoordinatorNode();
   private final MemoryShardVerticle shard = new MemoryShardVerticle(node.bus);

@@ -44,11 +44,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The coordinator on a real log shard. */
-@Timeout(60)
 class GroupCoordinatorVerticleTest {
   @TempDir Path directory;
   private final CoordinatorNode node = new CoordinatorNode();

@@ -46,11 +46,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A coordinator that no controller answers, on a real log shard; another broker has a replica. */
-@Timeout(60)
 class GroupsWithoutControllersTest {
   private static final int OTHER = 2;
   private static final int LEADER_EPOCH = 0;

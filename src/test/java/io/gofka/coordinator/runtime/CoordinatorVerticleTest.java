@@ -33,12 +33,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A small coordinator on the runtime, with a log that does what the test says. */
-@Timeout(60)
 class CoordinatorVerticleTest {
   private static final int TIMEOUT_MS = 600_000;
   private static final long IDLE_MS = 600_000;

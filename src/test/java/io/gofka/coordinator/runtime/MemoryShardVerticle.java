@@ -1,5 +1,6 @@
 package io.gofka.coordinator.runtime;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ApiException;
@@ -120,7 +121,7 @@ public final class MemoryShardVerticle extends VerticleBase {
   /** The next append that comes, or has come since the last call. */
   public HeldAppend nextAppend() {
     try {
-      HeldAppend append = appends.poll(RuntimeNode.DEADLINE_MS, TimeUnit.MILLISECONDS);
+      HeldAppend append = appends.poll(LIMIT_MS, TimeUnit.MILLISECONDS);
       if (append == null) {
         throw new AssertionError("nothing is appended");
       }

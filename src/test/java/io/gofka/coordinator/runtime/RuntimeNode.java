@@ -1,5 +1,7 @@
 package io.gofka.coordinator.runtime;
 
+import static io.gofka.support.Hang.LIMIT_MS;
+
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
 import io.gofka.metadata.image.ClusterImage;
@@ -31,7 +33,6 @@ import org.pcollections.TreePMap;
 public class RuntimeNode implements AutoCloseable {
   public static final int BROKER = 1;
   public static final UUID TOPIC_ID = new UUID(7, 7);
-  public static final long DEADLINE_MS = 50_000;
 
   public final Vertx vertx =
       Vertx.vertx(
@@ -77,7 +78,7 @@ public class RuntimeNode implements AutoCloseable {
 
   /** Waits for the answer, and tries again as a client does while the coordinator is loading. */
   public <Q, R> R request(Address<Q, R> address, Q message) {
-    long deadlineNs = System.nanoTime() + Duration.ofMillis(DEADLINE_MS).toNanos();
+    long deadlineNs = System.nanoTime() + Duration.ofMillis(LIMIT_MS).toNanos();
     while (true) {
       try {
         return await(bus.request(address, message));
@@ -91,7 +92,7 @@ public class RuntimeNode implements AutoCloseable {
   }
 
   public void until(Supplier<Boolean> condition) {
-    long deadlineNs = System.nanoTime() + Duration.ofMillis(DEADLINE_MS).toNanos();
+    long deadlineNs = System.nanoTime() + Duration.ofMillis(LIMIT_MS).toNanos();
     while (!condition.get()) {
       if (System.nanoTime() > deadlineNs) {
         throw new AssertionError("it never came true");
@@ -102,10 +103,7 @@ public class RuntimeNode implements AutoCloseable {
 
   public static <T> T await(Future<T> future) {
     try {
-      return future
-          .toCompletionStage()
-          .toCompletableFuture()
-          .get(DEADLINE_MS, TimeUnit.MILLISECONDS);
+      return future.toCompletionStage().toCompletableFuture().get(LIMIT_MS, TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof ApiException refused) {
         throw refused;

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.cluster;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,7 +26,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -44,7 +44,6 @@ import org.pcollections.TreePMap;
 
 /** Two nodes whose dashboards talk to each other without a network. */
 class ClusterShellTest {
-  private static final long LIMIT_MS = 20_000;
   private static final Section<JsonObject> COUNT = new Section<>("count") {};
 
   private final Vertx vertx = Vertx.vertx();
@@ -172,7 +171,7 @@ class ClusterShellTest {
   }
 
   private static void await(Callable<Boolean> condition) {
-    Await.until("the node knows it", Duration.ofMillis(LIMIT_MS), condition);
+    Await.until("the node knows it", condition);
   }
 
   private void watch(Node node, boolean somebody) {

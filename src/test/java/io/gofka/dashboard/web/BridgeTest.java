@@ -19,10 +19,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What browsers can do over their socket. */
-@Timeout(120)
 class BridgeTest {
   private static final String STATE = FeedsShell.PREFIX + "state";
 

@@ -1,5 +1,6 @@
 package io.gofka.dashboard.web;
 
+import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -16,7 +17,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
@@ -34,8 +34,6 @@ public final class SecuredNode implements AutoCloseable {
       kafka.authorizer.class.name: org.apache.kafka.metadata.authorizer.StandardAuthorizer
       kafka.super.users: User:admin
       """;
-
-  private static final Duration LIMIT = Duration.ofSeconds(90);
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.web;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -20,7 +22,7 @@ final class SlowBrowser implements AutoCloseable {
   SlowBrowser(int port, String view) throws IOException {
     socket.setReceiveBufferSize(RECEIVE_BUFFER_BYTES);
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-    socket.setSoTimeout((int) TestSite.LIMIT_S * 1_000);
+    socket.setSoTimeout((int) LIMIT.toSeconds() * 1_000);
     String request =
         """
         GET /live/websocket HTTP/1.1

@@ -1,5 +1,7 @@
 package io.gofka.dashboard.web;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocket;
 import io.vertx.core.http.WebSocketClient;
@@ -66,7 +68,7 @@ final class TestBrowser {
 
   /** Waits for a frame, and forgets those before it. */
   JsonObject await(Predicate<JsonObject> wanted) {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TestSite.LIMIT_S);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LIMIT.toSeconds());
     try {
       while (true) {
         JsonObject frame = frames.poll(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);

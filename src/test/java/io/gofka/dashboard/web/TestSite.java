@@ -1,5 +1,7 @@
 package io.gofka.dashboard.web;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.dashboard.DashboardSettings;
 import io.gofka.dashboard.call.Access;
 import io.gofka.dashboard.call.Call;
@@ -29,7 +31,6 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** The dashboard's routes on a server of their own, with views and calls that a test controls. */
 final class TestSite implements AutoCloseable {
-  static final long LIMIT_S = 30;
 
   /** Small, so that a browser that doesn't read is noticed soon. */
   private static final int SEND_BUFFER_BYTES = 16 * 1024;
@@ -129,7 +130,10 @@ final class TestSite implements AutoCloseable {
 
   static <T> T await(Future<T> future) {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(LIMIT_S, TimeUnit.SECONDS);
+      return future
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (Exception failed) {
       throw new AssertionError(failed);
     }

@@ -1,5 +1,6 @@
 package io.gofka.log.disk;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -13,9 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class FileRemovalShellTest {
   private final Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
   private final FileRemovalShell removals = call(() -> Future.succeededFuture(worker()));
@@ -57,7 +56,7 @@ class FileRemovalShellTest {
                       goOn.await();
                       return "removed";
                     }));
-    begun.await(20, TimeUnit.SECONDS);
+    begun.await(LIMIT.toSeconds(), TimeUnit.SECONDS);
     Future<Optional<String>> next = later(() -> removals.remove(() -> "too late"));
     Future<Void> closed = later(removals::close);
     call(Future::<Void>succeededFuture);

@@ -1,5 +1,7 @@
 package io.gofka.log.replica;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.TopicIdPartition;
@@ -32,11 +34,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
 
-@Timeout(60)
 class FailedReplicasVerticleTest {
   private static final UUID PROCESS = new UUID(1, 1);
   private static final UUID TOPIC = new UUID(7, 7);
@@ -66,10 +66,6 @@ class FailedReplicasVerticleTest {
   @AfterEach
   void stop() throws Exception {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
   }
 
   private <T> void on(Supplier<Future<T>> action) throws Exception {
@@ -129,7 +125,7 @@ class FailedReplicasVerticleTest {
   }
 
   private ReplicasFailedCommand next() throws InterruptedException {
-    return told.poll(30, TimeUnit.SECONDS);
+    return told.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.gofka.log.replica;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -31,10 +32,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.pcollections.TreePMap;
 
-@Timeout(60)
 class IsrVerticleTest {
   private static final UUID TOPIC = new UUID(0, 7);
   private static final UUID PROCESS = new UUID(0, 1);
@@ -60,7 +59,8 @@ class IsrVerticleTest {
   void changesAreAskedForUnderTheEpochOfThisProcess() throws Exception {
     serve(PROCESS, ErrorCode.INELIGIBLE_REPLICA);
     assertEquals(List.of(ErrorCode.INELIGIBLE_REPLICA), ask());
-    AlterPartitionCommand command = (AlterPartitionCommand) asked.get(20, TimeUnit.SECONDS).asked();
+    AlterPartitionCommand command =
+        (AlterPartitionCommand) asked.get(LIMIT.toSeconds(), TimeUnit.SECONDS).asked();
     assertEquals(
         new AlterPartitionCommand()
             .brokerId(1)
@@ -157,7 +157,10 @@ class IsrVerticleTest {
 
   private static <T> T await(Future<T> future) throws Exception {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return future
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       throw (Exception) failed.getCause();
     }

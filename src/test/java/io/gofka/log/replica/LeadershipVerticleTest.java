@@ -1,5 +1,6 @@
 package io.gofka.log.replica;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.ApiException;
@@ -25,17 +26,14 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
 
 /** A broker with two log shards, of which the test says what they lead; and other brokers. */
-@Timeout(60)
 class LeadershipVerticleTest {
   private static final long BROKER_EPOCH = 50;
   private static final UUID TOPIC = new UUID(0, 7);
@@ -63,10 +61,6 @@ class LeadershipVerticleTest {
   @AfterEach
   void stop() throws Exception {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(30, TimeUnit.SECONDS);
   }
 
   private <Q, R> void serve(Address<Q, R> address, Function<Q, Future<R>> handler)

@@ -1,5 +1,7 @@
 package io.gofka.log.shard;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,7 +40,6 @@ import org.junit.jupiter.api.Test;
 /** Which logs are cleaned, and when; the shards are test doubles. */
 class LogCleanerVerticleTest {
   private static final int BROKER = 1;
-  private static final long AWAIT_S = 20;
 
   private final Vertx vertx = Vertx.vertx();
   private final Bus bus = new Bus(vertx);
@@ -80,10 +81,6 @@ class LogCleanerVerticleTest {
   @AfterEach
   void close() throws Exception {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(AWAIT_S, TimeUnit.SECONDS);
   }
 
   private <T> T onContext(Callable<T> action) throws Exception {
@@ -128,7 +125,7 @@ class LogCleanerVerticleTest {
   }
 
   private CleanLog next() throws InterruptedException {
-    return begun.poll(AWAIT_S, TimeUnit.SECONDS);
+    return begun.poll(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private void end(CleanLog cleaning) {

@@ -1,5 +1,6 @@
 package io.gofka.log.shard;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -60,7 +61,6 @@ import org.junit.jupiter.api.io.TempDir;
 class LogShardVerticleTest {
   private static final int BROKER = 1;
   private static final long NOW = 1_700_000_000_000L;
-  private static final long DEADLINE_SECONDS = 20;
 
   @TempDir Path base;
   private Path directory;
@@ -126,7 +126,7 @@ class LogShardVerticleTest {
       return future
           .toCompletionStage()
           .toCompletableFuture()
-          .get(DEADLINE_SECONDS, TimeUnit.SECONDS);
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (Exception failure) {
       throw new AssertionError(failure);
     }

@@ -1,5 +1,6 @@
 package io.gofka.metadata.controller;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.support.TestLoop.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -71,10 +72,8 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A controller whose log the test commands: leadership, brokers that come and go, snapshots. */
-@Timeout(60)
 class ActiveControllerTest {
   private static final ControllerSettings SETTINGS =
       new ControllerSettings(Optional.empty(), 1_000, 2_000, 1_000_000, 0);
@@ -150,7 +149,7 @@ class ActiveControllerTest {
     ask(Commands.CREATE_TOPICS, create);
     log.holdReads();
     var again = client.begin(() -> later(Commands.CREATE_TOPICS, create));
-    log.readIsHeld().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    log.readIsHeld().toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     assertFalse(again.isComplete());
     log.releaseReads();
     assertEquals(ErrorCode.TOPIC_ALREADY_EXISTS.code(), await(again).topics().get(0).errorCode());
@@ -233,7 +232,7 @@ class ActiveControllerTest {
     log.holdReads();
     Future<BrokerHeartbeat.Reply> answered =
         client.begin(() -> bus.request(CommandAddresses.BROKER_HEARTBEAT, beat));
-    log.readIsHeld().toCompletableFuture().get(10, TimeUnit.SECONDS);
+    log.readIsHeld().toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     return answered;
   }
 
@@ -470,7 +469,7 @@ class ActiveControllerTest {
         });
     List<Promise<ProbeNode.Result>> late = new ArrayList<>();
     while (late.size() < 2) {
-      late.add(lateProbes.poll(30, TimeUnit.SECONDS));
+      late.add(lateProbes.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
     }
     probed = new ProbeNode.Result(Outcome.ANSWERED, Optional.of(new UUID(2, 2)));
     probesAreLate = false;
@@ -544,7 +543,7 @@ class ActiveControllerTest {
       await(vertx.deployVerticle(new MetadataVerticle(bus)));
       Future<String> started =
           vertx.deployVerticle(new ControllerVerticle(bus, log, BrokerConfig.DEFAULTS, SETTINGS));
-      log.opening().get(20, TimeUnit.SECONDS);
+      log.opening().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
       says.accept(log);
       open.complete(null);
       log.lead("n2");

@@ -47,11 +47,9 @@ import java.util.OptionalInt;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verticles on real event loops and a real log: order, answers, restarts. */
-@Timeout(60)
 class ControllerVerticleTest {
   @TempDir Path directory;
 

@@ -28,10 +28,8 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A controller whose brokers' sessions are not much longer than the time between its ticks. */
-@Timeout(60)
 class ShortSessionTest {
   private static final long SESSION_MS = 300;
 

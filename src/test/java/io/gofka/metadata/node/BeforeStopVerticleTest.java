@@ -26,9 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class BeforeStopVerticleTest {
   private static final int LONG_MS = 25_000;
   private static final Answer WAIT = new Answer("broker 2 is about to stop");

@@ -1,5 +1,6 @@
 package io.gofka.metadata.node;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -48,9 +49,7 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class BrokerLifecycleVerticleTest {
   private static final List<Endpoint> CONFIGURED =
       List.of(new Endpoint("PLAINTEXT", Optional.empty(), 0));
@@ -191,7 +190,7 @@ class BrokerLifecycleVerticleTest {
       assertEquals(
           "No active controller has answered in time (nobody leads); broker 3 (n3) continues to"
               + " lead its partitions",
-          warnings.poll(30, TimeUnit.SECONDS));
+          warnings.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
     } finally {
       log.detachAppender(listener);
     }
@@ -209,7 +208,7 @@ class BrokerLifecycleVerticleTest {
     BlockingQueue<BrokerLease> leases = new LinkedBlockingQueue<>();
     new TestLoop(vertx).run(() -> bus.listen(ImageAddresses.BROKER_LEASE, leases::add));
     broker.serve(CONFIGURED, NO_LOGIN);
-    assertEquals(BrokerLease.NONE, leases.poll(10, TimeUnit.SECONDS));
+    assertEquals(BrokerLease.NONE, leases.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
   }
 
   @Test
@@ -245,7 +244,7 @@ class BrokerLifecycleVerticleTest {
     broker.announce(OPEN, locked);
     while (registrations.size() < 3) {
       assertEquals(BrokerLifecycle.State.ACTIVE, broker.state());
-      assertTrue(heartbeats.poll(20, TimeUnit.SECONDS) != null, "heartbeats go on");
+      assertTrue(heartbeats.poll(LIMIT.toSeconds(), TimeUnit.SECONDS) != null, "heartbeats go on");
     }
     assertEquals(CONFIGURED, registrations.take().endpoints());
     assertEquals(OPEN, registrations.take().endpoints());
@@ -298,7 +297,10 @@ class BrokerLifecycleVerticleTest {
 
   private static <T> T await(Future<T> future) throws Exception {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return future
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       if (failed.getCause() instanceof ApiException refused) {
         throw refused;

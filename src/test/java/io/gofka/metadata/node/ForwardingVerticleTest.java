@@ -34,9 +34,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(30)
 class ForwardingVerticleTest {
   private static final AllocateProducerIdsRequest ASKED =
       new AllocateProducerIdsRequest().brokerId(3);

@@ -1,5 +1,6 @@
 package io.gofka.mirror.copy;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -27,7 +28,6 @@ import io.gofka.system.process.Await;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +42,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Partitions of one record each, on a scripted broker. */
 class SourceStepsTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int PARTITIONS = 9;
   private static final MirrorImage MIRROR =
       new MirrorImage("old", "", "scripted", ".*", "", ".*", Set.of(), Map.of(), false, 0, 1);
@@ -87,7 +86,7 @@ class SourceStepsTest {
   void oversizedBatchesPauseOnlyTheirPartitionsAndAreAskedForAgain() {
     oversized = Set.of(2, 7);
     copy();
-    Await.until("the others are copied", LIMIT, () -> copied.size() == 7 && problems.size() >= 2);
+    Await.until("the others are copied", () -> copied.size() == 7 && problems.size() >= 2);
     assertEquals(oversized, problems.keySet());
     assertTrue(
         problems.get(7).startsWith("The batch at offset 0 of partition 7 is too large"),
@@ -128,7 +127,7 @@ class SourceStepsTest {
     readTakesMs = Integer.MAX_VALUE;
     localStartOffset = 1;
     copy();
-    Await.until("all are decided", LIMIT, () -> problems.size() + copied.size() >= PARTITIONS);
+    Await.until("all are decided", () -> problems.size() + copied.size() >= PARTITIONS);
     assertEquals(Set.of(), closedGaps);
     assertTrue(problems.get(0).contains("tiered storage"), problems::toString);
     localStartOffset = 0;
@@ -143,8 +142,7 @@ class SourceStepsTest {
     readTakesMs = takesMs;
     localStartOffset = localStart;
     var fetched = verify().subscribeAsCompletionStage();
-    Await.until(
-        "it asks again", LIMIT, () -> fetched.isDone() || nodes.received(ApiKey.FETCH).size() > 2);
+    Await.until("it asks again", () -> fetched.isDone() || nodes.received(ApiKey.FETCH).size() > 2);
     readTakesMs = 0;
     assertEquals(1, fetched.join().all().size());
   }
@@ -168,7 +166,7 @@ class SourceStepsTest {
   }
 
   private void awaitAll() {
-    Await.until(() -> "all are copied: " + problems, LIMIT, () -> copied.size() == PARTITIONS);
+    Await.until(() -> "all are copied: " + problems, () -> copied.size() == PARTITIONS);
   }
 
   /** Has room for one batch, if the request waits long enough for the read. */

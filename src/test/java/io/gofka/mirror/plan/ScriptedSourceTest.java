@@ -1,5 +1,6 @@
 package io.gofka.mirror.plan;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -22,7 +23,6 @@ import io.gofka.protocol.message.ListGroupsResponse.ListedGroup;
 import io.gofka.protocol.message.OffsetFetchResponse;
 import io.gofka.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -79,7 +79,7 @@ class ScriptedSourceTest {
     return new SourceReader(ClientAdmin.of(source), both.mirror())
         .read(both.image)
         .await()
-        .atMost(Duration.ofSeconds(30));
+        .atMost(LIMIT);
   }
 
   @Test

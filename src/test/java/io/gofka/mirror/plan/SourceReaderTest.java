@@ -1,5 +1,6 @@
 package io.gofka.mirror.plan;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,8 +15,6 @@ import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
 import io.gofka.mirror.plan.PlannedPromotion.End;
 import io.gofka.testing.GofkaCluster;
-import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -79,10 +78,6 @@ class SourceReaderTest {
 
   private static Acl allow(Acl.Operation operation, Acl.Type type, String name, boolean isPrefix) {
     return new Acl("User:mirror", Acl.ALL, true, operation, type, name, isPrefix);
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(Duration.ofMinutes(1));
   }
 
   private SourceReader reading(Gofka client) {

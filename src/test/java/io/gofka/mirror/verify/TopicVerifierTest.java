@@ -2,6 +2,7 @@ package io.gofka.mirror.verify;
 
 import static io.gofka.mirror.verify.MadeUpBatches.newBatch;
 import static io.gofka.mirror.verify.MadeUpBatches.records;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -36,7 +37,6 @@ import org.junit.jupiter.api.Test;
 
 /** Two clusters that get the same batches. */
 class TopicVerifierTest {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int LAST_PRODUCE_WITH_NAMES = 11;
   private static Site source;
   private static Site here;

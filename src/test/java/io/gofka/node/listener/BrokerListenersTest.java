@@ -28,10 +28,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Listeners of a broker whose metadata the test tells. */
-@Timeout(60)
 class BrokerListenersTest {
   private final Vertx vertx = Vertx.vertx(EventLoops.options(1));
   private final Bus bus = new Bus(vertx);

@@ -15,7 +15,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,13 +22,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the keys of an issuer are fetched, and what a faulty issuer can cost. */
-@Timeout(120)
 class IssuerKeysTest {
   private static final Vertx VERTX = Vertx.vertx();
   private static final long LONG_MS = 3_600_000;
@@ -107,7 +104,6 @@ class IssuerKeysTest {
     IssuerShell shell = open(LONG_MS);
     Await.until(
         "the first fetch",
-        Duration.ofSeconds(60),
         () -> loop.run(() -> Future.succeededFuture(!shell.keys().keys().isEmpty())));
     List<Future<SigningKeys>> logins = new ArrayList<>();
 

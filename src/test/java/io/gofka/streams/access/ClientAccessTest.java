@@ -1,5 +1,6 @@
 package io.gofka.streams.access;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -57,12 +58,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The interfaces of this package on a client and a real node. */
-@Timeout(120)
 class ClientAccessTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static GofkaCluster node;
 
   private final String application = "app-" + UUID.randomUUID();
@@ -391,7 +389,7 @@ class ClientAccessTest {
   }
 
   private static void await(String what, Callable<Boolean> condition) {
-    Await.until(what, LIMIT, condition);
+    Await.until(what, condition);
   }
 
   /** Has its own client. Its assignor gives the second partition to the instance made last. */
@@ -445,7 +443,6 @@ class ClientAccessTest {
     void awaitOwned(TopicPartition... partitions) {
       Await.until(
           () -> name + " has " + owned + ", failure: " + failure,
-          LIMIT,
           () -> owned.equals(Set.of(partitions)));
     }
 

@@ -17,7 +17,6 @@ import io.gofka.system.process.Java;
 import io.gofka.system.process.SmallDisk;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -29,7 +28,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A state folder whose process is killed, or whose disk is full. */
 class StateFolderIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @TempDir Path path;
 
@@ -50,7 +48,7 @@ class StateFolderIT {
                   List.of(path.toString())),
               Map.of("ROCKSDB_SHAREDLIB_DIR", library.toString()),
               null)) {
-        Await.until(writer::err, LIMIT, () -> writer.out().contains("flushed"));
+        Await.until(writer::err, () -> writer.out().contains("flushed"));
         String told = assertThrows(StoreException.class, this::open).getMessage();
         assertTrue(told.startsWith("Another instance uses"), told);
         writer.kill();
@@ -97,7 +95,6 @@ class StateFolderIT {
           IntStream.range(0, 20).mapToObj(NumberedWrites::write).flatMap(List::stream).toList());
       Await.until(
           "a write fails",
-          LIMIT,
           () -> {
             try {
               store.write(

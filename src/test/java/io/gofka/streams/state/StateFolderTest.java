@@ -20,7 +20,6 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -32,7 +31,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.Logger;
 
 class StateFolderTest {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final int WRITES = 20;
 
   @TempDir Path path;
@@ -185,7 +183,7 @@ class StateFolderTest {
   void quietStoreIsFlushedAfterItsInterval() {
     try (Store store = RocksStore.open(path.resolve("rocksdb"), MEMORY_BYTES, 10)) {
       writeUpTo(1, store);
-      Await.until("a table is written", LIMIT, () -> !filesOfTheStore(".*\\.sst").isEmpty());
+      Await.until("a table is written", () -> !filesOfTheStore(".*\\.sst").isEmpty());
     }
   }
 
@@ -198,7 +196,6 @@ class StateFolderTest {
       store.drop(RIGHT);
       Await.until(
           "the tables are gone",
-          LIMIT,
           () -> filesOfTheStore(".*\\.sst").stream().mapToLong(File::length).sum() < 10_000);
     }
   }

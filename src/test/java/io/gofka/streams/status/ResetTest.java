@@ -2,6 +2,7 @@ package io.gofka.streams.status;
 
 import static io.gofka.streams.status.Shop.NOW_MS;
 import static io.gofka.streams.status.Shop.RECORDS;
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,7 +17,6 @@ import io.gofka.client.value.RecordToSend.EncodedRecord;
 import io.gofka.testing.GofkaCluster;
 import io.smallrye.mutiny.Uni;
 import java.lang.reflect.Proxy;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -67,9 +67,5 @@ class ResetTest {
             new Class<?>[] {type},
             (proxy, called, arguments) ->
                 called.getName().equals(method) ? answer : called.invoke(real, arguments)));
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(Duration.ofSeconds(60));
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.system.browser;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.system.process.Await;
@@ -47,8 +48,6 @@ public final class Browser
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
   private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
   private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
-  private static final Duration LIMIT = Duration.ofSeconds(15);
-  private static final Duration SCRIPT_LIMIT = Duration.ofMinutes(2);
   private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+)/metrics");
 
   /**
@@ -95,8 +94,7 @@ public final class Browser
   /** The address of a node's dashboard, without a slash at the end. */
   public static String pageOf(Broker node) {
     Matcher found = METRICS.matcher("");
-    Await.until(
-        "the node says where its HTTP server is", LIMIT, () -> found.reset(node.log()).find());
+    Await.until("the node says where its HTTP server is", () -> found.reset(node.log()).find());
     return found.group(1);
   }
 
@@ -124,7 +122,7 @@ public final class Browser
             .usingAnyFreePort()
             .withSilent(true)
             .build();
-    options.setScriptTimeout(SCRIPT_LIMIT);
+    options.setScriptTimeout(LIMIT);
     driver = new ChromeDriver(service, options);
   }
 
@@ -230,15 +228,13 @@ public final class Browser
 
   /** Waits until the page doesn't show this text any more. */
   public void seeNot(String text) {
-    Await.until(
-        () -> "“" + text + "” is gone; there is: " + text(), LIMIT, () -> !text().contains(text));
+    Await.until(() -> "“" + text + "” is gone; there is: " + text(), () -> !text().contains(text));
   }
 
   /** Clicks what is of this kind and has this name, when it is there and can be used. */
   public void click(Kind kind, String name) {
     Await.until(
         () -> kind + " “" + name + "” can be clicked; there are: " + names(kind),
-        LIMIT,
         () -> {
           find(kind, name).click();
           return true;
@@ -249,7 +245,6 @@ public final class Browser
   public void type(String field, String text) {
     Await.until(
         () -> "field “" + field + "” can be filled; there are: " + names(Kind.FIELD),
-        LIMIT,
         () -> {
           WebElement found = find(Kind.FIELD, field);
           if (!found.getTagName().equals("select")) {

@@ -1,11 +1,12 @@
 package io.gofka.system.browser;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -14,7 +15,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The page of one node shows the others, also one that dies and comes back while it is open. */
 @InLongRuns
 class ClusterPagesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @RegisterExtension static final Browser BROWSER = new Browser();
 

@@ -36,7 +36,6 @@ final class Crowd implements AutoCloseable {
   static final String USER = name("User", 120);
 
   private static final String CLIENT_ID = name("Client", 200);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private final Map<String, Object> connection;
   private final KafkaProducer<String, String> producer;
@@ -61,7 +60,7 @@ final class Crowd implements AutoCloseable {
               new StringDeserializer(),
               new StringDeserializer());
       member.subscribe(List.of(TOPIC, LONGEST_TOPIC));
-      Await.until("the group reads", LIMIT, () -> !member.poll(Duration.ofMillis(50)).isEmpty());
+      Await.until("the group reads", () -> !member.poll(Duration.ofMillis(50)).isEmpty());
       member.commitSync();
       write();
       producer.commitTransaction();

@@ -1,5 +1,6 @@
 package io.gofka.system.browser;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +9,6 @@ import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.browser.PageCrawl.Names;
 import io.gofka.system.process.Demo;
 import io.gofka.system.process.TestFolders;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 @DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
 @InLongRuns
 class DemoPagesIT {
-  private static final Duration RECOVERY = Duration.ofSeconds(60);
 
   /** Something that each page says when it has news of the cluster. */
   private static final Map<String, String> PAGES =
@@ -67,14 +66,14 @@ class DemoPagesIT {
     PAGES.forEach(
         (path, text) -> {
           BROWSER.open(page + path);
-          BROWSER.see(text, RECOVERY);
+          BROWSER.see(text, LIMIT);
         });
   }
 
   @Test
   void noLinkIsDeadNothingOverflowsAndAxeFindsNothing() {
     BROWSER.open(page + "/groups/sales-report");
-    BROWSER.see("tumbling 5s", RECOVERY);
+    BROWSER.see("tumbling 5s", LIMIT);
     List<String> problems =
         new PageCrawl(BROWSER, Names.LONGEST)
             .problems("/groups/sales-report", "/groups/couriers", "/chaos?table=1");
@@ -84,12 +83,12 @@ class DemoPagesIT {
   @Test
   void transactionShareGroupAndStreamsApplicationAreShown() {
     BROWSER.open(page + "/transactions");
-    BROWSER.see("warehouse", RECOVERY);
+    BROWSER.see("warehouse", LIMIT);
     BROWSER.open(page + "/groups/couriers");
-    BROWSER.see("share group", RECOVERY);
-    BROWSER.see("courier-2", RECOVERY);
+    BROWSER.see("share group", LIMIT);
+    BROWSER.see("courier-2", LIMIT);
     BROWSER.open(page + "/groups/sales-report");
-    BROWSER.see("tumbling 5s", RECOVERY);
+    BROWSER.see("tumbling 5s", LIMIT);
   }
 
   @Test
@@ -171,9 +170,9 @@ class DemoPagesIT {
     choose("Broker 1", "Kill broker 1");
     BROWSER.click(Kind.LINK, "Chaos");
     BROWSER.see("Broker 1 was killed, by a page.");
-    BROWSER.see("lead", RECOVERY);
+    BROWSER.see("lead", LIMIT);
     BROWSER.click(Kind.BUTTON, "Undo all");
-    BROWSER.see("The cluster recovered. No record was lost.", RECOVERY);
+    BROWSER.see("The cluster recovered. No record was lost.", LIMIT);
     BROWSER.see("Records lost\n0");
     BROWSER.press("t");
     BROWSER.see("Second");

@@ -1,6 +1,7 @@
 package io.gofka.system.browser;
 
 import static io.gofka.client.Position.earliest;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Gofka;
@@ -12,7 +13,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.smallrye.mutiny.Uni;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -28,7 +28,6 @@ class GroupPagesIT {
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
   private static final Topic<String, String> MAIL = Topic.ofStrings("mail");
   private static final int RECORDS = 20;
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   @RegisterExtension
   static final BrokerFixture NODE = new BrokerFixture(BrokerSettings.named("group-pages"));
@@ -76,7 +75,6 @@ class GroupPagesIT {
   private static void awaitLag(String group, long records) {
     Await.until(
         group + " is " + records + " records behind",
-        LIMIT,
         () ->
             kafka.admin().groups().await().atMost(LIMIT).stream()
                     .anyMatch(known -> known.name().equals(group))
@@ -124,13 +122,11 @@ class GroupPagesIT {
     String cells = "return [...document.querySelectorAll('.offsets td')].map(td => td.innerText)";
     Await.until(
         () -> "the table has the new record: " + BROWSER.run(cells),
-        LIMIT,
         () -> List.of("mail", "0", "1", "2", "1", "nobody").equals(BROWSER.run(cells)));
     BROWSER.open(page + "/");
     BROWSER.see("1 record waits.", LIMIT);
     Await.until(
         "there is an event",
-        LIMIT,
         () ->
             BROWSER
                 .run("return document.querySelector('#events')?.textContent ?? ''")
@@ -179,7 +175,6 @@ class GroupPagesIT {
     BROWSER.see("★ broker 1");
     Await.until(
         "a record is followed",
-        LIMIT,
         () -> {
           send();
           return BROWSER.text().contains("by broker 1, the leader");

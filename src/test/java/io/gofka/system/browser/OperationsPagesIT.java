@@ -1,5 +1,6 @@
 package io.gofka.system.browser;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +11,6 @@ import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,6 @@ import org.openqa.selenium.Keys;
 
 /** Replicas, leaders and the settings of brokers are changed in the page and by commands. */
 class OperationsPagesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String RATE = "follower.replication.throttled.rate";
 
   @RegisterExtension static final Browser BROWSER = new Browser();
@@ -76,7 +75,6 @@ class OperationsPagesIT {
   private static void awaitReplicas(String topic, Integer... replicas) {
     Await.until(
         topic + " is on " + List.of(replicas),
-        LIMIT,
         () ->
             admin
                 .describeTopics(List.of(topic))
@@ -113,7 +111,6 @@ class OperationsPagesIT {
     awaitReplicas("orders", 2, 1, 3);
     Await.until(
         "the command elects broker 2",
-        LIMIT,
         () ->
             gofka("cluster elect-leaders --topic orders --yes")
                 .contains("1 partitions have changed"));
@@ -172,7 +169,6 @@ class OperationsPagesIT {
     BROWSER.click(Kind.BUTTON, "Give large 2 replicas");
     Await.until(
         "the move is under way",
-        LIMIT,
         () -> !admin.listPartitionReassignments().reassignments().get().isEmpty());
     BROWSER.open("about:blank");
   }

@@ -7,7 +7,6 @@ import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
-import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -15,7 +14,6 @@ import org.openqa.selenium.Keys;
 
 /** What every page has, and the pages Now, Nodes and Raft of a small cluster. */
 class ShellPagesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(15);
 
   @RegisterExtension
   static final BrokerFixture NODE = new BrokerFixture(BrokerSettings.named("shell-pages"));
@@ -29,7 +27,7 @@ class ShellPagesIT {
   }
 
   private static void address(String end) {
-    Await.until("the address ends with " + end, LIMIT, () -> BROWSER.url().endsWith(end));
+    Await.until("the address ends with " + end, () -> BROWSER.url().endsWith(end));
   }
 
   @Test
@@ -76,7 +74,6 @@ class ShellPagesIT {
         BROWSER.open(Browser.pageOf(NODE.broker()) + page);
         Await.until(
             page + " is drawn",
-            LIMIT,
             () ->
                 Boolean.TRUE.equals(BROWSER.run("return !!document.querySelector('main .said')")));
         assertTrue(

@@ -1,5 +1,6 @@
 package io.gofka.system.browser;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.Codec;
@@ -17,7 +18,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The group's page of an application of Gofka Streams. */
 class StreamsPageIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Topic<String, String> ORDERS = Topic.ofStrings("orders");
 
   @RegisterExtension

@@ -1,5 +1,6 @@
 package io.gofka.system.browser;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,6 @@ import io.gofka.support.InLongRuns;
 import io.gofka.system.OrphanedTransaction;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.BrokerFixture;
-import java.time.Duration;
 import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -22,7 +22,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** The page Transactions, and transactions in the list of messages. */
 @InLongRuns
 class TransactionPagesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   @RegisterExtension
   static final BrokerFixture NODE =

@@ -1,5 +1,7 @@
 package io.gofka.system.dependency;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,17 +12,13 @@ import io.gofka.system.process.Java;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** A user's copy of a project of {@code examples}, in a folder outside the checkout. */
 final class ExampleProject {
-  /** Includes the download of a framework. */
-  private static final Duration BUILD_LIMIT = Duration.ofMinutes(8);
 
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
   private static final String SMALL_JVM = "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC";
 
   private final Path project;
@@ -59,7 +57,7 @@ final class ExampleProject {
             "package");
     Map<String, String> environment = Map.of("MAVEN_OPTS", "-Xmx600m " + SMALL_JVM);
     try (ForkedProcess process = ForkedProcess.start(maven, environment, null)) {
-      ForkedProcess.Result built = process.await(BUILD_LIMIT);
+      ForkedProcess.Result built = process.await(LONG_LIMIT);
       repository.keepDownloads();
       assertEquals(0, built.exitCode(), built::all);
       String passed = "Tests run: " + tests + ", Failures: 0, Errors: 0, Skipped: 0";
@@ -83,7 +81,7 @@ final class ExampleProject {
 
   static void assertStopsWithoutWarnings(ForkedProcess application) {
     application.terminate();
-    ForkedProcess.Result end = application.await(STOP_LIMIT);
+    ForkedProcess.Result end = application.await(LIMIT);
     // Quarkus warns that it registers this gauge of its own Netty twice, also without Gofka.
     String log = end.all().replaceAll(".*netty\\.eventexecutor\\.workers.*", "");
     assertFalse(log.matches("(?s).*(WARN|ERROR|Exception).*"), end::all);

@@ -12,7 +12,6 @@ import io.gofka.system.process.Ports;
 import io.gofka.testing.GofkaCluster;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -24,7 +23,6 @@ import org.junit.jupiter.api.io.TempDir;
  * packaged application, and follows the README.
  */
 class FrameworkExamplesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String BILLING = "src/main/java/com/example/Billing.java";
 
   @TempDir Path folder;
@@ -79,13 +77,11 @@ class FrameworkExamplesIT {
       try (ForkedProcess application = project.start(environment)) {
         Supplier<String> log = () -> application.out() + application.err();
         // Each question to the health check starts a shell, so wait for the consumer's log first.
-        Await.until(log, LIMIT, () -> !application.isAlive() || log.get().contains("has got"));
+        Await.until(log, () -> !application.isAlive() || log.get().contains("has got"));
         assertTrue(application.isAlive(), log);
         ShellExamples health = project.step("/health");
         Await.until(
-            log,
-            LIMIT,
-            () -> shell.out(health.commands().strip() + " || true").equals(health.output()));
+            log, () -> shell.out(health.commands().strip() + " || true").equals(health.output()));
 
         shell.out(project.step("/orders").commands());
         cluster.awaitConsumed("billing", "orders");

@@ -17,16 +17,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** A level or an appender that a user has set for a logger of the last release still reaches it. */
 class LoggerNamesIT {
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the release.
   void everyLoggerOfTheReleaseHasKeptItsName() throws IOException, ReflectiveOperationException {
     Set<String> names = new TreeSet<>();
     Path classes = EarlierRelease.LATEST.classes();

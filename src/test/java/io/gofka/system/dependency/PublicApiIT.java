@@ -15,13 +15,11 @@ import japicmp.model.JApiCompatibility;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import javassist.CtClass;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs that were written or compiled against the last release still compile and link. */
@@ -30,7 +28,6 @@ class PublicApiIT {
       Pattern.compile("io\\.gofka\\.((client|streams|testing)\\.[^.]+|EmbeddedNode(\\$.+)?)");
 
   @Test
-  @Timeout(value = 20, unit = TimeUnit.MINUTES) // With the time to build the release.
   void publicTypesOnlyGrow(@TempDir Path folder) throws IOException {
     var options = new JarArchiveComparatorOptions();
     options.setAccessModifier(AccessModifier.PROTECTED);

@@ -1,5 +1,7 @@
 package io.gofka.system.docker;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.docker.ComposeFile.Service;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
@@ -24,7 +26,6 @@ import java.util.regex.Pattern;
 public final class ContainerProcess implements AutoCloseable {
   private static final int NODE_PORT = 42_069;
   private static final int HTTP_PORT = 8_080;
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final Service service;
   private final Map<String, ContainerProcess> byName;

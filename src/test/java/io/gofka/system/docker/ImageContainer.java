@@ -1,5 +1,6 @@
 package io.gofka.system.docker;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,6 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,6 @@ import java.util.stream.Collectors;
 
 /** The image's own scripts and files in a folder, which stands for the root of a container. */
 final class ImageContainer implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final Path SCRIPTS = ComposeFile.FOLDER.resolve("bin").toAbsolutePath();
 
   private final Path root = TestFolders.create("image").toAbsolutePath();
@@ -74,7 +73,6 @@ final class ImageContainer implements AutoCloseable {
     node = ForkedProcess.start(words, environment, null);
     Await.until(
         () -> "the node is ready:\n" + node.out() + node.err(),
-        LIMIT,
         () -> node.out().contains("is ready for") || !node.isAlive());
     assertTrue(node.isAlive(), () -> node.out() + node.err());
   }

@@ -1,5 +1,7 @@
 package io.gofka.system.docker;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
@@ -10,7 +12,6 @@ import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +22,6 @@ import java.util.Map;
  * others by name, and finds {@code /var/lib} empty but for its volumes. Needs root and iproute2.
  */
 public final class IsolatedContainers implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
 
   /** Takes the file of hosts, then pairs of a folder and its place, then -- and the command. */
   private static final String MOUNT =
@@ -79,7 +79,6 @@ public final class IsolatedContainers implements AutoCloseable {
   public static ForkedProcess ready(ForkedProcess node) {
     Await.until(
         () -> "the node is ready:\n" + node.out() + node.err(),
-        LIMIT,
         () -> node.out().contains(" is ready for ") || !node.isAlive());
     if (!node.isAlive()) {
       throw new AssertionError("the node has ended:\n" + node.out() + node.err());

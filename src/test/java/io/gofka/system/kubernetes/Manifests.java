@@ -1,5 +1,6 @@
 package io.gofka.system.kubernetes;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -23,7 +24,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,8 +33,6 @@ import java.util.stream.Stream;
 public final class Manifests {
   /** Folder of all kustomizations. */
   public static final Path FOLDER = Path.of("k8s").toAbsolutePath();
-
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private static final Map<String, Class<? extends HasMetadata>> TYPES =
       Map.of(

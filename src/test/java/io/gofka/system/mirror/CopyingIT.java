@@ -1,7 +1,6 @@
 package io.gofka.system.mirror;
 
 import static io.gofka.system.KafkaClients.CODECS;
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -36,10 +35,8 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Records of every kind are copied from a source with TLS, SCRAM and ACLs. */
-@Timeout(900)
 class CopyingIT {
   private static final BrokerSettings SOURCE =
       MirrorFixture.SOURCE
@@ -178,7 +175,6 @@ class CopyingIT {
       producer.send(new ProducerRecord<>("customers", "k10", null)).get();
       Await.until(
           "the source has compacted",
-          LIMIT,
           () -> {
             producer.send(new ProducerRecord<>("customers", UUID.randomUUID() + "", "rolls")).get();
             List<Seen> left = source.read("customers", "read_uncommitted");
@@ -191,7 +187,7 @@ class CopyingIT {
   private void awaitRetentionHere() throws Exception {
     both.target.createTopic("own", 1, Map.of());
     sendAt(both.target, "own", List.of(yearAgo));
-    Await.until("retention ran", LIMIT, () -> both.target.read("own", "read_committed").isEmpty());
+    Await.until("retention ran", () -> both.target.read("own", "read_committed").isEmpty());
   }
 
   private void followChanges() throws Exception {
@@ -201,17 +197,15 @@ class CopyingIT {
     source.deleteBefore("stamped", 1);
     int count = source.ends("orders").size() + 1;
     get(source.admin().createPartitions(Map.of("orders", NewPartitions.increaseTo(count))).all());
-    Await.until("it is led", LIMIT, () -> source.ends("orders").size() == count);
+    Await.until("it is led", () -> source.ends("orders").size() == count);
     source.send(Map.of(), "orders", 1);
     List<Seen> all = both.awaitSame("orders");
     assertEquals(count - 1, all.get(all.size() - 1).partition());
     assertEquals(1, both.awaitSame("stamped").size());
-    Await.until(
-        "the group's offset is here", LIMIT, () -> offsets(source).equals(offsets(both.target)));
+    Await.until("the group's offset is here", () -> offsets(source).equals(offsets(both.target)));
     for (String key : List.of("segment.ms", "retention.bytes")) {
       Await.until(
           key + " follows",
-          LIMIT,
           () -> source.setting("orders", key).equals(both.target.setting("orders", key)));
     }
   }
@@ -249,7 +243,6 @@ class CopyingIT {
     both.awaitSame("orders");
     Await.until(
         "the keys have the same last records",
-        LIMIT,
         () -> lastRecords(source).equals(lastRecords(both.target)));
   }
 
@@ -266,7 +259,6 @@ class CopyingIT {
     leader.start();
     Await.until(
         "all replicas are in sync",
-        LIMIT,
         () -> source.isInSync("orders") && both.target.isInSync("orders"));
   }
 
@@ -275,7 +267,6 @@ class CopyingIT {
     var before = new TreeMap<Integer, Long>();
     Await.until(
         () -> "the copy goes beyond " + before + ":\n" + both.run("old").all(),
-        LIMIT,
         () -> {
           source.ends("orders").forEach(before::putIfAbsent);
           Map<Integer, Long> here = both.target.ends("orders");
@@ -297,7 +288,7 @@ class CopyingIT {
       producer.send(new ProducerRecord<>("large", "x".repeat(LARGE_BYTES))).get();
       producer.send(new ProducerRecord<>("large", "after")).get();
     }
-    Await.until("it is here", LIMIT, () -> both.target.ends("large").get(0) == 2);
+    Await.until("it is here", () -> both.target.ends("large").get(0) == 2);
     assertEquals(2, both.awaitSame("large").size());
   }
 

@@ -1,6 +1,6 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -108,7 +108,6 @@ class GroupsAndAclsIT {
       get(target.admin().alterPartitionReassignments(Map.of(ORDERS, away)).all());
       Await.until(
           "the replicas have moved",
-          LIMIT,
           () -> get(target.admin().listPartitionReassignments().reassignments()).isEmpty());
 
       target.nodes().get(0).kill();
@@ -127,7 +126,6 @@ class GroupsAndAclsIT {
           member.subscribe(List.of(ORDERS.topic()));
           Await.until(
               "an assignment",
-              LIMIT,
               () -> {
                 member.poll(Duration.ofMillis(100));
                 return !member.assignment().isEmpty();
@@ -148,7 +146,7 @@ class GroupsAndAclsIT {
       var status = new AtomicReference<String>();
       Await.until(
           status::get,
-          Duration.ofMinutes(3),
+          LONG_LIMIT,
           () -> {
             status.set(both.run(loggedIn("old", "--json")).all());
             return status.get().matches("(?s).*\"groups\" ?: ?5004.*");
@@ -194,7 +192,6 @@ class GroupsAndAclsIT {
     var wanted = Map.of(ORDERS, new OffsetAndMetadata(offset, metadata));
     Await.until(
         group + " has " + wanted,
-        LIMIT,
         () ->
             wanted.equals(
                 get(side.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata())));
@@ -203,7 +200,6 @@ class GroupsAndAclsIT {
   private static void awaitAcls(Side side, AclBinding... wanted) {
     Await.until(
         "the ACLs are " + List.of(wanted),
-        LIMIT,
         () ->
             Set.of(wanted)
                 .equals(Set.copyOf(get(side.admin().describeAcls(AclBindingFilter.ANY).values()))));

@@ -1,6 +1,6 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.system.process.ApacheKafkaProcess;
@@ -72,7 +72,6 @@ final class MirrorFixture implements AutoCloseable {
     var last = new AtomicReference<String>();
     Await.until(
         () -> "the status has " + List.of(patterns) + ":\n" + last.get(),
-        LIMIT,
         () -> {
           last.set(run(name).all());
           return Stream.of(patterns).allMatch(p -> Pattern.compile(p).matcher(last.get()).find());
@@ -90,7 +89,6 @@ final class MirrorFixture implements AutoCloseable {
     for (String isolation : List.of("read_uncommitted", "read_committed")) {
       Await.until(
           () -> "%s is as at the source, with %s:%n%s".formatted(topic, isolation, run().all()),
-          LIMIT,
           () -> {
             here.set(target.read(topic, isolation));
             return here.get().equals(source.read(topic, isolation));

@@ -1,6 +1,5 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -85,7 +84,6 @@ class MirrorPageIT {
     boolean isStatus = example.command().matches("gofka mirror( \\w+)?");
     Await.until(
         () -> script + " prints\n" + expected + "and not\n" + printed.get(),
-        LIMIT,
         () -> {
           printed.set(shell.out(script).replace(source.bootstrap(), SOURCE));
           return !isStatus || expected.equals(comparable(printed.get()));

@@ -1,6 +1,6 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -89,7 +89,6 @@ class MirroredSchemasIT {
       both.mirror("remove", "old");
       Await.until(
           "the registry has marked the topic",
-          LIMIT,
           () -> both.target.read(TOPIC, "read_committed").toString().contains("gofka:written"));
       both.target.nodes().get(0).kill();
       both.target.nodes().get(0).start();
@@ -117,7 +116,6 @@ class MirroredSchemasIT {
     write(side, "first", 1);
     Await.until(
         "compaction has left a gap",
-        LIMIT,
         () -> {
           write(side, "last", 40);
           List<Side.Seen> left = side.read(TOPIC, "read_committed");
@@ -146,7 +144,7 @@ class MirroredSchemasIT {
 
   private void awaitSchema(Side side, int id, String name) {
     String quoted = "\\\"" + name + "\\\"";
-    Await.until("schema " + id, LIMIT, () -> ask(side, "/schemas/ids/" + id).contains(quoted));
+    Await.until("schema " + id, () -> ask(side, "/schemas/ids/" + id).contains(quoted));
   }
 
   private String register(Side side, String name) throws Exception {

@@ -1,6 +1,6 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static io.gofka.system.StreamsRecords.FEW_STEPS;
 import static io.gofka.system.StreamsRecords.PARTITIONS;
@@ -139,7 +139,7 @@ class MovingApplicationsIT {
 
   /** Streams deletes from its repartition topics what it has processed. */
   private static long awaitStartAbove(Side side, long offset) throws Exception {
-    Await.until(WORDS + " starts above " + offset, LIMIT, () -> startOfWords(side) > offset);
+    Await.until(WORDS + " starts above " + offset, () -> startOfWords(side) > offset);
     return startOfWords(side);
   }
 
@@ -153,8 +153,8 @@ class MovingApplicationsIT {
     int total = expected.values().stream().mapToInt(List::size).sum();
     try (var counts = TopicReader.committed(side.bootstrap(), COUNTS, PARTITIONS);
         var paid = TopicReader.committed(side.bootstrap(), PAID_ORDERS, PARTITIONS)) {
-      Await.until(total + " counts are committed", LIMIT, () -> counts.poll().size() >= total);
-      Await.until(steps + " orders are paid", LIMIT, () -> paid.poll().size() >= steps);
+      Await.until(total + " counts are committed", () -> counts.poll().size() >= total);
+      Await.until(steps + " orders are paid", () -> paid.poll().size() >= steps);
       assertEquals(expected, counts.valuesByKey());
       assertEquals(expectedPaidOrders(steps), paid.valuesByKey());
     }
@@ -202,7 +202,6 @@ class MovingApplicationsIT {
       if (word.equals(RARE_WORD) && failsOnce.getAndSet(false)) {
         Await.until(
             "the count is in the log",
-            LIMIT,
             () ->
                 side.read(COUNTS, "read_uncommitted").stream()
                     .anyMatch(seen -> seen.key().equals(word)));

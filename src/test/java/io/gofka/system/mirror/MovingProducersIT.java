@@ -1,6 +1,6 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -95,7 +95,7 @@ class MovingProducersIT {
     try (input;
         var kcat = Kcat.start(addressesOf(fixture), pipe, "-P", "-E", "-t", ORDERS, IDEMPOTENT)) {
       input.writeBytes("old\n" + "new".repeat(10_000)); // It reads in blocks; this line has no end.
-      Await.until("kcat has written", LIMIT, () -> !committed(source, ORDERS).isEmpty());
+      Await.until("kcat has written", () -> !committed(source, ORDERS).isEmpty());
       brokerOf(target).start();
 
       loseSourceAndPromote(fixture);

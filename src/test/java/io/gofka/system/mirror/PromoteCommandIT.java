@@ -1,6 +1,6 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -50,8 +50,7 @@ class PromoteCommandIT {
     assertEquals(0, write(both.source, VIEWS));
     commit("ahead", ORDERS, 500);
     both.create("old");
-    Await.until(
-        "the copy", LIMIT, () -> both.target.read("orders", "read_uncommitted").size() == 1);
+    Await.until("the copy", () -> both.target.read("orders", "read_uncommitted").size() == 1);
   }
 
   @AfterAll
@@ -105,7 +104,7 @@ class PromoteCommandIT {
   @Test
   @Order(2)
   void topicsArePromotedByForceWhenTheSourceIsGone() throws Exception {
-    Await.until("the group", LIMIT, () -> committed("ahead", ORDERS) > 0);
+    Await.until("the group", () -> committed("ahead", ORDERS) > 0);
     both.source.nodes().get(0).kill();
 
     String printed = both.mirror("promote", "old", "--topics", "orders", "--force", "--yes");

@@ -1,6 +1,5 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -69,7 +68,6 @@ class PromotionFaultsIT {
     both.create("old");
     Await.until(
         "all partitions are copied",
-        LIMIT,
         () ->
             both.mirror("promote", "old", "--force", "--dry-run")
                 .matches("The source last.*\nPromote 2 (?s).*"));

@@ -1,6 +1,5 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
@@ -97,7 +96,7 @@ final class Side implements AutoCloseable {
   void createTopic(String name, int partitions, Map<String, String> settings) throws Exception {
     var topic = new NewTopic(name, partitions, (short) nodes.size()).configs(settings);
     get(admin().createTopics(List.of(topic)).all());
-    Await.until(name + " is led", LIMIT, () -> ends(name).size() == partitions);
+    Await.until(name + " is led", () -> ends(name).size() == partitions);
   }
 
   private List<TopicPartitionInfo> partitions(String topic) throws Exception {
@@ -185,7 +184,6 @@ final class Side implements AutoCloseable {
       List<Seen> records = new ArrayList<>();
       Await.until(
           topic + " is read up to " + ends,
-          LIMIT,
           () -> {
             if (partitions.stream().allMatch(one -> consumer.position(one) >= ends.get(one))) {
               return true;

@@ -1,6 +1,6 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -27,11 +27,9 @@ import org.apache.kafka.common.quota.ClientQuotaAlteration;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** The states of docs/mirror.md with their remedies, and the pauses of a mirror. */
 @InLongRuns
-@Timeout(900)
 class SourceFaultsIT {
   private static final BrokerSettings SOURCE =
       MirrorFixture.SOURCE.with("log.cleaner.backoff.ms", "100");
@@ -169,7 +167,6 @@ class SourceFaultsIT {
       source.set("ancient", "message.format.version", null);
       Await.until(
           "an idempotent producer is accepted",
-          LIMIT,
           () -> {
             try (var producer = source.producer(Map.of())) {
               return producer.send(new ProducerRecord<>("ancient", "magic 2")).get().hasOffset();
@@ -199,7 +196,6 @@ class SourceFaultsIT {
       producer.send(new ProducerRecord<>("missed", "k1", null)).get();
       Await.until(
           "the tombstone is gone",
-          LIMIT,
           () -> {
             producer.send(new ProducerRecord<>("missed", "k2", "rolls")).get();
             return source.read("missed", "read_committed").stream()
@@ -209,8 +205,7 @@ class SourceFaultsIT {
     kafka.kill();
     gofka.start();
     Instant due = Instant.now().plus(Duration.ofMinutes(4));
-    Await.until(
-        "the least retention is over", Duration.ofMinutes(5), () -> Instant.now().isAfter(due));
+    Await.until("the least retention is over", LONG_LIMIT, () -> Instant.now().isAfter(due));
     kafka.start();
 
     both.awaitStatus("old", row("whole", "unsure +0"), row("missed", "unsure +0"));
@@ -295,7 +290,7 @@ class SourceFaultsIT {
     long startNanos = System.nanoTime();
     both.create("old", security.option(security.certificate()), "--throttle", "0.02");
 
-    Await.until("some are here", LIMIT, () -> both.target.ends("orders").get(0) >= 10);
+    Await.until("some are here", () -> both.target.ends("orders").get(0) >= 10);
     long copied = both.target.ends("orders").get(0);
     long seconds = Duration.ofNanos(System.nanoTime() - startNanos).toSeconds();
     assertTrue(copied <= 1.1 * seconds + 4, copied + " records in " + seconds + " s");
@@ -303,7 +298,7 @@ class SourceFaultsIT {
     var quota = List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 300_000.0));
     get(source.admin().alterClientQuotas(List.of(new ClientQuotaAlteration(client, quota))).all());
     both.mirror("set", "old", "--throttle", "0");
-    Await.until("all are here", LIMIT, () -> both.target.ends("orders").get(0) == 300);
+    Await.until("all are here", () -> both.target.ends("orders").get(0) == 300);
     assertEquals(300, both.awaitSame("orders").size());
   }
 }

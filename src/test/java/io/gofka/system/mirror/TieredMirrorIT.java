@@ -1,6 +1,5 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -127,7 +126,6 @@ class TieredMirrorIT {
     long[] seen = {-1};
     Await.until(
         () -> "%s is %s, not %s".formatted(spec.getClass(), expected, seen[0]),
-        LIMIT,
         () -> {
           var found = side.admin().listOffsets(Map.of(ORDERS, spec)).partitionResult(ORDERS);
           return (seen[0] = get(found).offset()) == expected;

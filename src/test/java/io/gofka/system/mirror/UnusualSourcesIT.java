@@ -1,6 +1,5 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.system.KafkaClients.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -23,12 +22,10 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Topics of Apache Kafka that need more than a plain copy. */
 @InLongRuns
-@Timeout(600)
 class UnusualSourcesIT {
   private static final String LARGE = String.valueOf(200 << 20);
 
@@ -81,7 +78,6 @@ class UnusualSourcesIT {
     try (var producer = source.producer(Map.of())) {
       Await.until(
           "the tombstone is gone",
-          LIMIT,
           () -> {
             producer.send(new ProducerRecord<>("missed", "k2", "rolls")).get();
             return source.read("missed", "read_committed").stream()
@@ -141,7 +137,7 @@ class UnusualSourcesIT {
 
     Path raised = Files.writeString(folder.resolve("old.properties"), "fetch.max.bytes=110000149");
     both.mirror("set", "old", "--source-config", raised.toString());
-    Await.until("the batch is here", LIMIT, () -> both.target.ends("huge").get(0) == 4);
+    Await.until("the batch is here", () -> both.target.ends("huge").get(0) == 4);
   }
 
   @Test
@@ -153,9 +149,9 @@ class UnusualSourcesIT {
     // What a cleaner leaves that has removed the last batches (KAFKA-17076).
     Files.createFile(Side.firstSegment(kafka, "table-0").resolveSibling("%020d.log".formatted(10)));
     kafka.start();
-    Await.until("the source ends in a gap", LIMIT, () -> source.ends("table").get(0) == 10);
+    Await.until("the source ends in a gap", () -> source.ends("table").get(0) == 10);
     both.create("old");
-    Await.until("the gap is here", LIMIT, () -> both.target.ends("table").get(0) == 10);
+    Await.until("the gap is here", () -> both.target.ends("table").get(0) == 10);
     gofka.kill();
     gofka.start();
 

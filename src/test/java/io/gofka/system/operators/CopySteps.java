@@ -65,7 +65,6 @@ final class CopySteps {
       // later.
       Await.until(
           "the original marks the bucket",
-          Site.LIMIT,
           () -> {
             seen.addAll(deployment.objects(marks));
             return seen.size() >= enough;
@@ -151,9 +150,7 @@ final class CopySteps {
       awaitAlarm(copy);
       long start = System.nanoTime();
       Await.until(
-          "the delete delay has passed",
-          Site.LIMIT,
-          () -> System.nanoTime() - start > HARM_TIME.toNanos());
+          "the delete delay has passed", () -> System.nanoTime() - start > HARM_TIME.toNanos());
     }
   }
 
@@ -202,7 +199,6 @@ final class CopySteps {
     // The bucket may store the last mark of a killed copy after the first claim.
     Await.until(
         () -> "the claim ends the alarm: " + main.attempt("tiered"),
-        Site.LIMIT,
         () -> {
           main.gofka("tiered claim --yes");
           main.awaitMetadata();

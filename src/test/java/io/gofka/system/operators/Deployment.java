@@ -1,5 +1,7 @@
 package io.gofka.system.operators;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.process.BrokerSettings;
@@ -56,7 +58,7 @@ final class Deployment implements AutoCloseable {
 
   private static String tieredHelp() {
     List<String> help = List.of("-jar", GofkaProcess.jar().toString(), "tiered", "--help");
-    return ForkedProcess.run(Java.command("128m", help), Site.LIMIT).out();
+    return ForkedProcess.run(Java.command("128m", help), LIMIT).out();
   }
 
   private BrokerSettings settings(String name, String prefix) {

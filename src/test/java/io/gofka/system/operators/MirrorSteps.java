@@ -1,5 +1,7 @@
 package io.gofka.system.operators;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import io.gofka.system.operators.Step.Delivery;
 import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.operators.Step.Keys;
@@ -74,7 +76,6 @@ final class MirrorSteps {
                 + "; "
                 + main.attempt("mirror old")
                 + main.attempt("configs topic " + TOPIC),
-        Site.LIMIT,
         condition);
   }
 
@@ -157,7 +158,7 @@ final class MirrorSteps {
       // The operator verifies only when the mirror asks for it.
       Await.until(
           () -> "the promotion; " + main.attempt("mirror old"),
-          Site.LIMIT.multipliedBy(3),
+          LONG_LIMIT,
           () -> {
             if (main.gofka("mirror old").contains("unsure")
                 && main.attempt("mirror verify old").exitCode() != 0) {

@@ -53,7 +53,6 @@ final class NodeSteps {
             .toList();
     Await.until(
         "all partitions exist",
-        Site.LIMIT,
         () -> main.partitions(topic.name).size() == topic.partitions().size());
     Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
     topic
@@ -64,7 +63,6 @@ final class NodeSteps {
     main.awaitMetadata();
     Await.until(
         () -> "the reassignment ends; " + main.attempt("tiered " + topic.name),
-        Site.LIMIT,
         () -> main.admin().listPartitionReassignments().reassignments().get().isEmpty());
     topic.onReplicaAdded();
     electLeaders();

@@ -113,7 +113,6 @@ final class RestoreSteps {
       String folder = deleted.uploads.folder;
       Await.until(
           () -> "the deletion of " + deployment.objects(folder) + "; " + main.attempt("tiered"),
-          Site.LIMIT,
           () -> deployment.objects(folder).isEmpty());
     }
     return true;

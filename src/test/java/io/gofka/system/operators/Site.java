@@ -1,5 +1,7 @@
 package io.gofka.system.operators;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.operators.Violation.Rule;
@@ -37,7 +39,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** One cluster as its operator reaches it: processes, Kafka's admin client and the command line. */
 final class Site implements AutoCloseable {
-  static final Duration LIMIT = Duration.ofSeconds(45);
 
   /** A dynamic setting whose exact value doesn't matter. */
   private static final String COUNTER = "max.connections";
@@ -75,7 +76,7 @@ final class Site implements AutoCloseable {
                   "enable.metrics.push",
                   "false",
                   "default.api.timeout.ms",
-                  "" + Patience.of(LIMIT).toMillis()));
+                  "" + LIMIT.toMillis()));
     }
     return admin;
   }
@@ -109,11 +110,9 @@ final class Site implements AutoCloseable {
   /** Waits until each broker knows all changes so far: it shows a change that was made later. */
   void awaitMetadata() {
     String value = "" + ++counter;
-    Await.until(
-        "a controller takes a change", LIMIT, () -> alter(broker(""), Map.of(COUNTER, value)));
+    Await.until("a controller takes a change", () -> alter(broker(""), Map.of(COUNTER, value)));
     Await.until(
         "all brokers have the latest metadata",
-        LIMIT,
         () -> {
           var brokers =
               admin().describeCluster().nodes().get().stream()
@@ -128,7 +127,6 @@ final class Site implements AutoCloseable {
   void awaitReplicas() {
     Await.until(
         "all replicas are in sync",
-        LIMIT,
         () ->
             admin()
                 .describeTopics(admin().listTopics().names().get())
@@ -221,7 +219,6 @@ final class Site implements AutoCloseable {
                     partition,
                     least,
                     attempt("tiered " + partition.topic())),
-        LIMIT,
         () -> offset(partition, spec) >= least);
   }
 
@@ -246,7 +243,7 @@ final class Site implements AutoCloseable {
   /** Runs a command that may fail. */
   Printed attempt(String line) {
     var calls = new CommandLineCalls();
-    String options = " --bootstrap " + bootstrap() + " --timeout " + Patience.of(LIMIT).toSeconds();
+    String options = " --bootstrap " + bootstrap() + " --timeout " + LIMIT.toSeconds();
     int exitCode = calls.run(List.of((line + options).split(" ")));
     return new Printed(exitCode, calls.out.toString(), calls.err.toString());
   }
@@ -263,7 +260,6 @@ final class Site implements AutoCloseable {
     Printed[] last = {null};
     Await.until(
         () -> "another result of gofka " + line + " than " + last[0],
-        LIMIT,
         () -> {
           last[0] = attempt(line);
           return isExpected.test(last[0]);

@@ -1,5 +1,7 @@
 package io.gofka.system.operators;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.KafkaClients;
 import io.gofka.system.operators.PartitionModel.Content;
 import io.gofka.system.operators.Violation.Rule;
@@ -81,7 +83,6 @@ final class TopicCheck {
                 // Retention or compaction may overtake a pass. The next pass then has to be right.
                 Await.until(
                     () -> "a whole pass over " + partition + " without deleted keys " + stale,
-                    Site.LIMIT,
                     () -> {
                       List<Content> read = read(consumer, partition, isolation);
                       topic.allowCleanup();
@@ -120,7 +121,7 @@ final class TopicCheck {
         emptyPolls = 0;
         String status = site.attempt("tiered " + topic.name).out();
         Violation.unless(
-            !status.contains("is missing") && !Patience.isOver(start, Site.LIMIT),
+            !status.contains("is missing") && !Patience.isOver(start, LIMIT),
             Rule.RECORD_UNREADABLE,
             "%s stays at offset %s of %s with %s\n%s"
                 .formatted(partition, consumer.position(partition), end, isolation, status));

@@ -177,7 +177,6 @@ final class TopicSteps {
                               + partition
                               + "; "
                               + site.attempt("tiered " + topic.name),
-                      Site.LIMIT,
                       () -> {
                         topic.allowCleanup();
                         long end = model.requiredEndOffset(model.stableEndOffset());

@@ -1,12 +1,13 @@
 package io.gofka.system.operators;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.KafkaClients;
 import io.gofka.system.operators.PartitionModel.Content;
 import io.gofka.system.operators.PartitionModel.Outcome;
 import io.gofka.system.operators.Step.Delivery;
 import io.gofka.system.operators.Step.Keys;
 import io.gofka.system.operators.Step.Times;
-import io.gofka.system.process.Patience;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,7 +106,7 @@ final class WriteSteps implements AutoCloseable {
   }
 
   private Producer<String, String> producer(Site site, Step.Write step, boolean isTransaction) {
-    long limitMs = Patience.of(Site.LIMIT).toMillis();
+    long limitMs = LIMIT.toMillis();
     Map<String, String> settings =
         Scenario.pairs("linger.ms=60000 retry.backoff.ms=20 enable.metrics.push=false");
     settings.put("compression.type", step.codec());

@@ -1,14 +1,12 @@
 package io.gofka.system.process;
 
+import io.gofka.support.Hang;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/**
- * Waiting for a condition up to a deadline, never for a duration. On a busy machine the deadline is
- * later, see {@link Patience}.
- */
+/** Waiting for a condition, never for a duration. */
 public final class Await {
   private static final long POLL_NANOS = 10_000_000;
 
@@ -20,13 +18,20 @@ public final class Await {
    * @throws AssertionError naming {@code what} when it does not hold in time; the condition's last
    *     failure is the cause
    */
+  public static void until(String what, Callable<Boolean> condition) {
+    until(() -> what, condition);
+  }
+
+  /** The description is made when the wait has failed, so that it can show the last state seen. */
+  public static void until(Supplier<String> what, Callable<Boolean> condition) {
+    until(what, Hang.LIMIT, condition);
+  }
+
+  /** For a wait that needs {@link Hang#LONG_LIMIT}. */
   public static void until(String what, Duration limit, Callable<Boolean> condition) {
     until(() -> what, limit, condition);
   }
 
-  /**
-   * As above, with a description made when the wait has failed: it can show the last state seen.
-   */
   public static void until(Supplier<String> what, Duration limit, Callable<Boolean> condition) {
     long start = System.nanoTime();
     Exception last = null;
@@ -43,7 +48,7 @@ public final class Await {
       if (Thread.currentThread().isInterrupted()) {
         throw new AssertionError("interrupted while waiting until " + what.get());
       }
-    } while (!Patience.isOver(start, limit));
+    } while (System.nanoTime() - start < limit.toNanos());
     throw new AssertionError("not within " + limit.toSeconds() + " s: " + what.get(), last);
   }
 }

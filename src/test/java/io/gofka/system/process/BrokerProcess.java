@@ -1,11 +1,13 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,8 +15,6 @@ import java.util.TreeSet;
 
 /** What the two kinds of broker process have in common. */
 public abstract class BrokerProcess implements Broker {
-  private static final Duration START_LIMIT = Duration.ofMinutes(3);
-  private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
 
   private static final ClusterPlace ALONE =
       new ClusterPlace(1, 0, new TreeMap<>(), new TreeSet<>());
@@ -112,7 +112,7 @@ public abstract class BrokerProcess implements Broker {
     Await.until(
         () ->
             settings.name() + " is ready; its log:\n" + tailOfLog() + ProcessDump.of(process.pid()),
-        START_LIMIT,
+        LONG_LIMIT,
         () -> {
           boolean ready = log().substring(logBefore).contains(readyText());
           if (!ready && !process.isAlive()) {
@@ -146,7 +146,7 @@ public abstract class BrokerProcess implements Broker {
   @Override
   public void stop() {
     terminate();
-    int exitCode = process.await(STOP_LIMIT).exitCode();
+    int exitCode = process.await(LIMIT).exitCode();
     if (exitCode != 0 && exitCode != 143) { // 143: ended by SIGTERM, after its shutdown hooks.
       throw new AssertionError(
           settings.name() + " stopped with exit code " + exitCode + ":\n" + tailOfLog());

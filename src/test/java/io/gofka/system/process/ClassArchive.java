@@ -1,9 +1,10 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,7 +14,6 @@ import java.util.Optional;
  * it, beside the jar. Without it, nodes start as usual.
  */
 public final class ClassArchive {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private static final Path ARCHIVE = GofkaProcess.jar().resolveSibling("cache/classes.jsa");
 
@@ -66,7 +66,6 @@ public final class ClassArchive {
     try (ForkedProcess running = ForkedProcess.start(server)) {
       Await.until(
           () -> "a node is ready: " + running.out() + running.err(),
-          LIMIT,
           () -> (running.out() + running.err()).contains("is ready for Kafka clients"));
       running.terminate();
       running.await(LIMIT);

@@ -1,7 +1,6 @@
 package io.gofka.system.process;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -10,7 +9,6 @@ import org.junit.jupiter.api.Assertions;
 
 /** A running {@code gofka demo} on free ports; closing it ends its nodes too. */
 public final class Demo implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Pattern PAGE = Pattern.compile("Dashboard: (http://[^/\\s]+)");
   private static final Pattern READY = Pattern.compile("bootstrap address ([^,\\s]+)");
 
@@ -50,7 +48,6 @@ public final class Demo implements AutoCloseable {
   private String awaitText(Pattern text) {
     Await.until(
         () -> text + " is told: " + process.out() + process.err(),
-        LIMIT,
         () -> text.matcher(process.out()).find() || !process.isAlive());
     Matcher found = text.matcher(process.out());
     Assertions.assertTrue(found.find(), () -> process.out() + process.err());

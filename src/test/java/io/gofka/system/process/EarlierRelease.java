@@ -1,5 +1,7 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
@@ -25,9 +27,6 @@ public final class EarlierRelease {
   /** 0.1.0, whose promises hold as well. */
   public static final EarlierRelease FIRST =
       new EarlierRelease("d466293e754c1917ca96c9620efb4ddad04d6e5f");
-
-  private static final Duration GIT_LIMIT = Duration.ofMinutes(1);
-  private static final Duration BUILD_LIMIT = Duration.ofMinutes(10);
 
   private static final String CLASSES = "classes.jar";
 
@@ -74,7 +73,7 @@ public final class EarlierRelease {
       Assumptions.assumeTrue(isInstalled(program), why + program + " is not installed");
     }
     ForkedProcess.Result found =
-        ForkedProcess.run(List.of("git", "cat-file", "-e", commit + "^{commit}"), GIT_LIMIT);
+        ForkedProcess.run(List.of("git", "cat-file", "-e", commit + "^{commit}"), LIMIT);
     Assumptions.assumeTrue(
         found.exitCode() == 0,
         why + "its commit is not in this copy of the repository (git fetch --unshallow gets it)");
@@ -82,7 +81,7 @@ public final class EarlierRelease {
 
   private static boolean isInstalled(String program) {
     try {
-      return ForkedProcess.run(List.of(program, "--version"), GIT_LIMIT).exitCode() == 0;
+      return ForkedProcess.run(List.of(program, "--version"), LIMIT).exitCode() == 0;
     } catch (UncheckedIOException missing) {
       return false;
     }
@@ -90,15 +89,15 @@ public final class EarlierRelease {
 
   private Path buildIn(Path sources) throws IOException {
     Path archive = sources.resolve("sources.tar");
-    run(List.of("git", "archive", "--format=tar", "-o", archive.toString(), commit), GIT_LIMIT);
-    run(List.of("tar", "-xf", archive.toString(), "-C", sources.toString()), GIT_LIMIT);
+    run(List.of("git", "archive", "--format=tar", "-o", archive.toString(), commit), LIMIT);
+    run(List.of("tar", "-xf", archive.toString(), "-C", sources.toString()), LIMIT);
     var maven = new ArrayList<>(List.of("mvn", "-B", "-q", "-Dmaven.test.skip", "package"));
     maven.addAll(List.of("-f", sources.resolve("pom.xml").toString()));
     String repository = System.getProperty("gofka.repository", "");
     if (!repository.isEmpty()) {
       maven.add("-Dmaven.repo.local=" + repository);
     }
-    run(maven, BUILD_LIMIT);
+    run(maven, LONG_LIMIT);
     try (var plain = Files.newDirectoryStream(sources.resolve("target"), "gofka-[0-9]*[0-9].jar")) {
       Files.copy(plain.iterator().next(), jar.resolveSibling(CLASSES), REPLACE_EXISTING);
     }

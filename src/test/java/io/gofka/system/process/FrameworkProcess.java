@@ -1,11 +1,12 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +20,6 @@ import java.util.stream.IntStream;
  * argument is a file of settings. It can be started again; all starts write to one log.
  */
 public final class FrameworkProcess implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final int SHOWN_CHARACTERS = 6_000;
   private static final Pattern ERROR = Pattern.compile("^\\S+ ERROR ");
 
@@ -70,7 +70,6 @@ public final class FrameworkProcess implements AutoCloseable {
   public void await(String what, Callable<Boolean> condition) {
     Await.until(
         () -> what + tailOfLog(),
-        LIMIT,
         () -> {
           if (!process.isAlive()) {
             throw new AssertionError("the process ended before " + what + tailOfLog());

@@ -1,9 +1,10 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,6 @@ import java.util.stream.Stream;
  * their classes, as Gofka's nodes do: a tool takes half the processor time then.
  */
 public final class KafkaTool {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String HEAP = "256m";
 
   /** Without folders: a JVM makes no archive of classes that don't come from jars. */

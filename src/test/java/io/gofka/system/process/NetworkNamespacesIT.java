@@ -1,5 +1,6 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,7 +13,6 @@ import org.junit.jupiter.api.Test;
 /** The faults of the network are faults, and end. */
 class NetworkNamespacesIT {
   private static final int PORT = 5_000;
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   /** Says so once it listens, and closes each connection as soon as it is there. */
   private static final String SERVER =
@@ -33,7 +33,7 @@ class NetworkNamespacesIT {
     List<String> listen = List.of("perl", "-MIO::Socket::INET", "-e", SERVER);
     try (var hosts = NetworkNamespaces.create(3);
         var server = ForkedProcess.start(hosts.on(2, listen), Map.of(), null)) {
-      Await.until("somebody listens", LIMIT, () -> server.out().contains("listening"));
+      Await.until("somebody listens", () -> server.out().contains("listening"));
       assertTrue(connects(hosts, 1, 2));
 
       hosts.cut(1, 2);

@@ -1,14 +1,14 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /** What a Java process is doing that should have done something else long ago. */
 final class ProcessDump {
-  private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private ProcessDump() {}
 

@@ -1,5 +1,6 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.platform.bucket.Bucket;
@@ -11,7 +12,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -26,7 +26,6 @@ public final class S3Server implements AutoCloseable {
   public static final String BUCKET = "archive";
   private static final String ACCESS_KEY = "test-access-key";
   private static final String SECRET_KEY = "test-secret-key";
-  private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
   private final Path folder = TestFolders.create("s3");
   private final List<Integer> ports = new ArrayList<>();
@@ -87,8 +86,7 @@ public final class S3Server implements AutoCloseable {
     try {
       Await.until(
           "the S3 server of " + server.folder + " is healthy",
-          START_LIMIT,
-          () -> ForkedProcess.run(command.apply(healthCheck), START_LIMIT).exitCode() == 0);
+          () -> ForkedProcess.run(command.apply(healthCheck), LIMIT).exitCode() == 0);
     } catch (RuntimeException | AssertionError failed) {
       server.process.killWithChildren();
       throw failed;
@@ -158,7 +156,6 @@ public final class S3Server implements AutoCloseable {
       String[] failure = {""};
       Await.until(
           () -> "the S3 server of " + folder + ": " + failure[0],
-          START_LIMIT,
           () -> {
             try {
               bucket.put("ready", new byte[1]); // SeaweedFS creates the bucket for it.

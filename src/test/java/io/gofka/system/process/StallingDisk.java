@@ -1,10 +1,11 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -15,7 +16,6 @@ import java.util.Optional;
  * FUSE mount, whose process is stopped. It takes root, loop devices and bindfs.
  */
 public final class StallingDisk implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final long SIZE_BYTES = 1L << 30;
   private static final int LONGEST_STALL_S = 60;
 
@@ -102,7 +102,7 @@ public final class StallingDisk implements AutoCloseable {
       }
       while (!undo.isEmpty()) {
         List<String> command = undo.pop();
-        Await.until(String.join(" ", command), LIMIT, () -> run(command.toArray(String[]::new)));
+        Await.until(String.join(" ", command), () -> run(command.toArray(String[]::new)));
       }
       TestFolders.delete(folder);
     } finally {

@@ -1,5 +1,7 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
@@ -48,7 +50,7 @@ public final class WatchedVertx implements BeforeAllCallback, AfterAllCallback {
 
   @Override
   public void afterAll(ExtensionContext context) throws Exception {
-    vertx.close().await(1, TimeUnit.MINUTES);
+    vertx.close().await(LIMIT.toSeconds(), TimeUnit.SECONDS);
     logger().detachAppender(warnings);
     StringBuilder log = new StringBuilder();
     for (ILoggingEvent warning : List.copyOf(warnings.list)) {

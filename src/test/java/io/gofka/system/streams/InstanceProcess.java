@@ -2,6 +2,7 @@ package io.gofka.system.streams;
 
 import static io.gofka.streams.Aggregate.count;
 import static io.gofka.streams.Windows.tumbling;
+import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
@@ -32,7 +33,6 @@ import java.util.stream.Stream;
  * SIGTERM. The names of its topics begin with that of the application and a dash.
  */
 final class InstanceProcess implements AutoCloseable {
-  static final Duration LIMIT = Duration.ofSeconds(60);
 
   /** Less than the default, so that tasks move soon after a kill. */
   static final int TIMEOUT_MS = 4_000;
@@ -72,7 +72,7 @@ final class InstanceProcess implements AutoCloseable {
   }
 
   void await(String what, Callable<Boolean> condition) {
-    Await.until(() -> what + "\n" + this, LIMIT, condition);
+    Await.until(() -> what + "\n" + this, condition);
   }
 
   /** Those that have this phase now, such as {@code words-0}. */

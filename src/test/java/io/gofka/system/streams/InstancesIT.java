@@ -4,7 +4,7 @@ import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
 import static io.gofka.streams.StreamsStatus.Phase.RUNNING;
 import static io.gofka.streams.StreamsStatus.Phase.STANDBY;
-import static io.gofka.system.streams.InstanceProcess.LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.streams.InstanceProcess.Program.HOURLY;
 import static io.gofka.system.streams.InstanceProcess.Program.WORDS;
 import static io.gofka.system.streams.InstanceProcess.Program.WORDS_AND_LETTERS;
@@ -84,7 +84,7 @@ class InstancesIT {
     create("first-hour", "events");
     instance.awaitReady();
     Instant longIdle = Instant.now().plusSeconds(4);
-    Await.until("twice idleAfter has passed", LIMIT, () -> Instant.now().isAfter(longIdle));
+    Await.until("twice idleAfter has passed", () -> Instant.now().isAfter(longIdle));
 
     sendEvents(48, List.of(0, 1, 2));
     assertEachHourHasOneResult(48, instance);
@@ -92,7 +92,7 @@ class InstancesIT {
 
     sendEvents(48, List.of(0, 1, 2));
     instance.await("it tells what to set", () -> instance.log().contains("raise app.idleAfter"));
-    Await.until("all is read", LIMIT, () -> hasReadAll(topic(app, "events").name()));
+    Await.until("all is read", () -> hasReadAll(topic(app, "events").name()));
     instance.stop();
     assertEquals(1, linesWith("is late", instance), instance::log);
     assertEquals(1, linesWith("waits for topics", instance), instance::log);
@@ -108,8 +108,8 @@ class InstancesIT {
     awaitTasks(RUNNING, 3, one, other);
 
     sendEvents(HOURS_OF_MONTH + 1, List.of(0, 1));
-    Await.until("two partitions are read", LIMIT, () -> hasReadAll("month-events"));
-    Await.until("and aggregated", LIMIT, () -> hasReadAll("month.by-value.repartition"));
+    Await.until("two partitions are read", () -> hasReadAll("month-events"));
+    Await.until("and aggregated", () -> hasReadAll("month.by-value.repartition"));
     assertEquals(Map.of(), values("hours"));
     sendEvents(HOURS_OF_MONTH / 2 + 1, List.of(2));
     assertEachHourHasOneResult(HOURS_OF_MONTH / 2, one);
@@ -201,7 +201,6 @@ class InstancesIT {
   private static void awaitTasks(StreamsStatus.Phase phase, int each, InstanceProcess... all) {
     Await.until(
         () -> "each has %s tasks: %s".formatted(each, List.of(all)),
-        LIMIT,
         () -> Stream.of(all).allMatch(instance -> instance.tasks(phase).size() == each));
   }
 
@@ -213,7 +212,7 @@ class InstancesIT {
   private void whileLinesCome(Runnable action) {
     int before = countedWords();
     sendLines(LINES_PER_ROUND);
-    Await.until(() -> "words are counted: " + processes, LIMIT, () -> countedWords() > before);
+    Await.until(() -> "words are counted: " + processes, () -> countedWords() > before);
     sendLines(LINES_PER_ROUND);
     action.run();
     sendLines(LINES_PER_ROUND);
@@ -232,7 +231,7 @@ class InstancesIT {
   }
 
   private void assertEachWordIsCountedOnce() {
-    Await.until(() -> "all are counted: " + processes, LIMIT, () -> countedWords() >= 2 * lines);
+    Await.until(() -> "all are counted: " + processes, () -> countedWords() >= 2 * lines);
     Map<String, List<String>> counts = values("counts");
     assertEquals(WORD_COUNT, counts.size());
     counts.forEach((word, all) -> assertEquals(upTo(2 * lines / WORD_COUNT), all, word));

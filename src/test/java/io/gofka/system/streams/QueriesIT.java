@@ -1,5 +1,6 @@
 package io.gofka.system.streams;
 
+import static io.gofka.support.Hang.await;
 import static java.time.temporal.ChronoUnit.HOURS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -25,9 +26,7 @@ import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
-import io.gofka.system.process.Patience;
 import io.smallrye.mutiny.Multi;
-import io.smallrye.mutiny.Uni;
 import io.smallrye.mutiny.subscription.Cancellable;
 import java.time.Duration;
 import java.time.Instant;
@@ -46,7 +45,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Two instances, each with a client of its own, are asked about all keys. */
 class QueriesIT {
-  private static final Duration LIMIT = Patience.of(Duration.ofSeconds(40));
   private static final int PARTITIONS = 4;
   private static final List<String> KEYS = IntStream.range(0, 12).mapToObj(i -> "c" + i).toList();
 
@@ -97,7 +95,6 @@ class QueriesIT {
     RunningStreams second = start();
     Await.until(
         "half of the tasks have moved",
-        LIMIT,
         () -> {
           for (String key : KEYS) {
             assertEquals(Optional.of(2L), await(first.get(counts, key)));
@@ -110,7 +107,7 @@ class QueriesIT {
 
     String large = "x".repeat(1_000_000);
     send(KEYS.stream().limit(3).map(key -> orders.record(key, large)));
-    Await.until("they are counted", LIMIT, () -> seenInAll() == 2L * KEYS.size() + 3);
+    Await.until("they are counted", () -> seenInAll() == 2L * KEYS.size() + 3);
     for (RunningStreams instance : List.of(first, second)) {
       assertEquals(3, all(instance.scan(last).filter(row -> row.getValue().equals(large))).size());
     }
@@ -138,7 +135,6 @@ class QueriesIT {
     RunningStreams second = start();
     Await.until(
         "half of the tasks have moved",
-        LIMIT,
         () -> {
           KEYS.forEach(key -> timeOfGet(second, key));
           return running(second) == PARTITIONS / 2;
@@ -228,7 +224,6 @@ class QueriesIT {
   private void awaitOutput(long count) {
     Await.until(
         () -> "each key is counted " + count + " times: " + seen,
-        LIMIT,
         () -> KEYS.stream().allMatch(key -> seen.getOrDefault(key, 0L) >= count));
   }
 
@@ -253,9 +248,5 @@ class QueriesIT {
 
   private static <T> List<T> all(Multi<T> items) {
     return await(items.collect().asList());
-  }
-
-  private static <T> T await(Uni<T> answer) {
-    return answer.await().atMost(LIMIT);
   }
 }

@@ -48,11 +48,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What differs between versions, and what no well-behaved client would ask. */
-@Timeout(60)
 class AdminHandlersTest {
   private static final byte TOPIC = ConfigResource.Type.TOPIC.code();
   private static final byte BROKER = ConfigResource.Type.BROKER.code();

@@ -43,12 +43,10 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * What clients hear of a cluster of three, in every version; what is decided elsewhere is scripted.
  */
-@Timeout(60)
 class ClusterHandlersTest {
   private static final UUID DIRECTORY = new UUID(7, 7);
   private static final byte PREFERRED = 0;

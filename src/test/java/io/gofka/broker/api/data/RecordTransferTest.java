@@ -55,13 +55,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Clients get the same bytes whether the operating system sends the records from their segments or
  * this process reads them.
  */
-@Timeout(60)
 class RecordTransferTest extends GroupBroker {
   private static final short FETCH_VERSION = 12;
   private static final int BATCH_BYTES = 700_000;

@@ -63,14 +63,12 @@ import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.pcollections.TreePMap;
 
 /**
  * What clients hear from broker 1 of partitions with several replicas: who leads, where to read,
  * and what isn't known yet. The shard answers as the test says.
  */
-@Timeout(60)
 class ReplicatedPartitionsTest {
   private static final UUID TOPIC = new UUID(3, 3);
   private static final int READ_ELSEWHERE = 3;

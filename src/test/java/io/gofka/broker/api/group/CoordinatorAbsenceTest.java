@@ -1,5 +1,6 @@
 package io.gofka.broker.api.group;
 
+import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.broker.api.AdminBroker;
@@ -29,14 +30,11 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What members hear while their coordinator is loaded or gone: only what they try again after. */
-@Timeout(60)
 class CoordinatorAbsenceTest {
   private final Vertx vertx = Vertx.vertx();
   private final Bus bus = new Bus(vertx);
@@ -47,10 +45,6 @@ class CoordinatorAbsenceTest {
   @AfterEach
   void close() throws Exception {
     await(vertx.close());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future.toCompletionStage().toCompletableFuture().get(60, TimeUnit.SECONDS);
   }
 
   private <Q, R> void coordinatorFails(Address<Q, R> address, ErrorCode error) throws Exception {

@@ -1,5 +1,6 @@
 package io.gofka.broker.api.group;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.broker.api.AdminBroker;
@@ -107,7 +108,7 @@ public abstract class GroupBroker {
         .deployVerticle(verticle)
         .toCompletionStage()
         .toCompletableFuture()
-        .get(60, TimeUnit.SECONDS);
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @AfterEach

@@ -31,13 +31,11 @@ import io.gofka.protocol.message.SyncGroupRequest;
 import io.gofka.protocol.message.SyncGroupResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Every version of every API by which members find their group and live in it, over its wire
  * format, down to the log.
  */
-@Timeout(60)
 class GroupHandlersTest extends GroupBroker {
   // ---- finding
 

@@ -25,13 +25,11 @@ import io.gofka.protocol.message.OffsetFetchResponse;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /**
  * Every version of every API of groups' offsets, and of those that administer groups, over its wire
  * format, down to the log.
  */
-@Timeout(60)
 class GroupOffsetsHandlersTest extends GroupBroker {
   /** Read, delete, describe, describe and alter configurations, by Kafka's codes. */
   private static final int ALL_GROUP_OPERATIONS = 1 << 3 | 1 << 6 | 1 << 8 | 1 << 10 | 1 << 11;

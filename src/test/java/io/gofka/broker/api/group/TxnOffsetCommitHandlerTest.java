@@ -23,10 +23,8 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Every version over its wire format, down to the log. The transaction coordinator is a double. */
-@Timeout(60)
 class TxnOffsetCommitHandlerTest extends GroupBroker {
   private final List<PartitionsInTransaction> questions = new CopyOnWriteArrayList<>();
   private volatile ErrorCode answer = ErrorCode.NONE;

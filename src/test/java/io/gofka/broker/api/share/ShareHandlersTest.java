@@ -2,6 +2,7 @@ package io.gofka.broker.api.share;
 
 import static io.gofka.coordinator.share.session.SessionRequest.CLOSE;
 import static io.gofka.coordinator.share.session.SessionRequest.OPEN;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -212,7 +213,7 @@ class ShareHandlersTest {
   }
 
   private static <T> T asked(Class<T> type) throws InterruptedException {
-    return assertInstanceOf(type, ASKED.poll(60, TimeUnit.SECONDS));
+    return assertInstanceOf(type, ASKED.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
   }
 
   /** For each partition its index, its error, and that of its acknowledgements. */

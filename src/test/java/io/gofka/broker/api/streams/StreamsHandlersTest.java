@@ -21,7 +21,6 @@ import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.TopicInfo;
 import io.gofka.protocol.message.StreamsGroupHeartbeatRequest.Topology;
 import io.gofka.protocol.message.StreamsGroupHeartbeatResponse;
 import io.gofka.system.process.Await;
-import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +30,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class StreamsHandlersTest extends GroupBroker {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   private volatile Set<String> refused = Set.of();
   private StreamsGroupHeartbeatHandler heartbeats;
@@ -135,7 +133,6 @@ class StreamsHandlersTest extends GroupBroker {
             new TopicInfo().name("bad").replicationFactor((short) 3));
     Await.until(
         "the failure is told",
-        LIMIT,
         () ->
             missingTopics(request)
                 .startsWith("Internal topics are missing: bad; creation failed for bad ("));
@@ -161,7 +158,6 @@ class StreamsHandlersTest extends GroupBroker {
     refused = Set.of("CREATE CLUSTER kafka-cluster", "CREATE TOPIC store");
     Await.until(
         "only the allowed topic is created",
-        LIMIT,
         () ->
             missingTopics(request)
                 .equals(

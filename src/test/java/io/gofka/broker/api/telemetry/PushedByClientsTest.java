@@ -24,11 +24,9 @@ import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ByteBufferAccessor;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Client metrics from Kafka's own producer to /metrics. */
-@Timeout(300)
 class PushedByClientsTest {
   private static final String SENT = "kafka_client_producer_record_send_total{client_id=\"shop\"";
   private static final String FAILED = "kafka_client_producer_record_error_total";

@@ -21,13 +21,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** On the wire of both versions; the shard is the test's. */
-@Timeout(60)
 class AlterReplicaLogDirsHandlerTest {
   @TempDir Path directory;
   private AdminBroker broker;

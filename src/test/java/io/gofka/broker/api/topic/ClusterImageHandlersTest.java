@@ -24,10 +24,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** What clients hear of a cluster's image, in every version. */
-@Timeout(60)
 class ClusterImageHandlersTest {
   private ScriptedCluster cluster;
 

@@ -30,11 +30,9 @@ import org.apache.kafka.security.authorizer.AclEntry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.pcollections.TreePMap;
 
-@Timeout(60)
 class MetadataHandlerTest {
   @TempDir Path directory;
 

@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc.metadata;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -75,7 +76,7 @@ class HostileInputTest {
   void whoSaysNothingIsNotWaitedFor() throws IOException {
     try (Socket mute = new Socket(node.address().host(), node.address().port())) {
       assertClosedAfter(joined(PREFACE, EMPTY_SETTINGS));
-      mute.setSoTimeout((int) TalkingNode.DEADLINE_MS);
+      mute.setSoTimeout((int) LIMIT_MS);
       assertEquals(-1, mute.getInputStream().read());
     }
   }
@@ -223,7 +224,7 @@ class HostileInputTest {
 
   private void assertClosedAfter(byte[] bytes) throws IOException {
     try (Socket socket = new Socket(node.address().host(), node.address().port())) {
-      socket.setSoTimeout((int) TalkingNode.DEADLINE_MS);
+      socket.setSoTimeout((int) LIMIT_MS);
       try {
         socket.getOutputStream().write(bytes);
         InputStream in = socket.getInputStream();

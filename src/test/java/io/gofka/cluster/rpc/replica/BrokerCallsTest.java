@@ -23,16 +23,13 @@ import io.gofka.platform.bus.BrokerBus;
 import io.gofka.system.process.Await;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Broker 1 asks itself and broker 2, with the calls that have one request for each question. */
-@Timeout(60)
 class BrokerCallsTest {
   private static final TopicIdPartition ORDERS = new TopicIdPartition(new UUID(1, 2), "orders", 3);
   private static final FindEndOffsets ENDS =
@@ -52,7 +49,6 @@ class BrokerCallsTest {
     one.sees(ReplicatingNode.image(20, 1, List.of(one.registration(), two.registration())));
     Await.until(
         () -> "there is a connection",
-        Duration.ofSeconds(30),
         () ->
             refusal(GroupAddresses.END_OFFSETS_HERE, ENDS).errorCode()
                 == ErrorCode.COORDINATOR_NOT_AVAILABLE);

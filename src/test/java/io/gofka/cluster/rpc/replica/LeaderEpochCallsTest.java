@@ -18,10 +18,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Broker 1 asks broker 2 for the leader epochs that it knows. */
-@Timeout(60)
 class LeaderEpochCallsTest {
   private static final int TIMEOUT_MS = 2_000;
   private static final FindLeaderEpochs QUESTION =

@@ -23,7 +23,6 @@ import io.gofka.coordinator.share.state.StateResult;
 import io.gofka.platform.bus.ToBroker;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,10 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Broker 1 asks the share coordinator on broker 2. */
-@Timeout(60)
 class ShareStateCallsTest {
   private static final ShareKey KEY = new ShareKey("billing", new PartitionId(new UUID(1, 2), 3));
 
@@ -47,7 +44,6 @@ class ShareStateCallsTest {
     one.sees(ReplicatingNode.image(20, 1, List.of(one.registration(), two.registration())));
     Await.until(
         () -> "there is a connection",
-        Duration.ofSeconds(30),
         () -> {
           try {
             return ask(2, List.of(new ReadSummary(KEY))).get(0).error()

@@ -18,16 +18,13 @@ import io.gofka.platform.bus.ToBroker;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.system.process.Await;
 import io.vertx.core.Future;
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
 /** Broker 1 asks the coordinator on broker 2, and sends markers there. */
-@Timeout(60)
 class TransactionCallsTest {
   private static final TopicIdPartition FIRST = new TopicIdPartition(new UUID(1, 2), "orders", 0);
   private static final TopicIdPartition SECOND = new TopicIdPartition(new UUID(3, 4), "bills", 9);
@@ -43,7 +40,6 @@ class TransactionCallsTest {
     one.sees(ReplicatingNode.image(20, 1, List.of(one.registration(), two.registration())));
     Await.until(
         () -> "there is a connection",
-        Duration.ofSeconds(30),
         () -> {
           try {
             return ask(2).equals(QUESTION.forAll(ErrorCode.COORDINATOR_NOT_AVAILABLE));

@@ -1,5 +1,6 @@
 package io.gofka.cluster.rpc.report;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -52,7 +53,7 @@ class ReportLinksTest {
 
   /** As the dashboard does, tries again when the machine is too busy for a greeting in time. */
   private void connect() {
-    long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TalkingNode.DEADLINE_MS);
+    long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LIMIT_MS);
     while (true) {
       try {
         looking.call(() -> links.call("reporting", reporting.address(), "echo", NOTHING, 10_000));

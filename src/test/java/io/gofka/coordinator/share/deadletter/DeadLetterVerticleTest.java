@@ -1,6 +1,7 @@
 package io.gofka.coordinator.share.deadletter;
 
 import static io.gofka.platform.config.TopicConfigs.ERRORS_DEADLETTERQUEUE_GROUP_ENABLE;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -162,6 +163,6 @@ class DeadLetterVerticleTest {
   }
 
   private static <T> T get(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
+    return future.await(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 }

@@ -1,5 +1,6 @@
 package io.gofka.coordinator.share.partition;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.Clock;
@@ -136,6 +137,6 @@ class SharePartitionsVerticleTest {
   }
 
   private static <T> T get(Future<T> future) throws Exception {
-    return future.await(60, TimeUnit.SECONDS);
+    return future.await(LIMIT.toSeconds(), TimeUnit.SECONDS);
   }
 }

@@ -30,9 +30,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
 class RemoteReadsVerticleTest {
   private static final byte[] NO_PRODUCERS = new ProducerState(new ProducerMemory(0)).encode();
 

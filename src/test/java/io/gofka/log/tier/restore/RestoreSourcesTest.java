@@ -39,7 +39,6 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
@@ -48,7 +47,6 @@ import org.pcollections.TreePMap;
  * Restores from deleted topics, from folders without manifests, and from folders of a cluster and
  * its copy.
  */
-@Timeout(60)
 class RestoreSourcesTest {
   private static final String OWNER = "AAAAAAAAAAAAAAAAAAAAAA";
   private static final String BORROWER = "BBBBBBBBBBBBBBBBBBBBBB";

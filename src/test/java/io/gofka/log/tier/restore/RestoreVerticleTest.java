@@ -39,14 +39,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.pcollections.TreePMap;
 
 /** Each piece has ten records and ten bytes; that of generation n ends at offset 10 n. */
-@Timeout(60)
 class RestoreVerticleTest {
   private static final String OLD = "AAAAAAAAAAAAAAAAAAAAAA/clicks-0000000a";
   private static final String LATER = "BBBBBBBBBBBBBBBBBBBBBB/clicks-0000000b";

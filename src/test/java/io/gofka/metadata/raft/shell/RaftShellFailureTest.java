@@ -17,18 +17,14 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A shell whose disk, or whose owner, fails: nobody waits for it, and its node hears of it. */
-@Timeout(60)
 class RaftShellFailureTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
 
   @TempDir Path scratch;
   private volatile Callable<?> beforeDisk = () -> null;
@@ -37,7 +33,7 @@ class RaftShellFailureTest {
   private void leadAlone() throws Exception {
     node = onFailingDisk();
     node.open();
-    Await.until("it leads", LIMIT, node::leads);
+    Await.until("it leads", node::leads);
     node.propose(1);
     node.awaitNumber(1);
   }
@@ -56,7 +52,7 @@ class RaftShellFailureTest {
 
   private void awaitBroken() throws Exception {
     assertTrue(ShellNode.await(node.broken()).why().contains("n1"));
-    Await.until("it leads no more", LIMIT, () -> !node.leads());
+    Await.until("it leads no more", () -> !node.leads());
     ApiException refused = assertThrows(ApiException.class, () -> node.propose(2));
     assertEquals(ErrorCode.NOT_CONTROLLER, refused.errorCode());
   }

@@ -1,5 +1,6 @@
 package io.gofka.metadata.raft.shell;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -23,7 +24,6 @@ import io.gofka.system.process.Await;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,13 +37,10 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Shells on real event loops and real disks; messages travel in memory. */
-@Timeout(60)
 class RaftShellTest {
-  private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final List<String> NAMES = List.of("a", "b", "c");
 
   @TempDir Path scratch;
@@ -64,7 +61,7 @@ class RaftShellTest {
     ShellNode node = ShellNode.alone(scratch);
     nodes.add(node);
     node.open();
-    Await.until("it leads", LIMIT, node::leads);
+    Await.until("it leads", node::leads);
     return node;
   }
 
@@ -238,7 +235,7 @@ class RaftShellTest {
   }
 
   private ShellNode leader() {
-    Await.until("one leads", LIMIT, () -> nodes.stream().anyMatch(ShellNode::leads));
+    Await.until("one leads", () -> nodes.stream().anyMatch(ShellNode::leads));
     return nodes.stream().filter(ShellNode::leads).findFirst().orElseThrow();
   }
 
@@ -252,7 +249,6 @@ class RaftShellTest {
   private void propose(int number) {
     Await.until(
         number + " is proposed",
-        LIMIT,
         () -> {
           for (ShellNode node : nodes) {
             if (node.leads()) {
@@ -392,8 +388,8 @@ class RaftShellTest {
     propose(1);
     ShellNode old = leader();
     old.cut(true);
-    Await.until("another leads", LIMIT, () -> nodes.stream().anyMatch(n -> n != old && n.leads()));
-    Await.until("the old one gives up", LIMIT, () -> !old.leads());
+    Await.until("another leads", () -> nodes.stream().anyMatch(n -> n != old && n.leads()));
+    Await.until("the old one gives up", () -> !old.leads());
     propose(2);
     old.cut(false);
     old.awaitNumber(2);

@@ -1,5 +1,7 @@
 package io.gofka.metadata.raft.shell;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.common.HostPort;
 import io.gofka.metadata.raft.LogEntry;
 import io.gofka.metadata.raft.QuorumState;
@@ -191,7 +193,10 @@ final class ShellNode implements ReplicatedLog.Listener {
 
   static <T> T await(Future<T> future) throws Exception {
     try {
-      return future.toCompletionStage().toCompletableFuture().get(20, TimeUnit.SECONDS);
+      return future
+          .toCompletionStage()
+          .toCompletableFuture()
+          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException failed) {
       throw (Exception) failed.getCause();
     } catch (TimeoutException late) {

@@ -38,7 +38,6 @@ import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -91,7 +90,6 @@ class AclAuthorizerTest {
   /** With a search through all ACLs, this would take 10^10 comparisons. */
   @Test
   @InLongRuns
-  @Timeout(120)
   void eachOfAHundredThousandAclsIsFound() {
     int count = 100_000;
     AclIndex index = AclIndex.EMPTY;

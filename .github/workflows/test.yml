@@ -19,22 +19,7 @@ jobs:
           # Some tests build the last release from its commit.
           fetch-depth: 0
           persist-credentials: false
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - uses: actions/setup-go@v6
-        with:
-          go-version: stable
-          cache: false
-      - name: Install actionlint
-        run: go install github.com/rhysd/actionlint/cmd/actionlint@v1.7.12
-      - name: Install SeaweedFS and rclone where .ci/run looks for them
-        run: |
-          "$CONDA/bin/conda" create -q -y -p "$PWD/target/s3-servers" --override-channels -c conda-forge seaweedfs rclone
-      - name: Allow the sandbox of Chromium
-        run: sudo sysctl kernel.apparmor_restrict_unprivileged_userns=0
+      - uses: ./.github/actions/prepare-linux
       - run: .ci/run
       - if: failure()
         uses: actions/upload-artifact@v4

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.node.config.ConfigMistakesException;
+import io.gofka.support.InCi;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,11 +28,13 @@ class EmbeddedNodeTest {
   @TempDir private Path folder;
 
   @Test
+  @InCi
   void nodeRunsWhereNobodyLogs() throws Exception {
     assertEquals(GOOD_END, run(withoutLogback()));
   }
 
   @Test
+  @InCi
   void nodeRunsWithAnotherLibraryThatLogs() throws Exception {
     Path service =
         folder.resolve("classes/META-INF/services/" + SLF4JServiceProvider.class.getName());

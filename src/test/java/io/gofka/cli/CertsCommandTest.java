@@ -4,13 +4,14 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.broker.network.KafkaServerVerticle;
 import io.gofka.common.tls.LogLines;
 import io.gofka.node.GofkaNode;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
@@ -67,6 +68,7 @@ class CertsCommandTest {
 
   @Test
   @InLongRuns
+  @Needs(Need.KCAT)
   void settingsWorkForTheNodeKafkasToolsAndKcat() throws Exception {
     assertEquals(0, demo(folder));
     String address = "127.0.0.1:" + Ports.free();
@@ -84,7 +86,6 @@ class CertsCommandTest {
       try (Admin admin = Admin.create(tools)) {
         assertEquals(1, admin.describeCluster().nodes().get().size());
       }
-      assumeTrue(Files.isExecutable(Path.of("/usr/bin/kcat")), "kcat is not installed");
       tryKcat("kcat -m 3 -b " + address);
     } finally {
       node.stop().await();

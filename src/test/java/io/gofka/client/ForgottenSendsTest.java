@@ -10,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.client.send.ForgottenSends;
 import io.gofka.common.Loggers;
+import io.gofka.support.InCi;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Java;
 import io.smallrye.mutiny.Uni;
@@ -83,6 +84,7 @@ class ForgottenSendsTest {
   }
 
   @Test
+  @InCi
   void debugModeFindsForgottenSendsEverywhere() {
     var command = new ArrayList<>(Java.command("100m", List.of("-Dgofka.client.debug=true")));
     command.addAll(

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -13,9 +12,9 @@ import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.Loggers;
 import io.gofka.node.WaitHistory.Sample;
 import io.gofka.node.WaitHistory.Waits;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.vertx.core.internal.threadchecker.BlockedThreadEvent;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -119,8 +118,8 @@ class BlockedThreadLogTest {
   }
 
   @Test
+  @Needs(Need.SCHEDULER_STATISTICS)
   void threadThatCompetesForAProcessorHasWaited() throws Exception {
-    assumeTrue(Files.exists(Path.of("/proc/thread-self/schedstat")), "this system counts no waits");
     List<Thread> others =
         IntStream.range(0, 4 * Runtime.getRuntime().availableProcessors())
             .mapToObj(number -> new Thread(BlockedThreadLogTest::compute))

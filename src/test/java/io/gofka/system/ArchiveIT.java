@@ -5,10 +5,11 @@ import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.docs.ShellExamples;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -75,8 +76,8 @@ class ArchiveIT {
 
   @InLongRuns
   @Test
+  @Needs(Need.ZSH)
   void zshCompletesCommandsAndNames() throws IOException {
-    assumeInstalled("zsh");
     Files.writeString(
         FOLDER.resolve("tab.zsh"),
         """
@@ -93,8 +94,8 @@ class ArchiveIT {
 
   @InLongRuns
   @Test
+  @Needs(Need.FISH)
   void fishCompletesCommandsAndNames() throws IOException {
-    assumeInstalled("fish");
     Files.writeString(
         FOLDER.resolve("tab.fish"),
         """
@@ -145,10 +146,6 @@ class ArchiveIT {
         .findFirst()
         .orElseThrow()
         .replace("./gofka", "bin/gofka");
-  }
-
-  private static void assumeInstalled(String shell) {
-    assumeTrue(!out("command -v " + shell + " || true").isEmpty(), shell + " is not installed");
   }
 
   private static ForkedProcess start(String script) {

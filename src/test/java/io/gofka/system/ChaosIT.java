@@ -3,6 +3,7 @@ package io.gofka.system;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Demo;
@@ -27,7 +28,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Processes of {@code gofka demo} are killed on purpose, and the cluster tells how it recovers. */
-@InLongRuns
 class ChaosIT {
 
   private static final HttpClient HTTP =
@@ -53,9 +53,12 @@ class ChaosIT {
         .count();
   }
 
+  /** CI leaves this wait to {@link DemoIT}. */
   @AfterEach
   void shopGoesOn() throws Exception {
-    DemoShop.awaitProgress(demo.bootstrap());
+    if (Amount.includesAllTests()) {
+      DemoShop.awaitProgress(demo.bootstrap());
+    }
   }
 
   @AfterAll
@@ -127,6 +130,7 @@ class ChaosIT {
         story[0]::encodePrettily);
   }
 
+  @InLongRuns
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -6,7 +6,6 @@ import static io.gofka.support.Hang.await;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gofka.client.ConsumerEvent;
 import io.gofka.client.Gofka;
@@ -14,8 +13,8 @@ import io.gofka.client.GroupDetails;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicPartition;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.smallrye.mutiny.Multi;
@@ -105,7 +104,9 @@ class ClientProtocolChangeIT {
   void classicMembersAreReplacedOneByOneAndNoRecordComesTwice(String protocol) {
     boolean converts = protocol.equals("consumer");
     // Apache Kafka doesn't convert a group whose assignments have user data, as ours do.
-    assumeFalse(converts && Broker.testsApacheKafka());
+    if (converts) {
+      Need.GOFKA_AS_BROKER.require();
+    }
     Map<String, ?> classic = Map.of("session.timeout.ms", 45_000);
     List<Gofka> old = List.of(start(classic), start(classic), start(classic));
     settle();

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.errorprone.annotations.FormatMethod;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -155,10 +157,8 @@ class ClusterToolsIT {
   }
 
   @Test
+  @Needs(Need.GOFKA_AS_BROKER) // Kafka's voters are static here.
   void controllersLoseTheirVoteAndGetItBackByKafkasToolAndByOurs() throws IOException {
-    if (Broker.testsApacheKafka()) {
-      return; // Its voters are static here.
-    }
     JsonObject before = describe();
     JsonObject follower =
         nodes(before)

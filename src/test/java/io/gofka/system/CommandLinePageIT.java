@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.docs.ShellExamples;
-import io.gofka.support.InLongRuns;
+import io.gofka.support.Amount;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
@@ -24,22 +26,24 @@ class CommandLinePageIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("command-line-page"));
 
-  /** A machine without jq gets everything through it. */
-  private static final String START = "set -e\ncommand -v jq >/dev/null || jq() { cat; }\n";
-
   private static final Pattern TIME = Pattern.compile("\\d{4}-\\d\\d-\\d\\dT[\\d:.]+Z");
 
   /** Depends on how many records fit into a batch before it is sent. */
   private static final Pattern SIZE = Pattern.compile("\\d+ B\\b");
 
-  @InLongRuns
+  @Needs(Need.JQ)
   @Test
   void commandsDoWhatThePageSays() throws IOException {
     Shell shell = new Shell(FIXTURE.bootstrap());
     List<ShellExamples> examples = ShellExamples.of(Path.of("docs/command-line.md"));
     assertTrue(examples.size() > 8, "only " + examples.size());
     for (ShellExamples example : examples) {
-      run(shell, example);
+      // Each command starts a JVM. CI runs the examples with output, and creates their group.
+      if (Amount.includesAllTests()
+          || !example.output().isEmpty()
+          || example.commands().contains("--group ")) {
+        run(shell, example);
+      }
     }
   }
 
@@ -50,7 +54,7 @@ class CommandLinePageIT {
             .lines()
             .filter(line -> !line.contains(" completion ") && !line.contains("--follow"))
             .map(line -> line.contains(" delete ") ? line + " <<< yes" : line)
-            .collect(Collectors.joining("\n", START, "\n"));
+            .collect(Collectors.joining("\n", "set -e\n", "\n"));
     ForkedProcess.Result result = shell.run(script);
     assertEquals(0, result.exitCode(), () -> script + result.all());
     if (!example.output().isEmpty()) {

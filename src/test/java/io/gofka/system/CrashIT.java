@@ -2,10 +2,11 @@ package io.gofka.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -104,8 +105,8 @@ class CrashIT {
    */
   @Test
   @InLongRuns
+  @Needs(Need.GOFKA_AS_BROKER) // Kafka's log doesn't tell how far recovery has come.
   void killsInTheMiddleOfARecoveryLoseNothing() throws Exception {
-    assumeFalse(Broker.testsApacheKafka(), "its log doesn't tell how far recovery has come");
     int partitions = 200;
     int perPartition = 20;
     try (Broker broker = Broker.create(SETTINGS.with("num.partitions", "" + partitions))) {

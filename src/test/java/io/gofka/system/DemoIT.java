@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Demo;
 import io.gofka.system.process.TestFolders;
@@ -22,10 +24,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIf;
 
 /** The command demo, and what it leaves behind: nothing. */
-@DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
+@Needs(Need.GOFKA_AS_BROKER)
 class DemoIT {
 
   private static void awaitEnd(List<ProcessHandle> nodes) {

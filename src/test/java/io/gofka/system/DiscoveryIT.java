@@ -4,9 +4,10 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.cluster.discovery.FindingProgram;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
@@ -111,8 +112,8 @@ class DiscoveryIT {
 
   /** The jar has only a part of Hazelcast. */
   @Test
+  @Needs(Need.NETWORK_NAMESPACES)
   void jarHasWhatEachWayOfFindingNeeds() throws IOException, URISyntaxException {
-    assumeTrue(NetworkNamespaces.areAvailable());
     Path zone = folder.resolve("zone");
     Files.writeString(zone, "127.0.0.1 nodes.test\n127.0.0.2 nodes.test\n");
     Path servers = folder.resolve("resolv.conf");

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -30,10 +32,9 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIf;
 
 /** All that a node has lies on one small disk that is full to the last block. */
-@DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
+@Needs(Need.GOFKA_AS_BROKER)
 class FullDiskIT {
   private static final int DISK_BYTES = 32 << 20;
   private static final int VALUE_BYTES = 20_000;

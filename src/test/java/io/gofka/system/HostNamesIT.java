@@ -1,8 +1,8 @@
 package io.gofka.system;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A broker finds its controller by a name whose address changes while the broker runs. */
+@Needs(Need.NETWORK_NAMESPACES)
 class HostNamesIT {
   private static final String READY = " is ready for ";
   private static final String FOLLOWS = "Metadata comes from controller-1 at controller.test";
@@ -32,7 +33,6 @@ class HostNamesIT {
 
   @BeforeEach
   void createNetwork() throws IOException {
-    assumeTrue(NetworkNamespaces.areAvailable());
     network = NetworkNamespaces.create(BROKERS_HOST);
     Files.writeString(hosts, "");
     Files.writeString(nameServers, "");

@@ -4,6 +4,8 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -38,7 +40,6 @@ import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
@@ -47,7 +48,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * sockets. {@code -Dgofka.hostile.seed=} and {@code -Dgofka.hostile.inputs=} run it otherwise.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
+@Needs(Need.GOFKA_AS_BROKER)
 class HostileInputIT {
   private static final int INPUTS = Integer.getInteger("gofka.hostile.inputs", 40_000);
   private static final int THREADS = 4;

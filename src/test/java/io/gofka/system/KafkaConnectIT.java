@@ -8,44 +8,57 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.InLongRuns;
 import io.gofka.system.process.Broker;
-import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.FrameworkProcess;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A distributed Connect worker copies a file to a topic exactly once, and from there to a file. */
-@InLongRuns
 class KafkaConnectIT {
-  @RegisterExtension
-  static final BrokerFixture FIXTURE =
-      new BrokerFixture(
+  private final Broker broker =
+      Broker.create(
           BrokerSettings.named("connect-broker").with("transaction.state.log.num.partitions", "2"));
-
   private final ConnectFiles files = new ConnectFiles();
   private final FrameworkProcess worker = files.worker();
   private final List<String> lines = files.lines();
 
+  @BeforeEach
+  void startBroker() {
+    broker.start();
+  }
+
   @AfterEach
-  void killWorker() {
-    files.close();
+  void killWorkerAndBroker() {
+    try (broker) {
+      files.close();
+    }
   }
 
   @Test
-  void eachLineIsCopiedOnceThroughRestartsOfWorkerAndBroker() throws Exception {
-    String bootstrap = FIXTURE.bootstrap();
-    files.launch(bootstrap, OFTEN);
+  void eachLineIsCopiedOnce() throws Exception {
+    copyFirstLinesAndStopWorker();
+    assertEquals(lines, files.linesInSinkFile());
+  }
+
+  private void copyFirstLinesAndStopWorker() throws Exception {
+    files.launch(broker.bootstrap(), OFTEN);
     files.createConnectors();
     files.appendLines("first ");
     files.awaitLinesInSinkFile();
     worker.stop();
     assertEquals(List.of(), worker.errors());
+  }
+
+  @InLongRuns
+  @Test
+  void eachLineIsCopiedOnceThroughRestartsOfWorkerAndBroker() throws Exception {
+    String bootstrap = broker.bootstrap();
+    copyFirstLinesAndStopWorker();
 
     // Connectors and their offsets are in the broker only.
-    Broker broker = FIXTURE.broker();
     broker.kill();
     broker.start();
 

@@ -5,13 +5,13 @@ import static io.gofka.system.docker.IsolatedContainers.ready;
 import static io.gofka.system.docker.IsolatedContainers.stop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.docker.IsolatedContainers;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
-import io.gofka.system.process.NetworkNamespaces;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,6 +26,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Volumes and clusters as people have them for Kafka's images. */
+@Needs(Need.NETWORK_NAMESPACES)
 class KafkaSetUpsIT {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final List<String> VALUES = KafkaClients.values("order-", 100);
@@ -35,7 +36,6 @@ class KafkaSetUpsIT {
 
   @BeforeEach
   void createNetwork() throws Exception {
-    assumeTrue(NetworkNamespaces.areAvailable());
     containers = new IsolatedContainers("kafka-1", "kafka-2", "kafka-3");
   }
 

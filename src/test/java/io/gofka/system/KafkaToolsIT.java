@@ -395,7 +395,6 @@ class KafkaToolsIT {
   }
 
   @Test
-  @InLongRuns
   void configToolSetsShowsAndRemovesAQuota() {
     String main = "kafka.admin.ConfigCommand";
     tool(main, "--alter", "--client", "limited", "--add-config", "producer_byte_rate=1024");

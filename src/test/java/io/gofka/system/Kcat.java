@@ -13,11 +13,6 @@ public final class Kcat {
 
   private Kcat() {}
 
-  /** Whether the machine has kcat; says so on standard error when it has not. */
-  public static boolean isInstalled() {
-    return Programs.isInstalled("kcat", "kcat");
-  }
-
   public static ForkedProcess start(String bootstrap, Path in, String... args) {
     var command = new ArrayList<>(List.of("kcat", "-b", bootstrap));
     command.addAll(List.of(args));

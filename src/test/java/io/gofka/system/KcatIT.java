@@ -4,6 +4,8 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -16,15 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The C client library librdkafka, through kcat. */
-@EnabledIf(
-    value = "io.gofka.system.Kcat#isInstalled",
-    disabledReason = "kcat is not installed (apt-get install kcat)")
+@Needs(Need.KCAT)
 class KcatIT {
   @RegisterExtension
   static final BrokerFixture FIXTURE =

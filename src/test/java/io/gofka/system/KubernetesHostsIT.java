@@ -3,9 +3,10 @@ package io.gofka.system;
 import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.kubernetes.Manifests;
 import io.gofka.system.kubernetes.Pod;
 import io.gofka.system.process.Await;
@@ -33,13 +34,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /**
  * The pods of {@code k8s/}, each on a host of its own, with the names, ports and environment of its
  * manifest, as an ordinary user whose root file system is read-only.
  */
-@EnabledIf("io.gofka.system.kubernetes.Manifests#canBeRendered")
+@Needs({Need.KUBECTL, Need.NETWORK_NAMESPACES})
 class KubernetesHostsIT {
   private static final String ZONE = Pod.NAMESPACE + ".svc.cluster.local";
 
@@ -60,7 +60,6 @@ class KubernetesHostsIT {
 
   @BeforeEach
   void createNetwork() throws IOException {
-    assumeTrue(NetworkNamespaces.areAvailable());
     network = NetworkNamespaces.create(HOSTS);
     Files.writeString(folder.resolve("names"), "");
     Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n");

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.kubernetes.Manifests;
 import io.gofka.system.kubernetes.PodProcess;
 import io.gofka.system.process.Await;
@@ -16,10 +18,9 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** The pods of the manifests as processes, treated as Kubernetes treats pods. */
-@EnabledIf("io.gofka.system.kubernetes.Manifests#canBeRendered")
+@Needs(Need.KUBECTL)
 class KubernetesIT {
   private List<PodProcess> pods = List.of();
 

@@ -2,9 +2,10 @@ package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.ForkedProcess;
 import java.nio.file.Path;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code -Dgofka.librdkafka} names the folder that has its {@code include} and {@code lib}.
  */
 @InLongRuns
+@Needs({Need.GCC, Need.LIBRDKAFKA})
 class LibrdkafkaGroupIT {
   private static final String CONSUMER = "group.protocol=consumer";
 
@@ -34,13 +36,8 @@ class LibrdkafkaGroupIT {
 
   @BeforeAll
   static void compile(@TempDir Path folder) throws Exception {
-    String library = System.getProperty("gofka.librdkafka", "");
-    if (library.isEmpty()) {
-      System.err.println("SKIPPED: -Dgofka.librdkafka is not set (see docs/testing.md)");
-    }
-    assumeTrue(!library.isEmpty(), "-Dgofka.librdkafka is not set");
     Path source = Path.of(LibrdkafkaGroupIT.class.getResource("/librdkafka/member.c").toURI());
-    Path lib = Path.of(library, "lib").toAbsolutePath();
+    Path lib = Need.LIBRDKAFKA_FOLDER.resolve("lib").toAbsolutePath();
     program = folder.resolve("member");
     var command = new ArrayList<>(List.of("gcc", "-o", program.toString(), source.toString()));
     command.addAll(List.of("-I" + lib.resolveSibling("include"), "-L" + lib, "-Wl,-rpath," + lib));

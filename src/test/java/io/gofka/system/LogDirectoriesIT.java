@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -45,13 +47,12 @@ import org.apache.kafka.common.errors.KafkaStorageException;
 import org.apache.kafka.common.errors.LogDirNotFoundException;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Moves between two log directories, one of them a small file system that fills up and is freed. It
- * needs a tmpfs, which only root can mount; otherwise what needs it is skipped with a visible line.
+ * needs a tmpfs, which only root can mount; otherwise what needs it is skipped.
  */
 class LogDirectoriesIT {
   private static final int BROKER = 1;
@@ -178,8 +179,9 @@ class LogDirectoriesIT {
   }
 
   @Test
+  @Needs(Need.MOUNTS)
   void fullDirectoryRefusesWritesOfItsPartitionsAloneUntilThereIsSpace() throws Exception {
-    Assumptions.assumeTrue(mounted, "SKIPPED: no tmpfs can be mounted here");
+    assertTrue(mounted, "no tmpfs was mounted");
     TopicPartition full = topicIn("full", small);
     TopicPartition free = topicIn("free", large);
     Path ballast = small.resolve("ballast");

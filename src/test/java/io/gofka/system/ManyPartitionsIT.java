@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
@@ -25,12 +27,11 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIf;
 
 /**
  * One node has 5,000 partitions (10,000 in a long run), with fewer open files and little memory.
  */
-@DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
+@Needs(Need.GOFKA_AS_BROKER)
 @InLongRuns
 class ManyPartitionsIT {
   private static final int TOPICS = Amount.of(50, 100);

@@ -3,6 +3,8 @@ package io.gofka.system;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -24,16 +26,12 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIf;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 
 /**
  * A node in a small container on a large machine. The container's files are made up, so the node
  * has three log shards on every machine.
  */
-@EnabledOnOs(OS.LINUX)
-@DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
+@Needs({Need.LINUX, Need.GOFKA_AS_BROKER})
 class MemoryLimitIT {
   private static final int MB = 1 << 20;
   private static final int PARTITIONS = 64;

@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
 
+import io.gofka.support.Need;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.Cluster;
@@ -86,7 +87,7 @@ final class Nemesis implements AutoCloseable {
     add("a node is not heard", () -> cutOut(hosts, leader()));
     add("a node does not hear", () -> cutIn(hosts, leader()));
     add("two nodes don't see each other", () -> cutPair(hosts, leader()));
-    if (NetworkNamespaces.canDelay()) {
+    if (Need.TUN_DEVICE.isMet()) {
       add("what a leader sends and gets is late", () -> delay(hosts, leader()));
     }
     add("a leader's link is slow", () -> slow(hosts, leader()));

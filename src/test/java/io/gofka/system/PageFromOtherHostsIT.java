@@ -4,9 +4,10 @@ import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The HTTP server of a node on a host of its own, open at all addresses as in the image. */
+@Needs(Need.NETWORK_NAMESPACES)
 class PageFromOtherHostsIT {
   private static final String BASIC =
       "Basic " + Base64.getEncoder().encodeToString("ann:secret".getBytes(UTF_8));
@@ -41,7 +43,6 @@ class PageFromOtherHostsIT {
 
   @BeforeEach
   void createNetwork() {
-    assumeTrue(NetworkNamespaces.areAvailable());
     network = NetworkNamespaces.create(1);
   }
 

@@ -58,12 +58,6 @@ final class Prometheus implements AutoCloseable {
                 "--web.listen-address=" + address));
   }
 
-  /** Whether the machine has Prometheus; says so on standard error when it has not. */
-  static boolean isInstalled() {
-    return Programs.isInstalled("prometheus", "prometheus")
-        && Programs.isInstalled("promtool", "prometheus");
-  }
-
   /** Runs {@code promtool check}, which must find nothing. */
   static void check(Path in, String... what) {
     promtool(in, "check", what);

@@ -5,8 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.Prometheus.Series;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -57,8 +58,8 @@ class PrometheusIT {
   private int sent;
 
   @Test
+  @Needs(Need.PROMETHEUS)
   void dashboardHasDataAndAlertsFireForAKilledBrokerAndADeadConsumerOnly() throws Exception {
-    assumeTrue(Prometheus.isInstalled());
     Prometheus.check(RULES, "rules", "--lint-fatal", RULES.toString());
     BrokerSettings settings =
         BrokerSettings.ofCluster("prometheus", "256m")
@@ -101,8 +102,8 @@ class PrometheusIT {
   }
 
   @Test
+  @Needs(Need.PROMETHEUS)
   void mirrorAlertsFireOnceForAllBrokersAndNotForAnElection() throws Exception {
-    assumeTrue(Prometheus.isInstalled());
     String cases =
         """
         rule_files: ['%s']
@@ -126,8 +127,8 @@ class PrometheusIT {
   }
 
   @Test
+  @Needs(Need.PROMETHEUS)
   void tieredAlertsFireForLastingTroubleAndNotForWaitingRecordsOrOneError() throws Exception {
-    assumeTrue(Prometheus.isInstalled());
     testRules(
         """
         rule_files: ['%s']

@@ -18,6 +18,8 @@ import io.gofka.client.send.Producer;
 import io.gofka.client.send.SendSettings;
 import io.gofka.common.HostPort;
 import io.gofka.protocol.record.compression.Compression;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -38,7 +40,6 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -132,9 +133,7 @@ class ReactiveProducerIT {
 
   @ParameterizedTest
   @EnumSource
-  @EnabledIf(
-      value = "io.gofka.system.Kcat#isInstalled",
-      disabledReason = "kcat is not installed (apt-get install kcat)")
+  @Needs(Need.KCAT)
   void recordsOfEveryCodecAreReadByKcat(io.gofka.protocol.record.compression.Codec codec)
       throws Exception {
     TopicPartition partition =

@@ -12,12 +12,13 @@ import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.Topic;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -252,8 +253,8 @@ class ReadIT {
   }
 
   @Test
+  @Needs(Need.KCAT)
   void kcatsRecordsAreRead() throws Exception {
-    assumeTrue(Kcat.isInstalled());
     TopicPartition partition = createTopic(admin, fresh("kcat"));
     List<String> sent = new ArrayList<>();
     Path file = TestFolders.create("kcat").resolve("lines");

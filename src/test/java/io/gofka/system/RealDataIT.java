@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import java.io.IOException;
@@ -22,12 +24,9 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 /** Fifty megabytes of real text through kcat, out of a Java consumer group, over a kill -9. */
-@EnabledIf(
-    value = "io.gofka.system.Kcat#isInstalled",
-    disabledReason = "kcat is not installed (apt-get install kcat)")
+@Needs(Need.KCAT)
 @InLongRuns
 class RealDataIT {
   private static DataSet data;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -18,7 +20,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -51,8 +52,8 @@ class ReplicationIT {
 
   @Test
   @InLongRuns
+  @Needs(Need.KCAT)
   void clientsHearNothingOfARollingRestartAndOfAFailover() throws Exception {
-    Assumptions.assumeTrue(Kcat.isInstalled(), "no kcat here");
     try (var cluster = Cluster.combined(NODES, settings("rolling"), PROCESS)) {
       cluster.start();
       try (var load =
@@ -82,7 +83,7 @@ class ReplicationIT {
 
   @Test
   void nothingIsLostWhenNodesAreKilledPausedAndCutOff() throws Exception {
-    if (NetworkNamespaces.areAvailable()) {
+    if (Need.NETWORK_NAMESPACES.isMet()) {
       try (var hosts = NetworkNamespaces.create(NODES)) {
         chaos("network", hosts, Optional.of(hosts));
       }

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.node.login.TestIssuer;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -23,7 +25,6 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -129,7 +130,7 @@ class SaslIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"})
-  @EnabledIf("io.gofka.system.Kcat#isInstalled")
+  @Needs(Need.KCAT)
   void kcatWritesAndReadsWithTheRightPasswordOnly(String mechanism) throws IOException {
     Path line = Files.writeString(FOLDER.resolve(mechanism), "hello\n");
 
@@ -144,7 +145,7 @@ class SaslIT {
   }
 
   @Test
-  @EnabledIf("io.gofka.system.Kcat#isInstalled")
+  @Needs(Need.KCAT)
   void kcatsUnsignedTokenIsRefused() {
     String unsigned =
         "-X enable.sasl.oauthbearer.unsecure.jwt=true -X sasl.oauthbearer.config=principal=admin";

@@ -21,6 +21,8 @@ import io.gofka.client.ProtobufCodec;
 import io.gofka.client.SchemaRegistry;
 import io.gofka.client.Topic;
 import io.gofka.schema.WireFormat;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -49,7 +51,6 @@ import org.apache.avro.generic.GenericRecordBuilder;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -57,7 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
  * language. In round n it adds a field to the schema, sends an order of n cents, and is refused an
  * incompatible change.
  */
-@EnabledIf("io.gofka.system.SchemaClients#areInstalled")
+@Needs(Need.SCHEMA_CLIENTS)
 class SchemaClientsIT {
   private static final Pattern HTTP = Pattern.compile("Metrics at (http://\\S+)/metrics");
   private static final String ITEM = "thé";

@@ -4,12 +4,13 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.client.Gofka;
 import io.gofka.client.Topic;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -195,8 +196,8 @@ class SecuredCommandLineIT {
   }
 
   @Test
+  @Needs(Need.GOFKA_AS_BROKER)
   void historyNeedsTheGroupAndNamesPartitionsOnlyWithTheirTopic() {
-    assumeFalse(Broker.testsApacheKafka());
     String history = "groups history payroll --user eve --password-file @one";
     works(open, "users add eve --new-password-file @one");
     works(open, "topics create salaries");

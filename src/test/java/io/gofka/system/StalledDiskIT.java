@@ -6,6 +6,8 @@ import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -15,7 +17,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,27 +30,23 @@ import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIf;
 
 /**
  * The device under the logs answers nothing for longer than a session lasts: members keep their
  * partitions, the controller goes on, no loop is held up (the broker's log is looked through for
  * that), and what was acknowledged is there.
  */
-@DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
+@Needs(Need.GOFKA_AS_BROKER)
 class StalledDiskIT {
   private static final int SESSION_MS = 6_000;
   private static final Duration STALL = Duration.ofMillis(SESSION_MS + 3_000);
   private static final long PAUSE_NANOS = 2_000_000;
 
   @Test
+  @Needs({Need.LOOP_AND_FUSE_DEVICES, Need.BINDFS})
   void membersAndControllerDoNotFeelADiskThatStalls() throws Exception {
-    Optional<StallingDisk> mounted = StallingDisk.mount();
-    Assumptions.assumeTrue(
-        mounted.isPresent(), "SKIPPED: no root, no loop device, or no bindfs: no disk to stall");
-    try (StallingDisk disk = mounted.get();
+    try (StallingDisk disk = StallingDisk.mount();
         Broker broker =
             Broker.create(
                 BrokerSettings.named("stalled-disk")

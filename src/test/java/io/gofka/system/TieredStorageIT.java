@@ -6,12 +6,13 @@ import static io.gofka.system.TieredRestoreIT.assertPrints;
 import static io.gofka.system.TieredTopic.ONLY_IN_THE_BUCKET;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.log.tier.TierObjects;
 import io.gofka.log.tier.format.Piece;
 import io.gofka.platform.bucket.Bucket;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.browser.Browser;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -167,6 +168,7 @@ class TieredStorageIT {
   }
 
   @Test
+  @Needs(Need.KCAT)
   void consumersReadTransactionsAndSeekByTime() throws Exception {
     try (ShareQueue queue = new ShareQueue(node.bootstrap())) {
       queue.create(ONLY_IN_THE_BUCKET).set("share.isolation.level", "read_committed");
@@ -195,7 +197,6 @@ class TieredStorageIT {
       }
       assertEquals(committed, shared);
 
-      assumeTrue(Kcat.isInstalled());
       String[] fromA1 = {
         "-C", "-t", queue.name, "-p", "0", "-c", "4", "-o", "s@" + timesMs.get("a1")
       };

@@ -2,9 +2,10 @@ package io.gofka.system;
 
 import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
@@ -20,18 +21,12 @@ import org.junit.jupiter.api.Test;
 
 /** Runs {@link PortableIT} on a JDK for Windows, in a Wine prefix of its own. */
 @InLongRuns
+@Needs({Need.WINDOWS_JDK, Need.WINE})
 class WineIT {
-  private static final String VARIABLE = "GOFKA_WINDOWS_JDK";
 
   @Test
   void nodeCommandLineDemoAndTestClusterRunOnWindows() throws IOException {
-    String jdk = System.getenv().getOrDefault(VARIABLE, "");
-    String skipped =
-        "SKIPPED: Gofka under Wine needs the folder of a JDK for Windows in " + VARIABLE;
-    if (jdk.isEmpty()) {
-      System.out.println(skipped);
-    }
-    assumeTrue(!jdk.isEmpty(), skipped);
+    String jdk = Need.WINDOWS_JDK_FOLDER;
     Path folder = TestFolders.create("wine");
     Path prefix = folder.resolve("prefix");
     // Without the overrides, Wine offers to download .NET and a browser.

@@ -5,6 +5,8 @@ import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.netty.channel.Channel;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -25,7 +27,6 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 class CongestionControlTest {
@@ -77,9 +78,11 @@ class CongestionControlTest {
   }
 
   @Test
+  @Needs(Need.LINUX)
   void onlyTheMachinesOwnClientsAreNotPaced() throws Exception {
     vertx = Vertx.vertx(new VertxOptions().setPreferNativeTransport(true));
-    Assumptions.assumeTrue(vertx.isNativeTransportEnabled(), "SKIPPED: no native transport here");
+    assertTrue(
+        vertx.isNativeTransportEnabled(), () -> "" + vertx.unavailableNativeTransportCause());
     String usual = Files.readString(DEFAULT).trim();
     assertEquals(List.of("reno", usual, "reno"), chosen("127.0.0.1", "127.0.0.1", 1));
     assertEquals(List.of("reno", "reno", "reno"), chosen("127.0.0.1", "127.0.0.1", 2));

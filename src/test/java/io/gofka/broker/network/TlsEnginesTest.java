@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.common.tls.FileTls;
 import io.gofka.common.tls.Identity;
@@ -16,6 +15,8 @@ import io.gofka.common.tls.ServerTls;
 import io.gofka.common.tls.ServerTls.ClientAuth;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.common.tls.TlsSettings;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -26,7 +27,6 @@ import io.netty.handler.ssl.SslHandler;
 import io.netty.internal.tcnative.SSL;
 import io.netty.util.ReferenceCounted;
 import io.netty.util.concurrent.ImmediateExecutor;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Which TLS a connection gets, and what BoringSSL keeps between connections. */
+@Needs(Need.LINUX)
 class TlsEnginesTest {
   private static final TestCertificates CA = new TestCertificates("CA");
   private static final Identity NODE = CA.node("node");
@@ -61,7 +62,6 @@ class TlsEnginesTest {
 
   @BeforeEach
   void needBoringSsl() {
-    assumeTrue(System.getProperty("os.name").equals("Linux"));
     OpenSsl.ensureAvailability();
   }
 
@@ -178,8 +178,8 @@ class TlsEnginesTest {
   }
 
   @Test
+  @Needs(Need.OPENSSL)
   void renewedKeyThatBoringSslCannotUseIsServedByTheJdk() throws Exception {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "openssl is not installed");
     listen("", ClientAuth.NONE, "");
     // BoringSSL takes no exponent of more than 33 bits.
     String make =

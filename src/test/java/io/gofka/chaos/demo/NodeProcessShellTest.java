@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.chaos.demo.Processes.State;
 import io.gofka.dashboard.call.Refused;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,12 +15,10 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** With a small program in place of a node. */
-@EnabledOnOs(OS.LINUX)
+@Needs(Need.LINUX)
 class NodeProcessShellTest {
   @TempDir private Path folder;
   private NodeProcessShell node;

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -12,12 +14,10 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The script {@code gofka}, with a Java that prints its arguments, one in each line. */
-@DisabledOnOs(OS.WINDOWS)
+@Needs(Need.UNIX)
 class ScriptTest {
   @TempDir Path folder;
 

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.ForkedProcess;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -71,8 +72,8 @@ class FileTlsTest {
   }
 
   @Test
+  @Needs(Need.OPENSSL)
   void keysOfOpenSslAreReadInAllTheirForms() {
-    assumeTrue(Files.isExecutable(Path.of("/usr/bin/openssl")), "openssl is not installed");
     write(folder.resolve("ec.key"), ONE.keyPem());
     write(folder.resolve("ec.crt"), ONE.chainPem());
     String out = " -passout pass:hunter2 -out ";

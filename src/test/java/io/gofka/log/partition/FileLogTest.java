@@ -15,6 +15,8 @@ import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.FileDisk;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.compression.Codec;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.netty.buffer.ByteBuf;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -31,7 +33,6 @@ import org.apache.kafka.common.record.internal.FileRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.tools.DumpLogSegments;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -279,12 +280,13 @@ class FileLogTest {
   }
 
   @Test
+  @Needs(Need.MOUNTS)
   void readsGoOnWhenTheFileSystemTakesNoWritesAnyMore() throws Exception {
     writeInEveryCodec();
     PartitionLog log = reopen();
     log.closeFiles(); // As after a while without use.
     String mount = directory.toString();
-    Assumptions.assumeTrue(mount("--bind", mount, mount), "SKIPPED: nothing can be mounted here");
+    assertTrue(mount("--bind", mount, mount));
     try {
       assertTrue(mount("-o", "remount,bind,ro", mount));
       ByteBuf records = log.reader().find(0, 1 << 20, true, log.logEndOffset(), 0).buffer();

@@ -3,9 +3,11 @@ package io.gofka.node.directory;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.node.StartException;
+import io.gofka.support.InCi;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,8 +17,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDataDirectoryTest {
@@ -75,6 +75,7 @@ class FileDataDirectoryTest {
   }
 
   @Test
+  @InCi
   void folderOfAnotherProcessIsRefusedWithItsPid() throws Exception {
     Process holder =
         new ProcessBuilder(
@@ -103,7 +104,7 @@ class FileDataDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Needs(Need.LINUX)
   void fileSystemThatTakesNoFoldersIsNamedAsTheReason() {
     assertEquals(
         "can't be created: the file system doesn't allow new folders in /proc",
@@ -120,11 +121,10 @@ class FileDataDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Needs(Need.LINUX)
   void folderThatCannotBeWrittenIsRefused() {
     // Nobody can create files there, root included.
     Path noPlace = Path.of("/proc/self");
-    assumeTrue(Files.isDirectory(noPlace), "needs Linux's /proc");
     assertTrue(
         refusal(noPlace).startsWith("The data directory /proc/self is not writable"),
         refusal(noPlace));
@@ -132,7 +132,7 @@ class FileDataDirectoryTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Needs(Need.LINUX)
   void userWhoMustNotWriteIsNamedByNumber() throws IOException {
     Object owner = Files.getAttribute(folder, "unix:uid");
     assertEquals(

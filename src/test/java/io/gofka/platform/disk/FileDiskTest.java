@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -21,8 +23,6 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class FileDiskTest {
@@ -37,7 +37,7 @@ class FileDiskTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Needs(Need.LINUX)
   void readingAfterAWriteNotesNoTimeOfAccess() throws IOException {
     DiskFile file = disk.open(NAME);
     FileTime before = accessed();
@@ -50,7 +50,7 @@ class FileDiskTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Needs(Need.LINUX)
   void openingAFileAgainLeavesItAlone() throws IOException {
     disk.open(NAME).release();
     Object changed = Files.getAttribute(root.resolve(NAME), "unix:ctime");
@@ -83,7 +83,7 @@ class FileDiskTest {
   }
 
   @Test
-  @EnabledOnOs(OS.LINUX)
+  @Needs(Need.LINUX)
   void fileThatMayNotBeWrittenIsOpenedToReadButNotToWrite() throws IOException {
     disk.createFolder("folder"); // A folder can't be written like a file, not even by root.
     disk.open("folder").release();

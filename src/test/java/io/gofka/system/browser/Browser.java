@@ -3,6 +3,7 @@ package io.gofka.system.browser;
 import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.Need;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import java.net.URI;
@@ -18,7 +19,6 @@ import java.util.logging.Logger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
@@ -39,15 +39,13 @@ import org.openqa.selenium.logging.LoggingPreferences;
 
 /**
  * Debian's Chromium, without a window: a static field with {@code @RegisterExtension}. The tests of
- * the class are skipped when it isn't installed.
+ * the class fail when it isn't installed.
  *
  * <p>Things are found as people find them, by what they are and by their name. Each test fails when
  * the page has written an error to the console, or has asked another host for anything.
  */
 public final class Browser
     implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback {
-  private static final Path CHROMIUM = Path.of("/usr/bin/chromium");
-  private static final Path DRIVER = Path.of("/usr/bin/chromedriver");
   private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+)/metrics");
 
   /**
@@ -100,14 +98,12 @@ public final class Browser
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    Assumptions.assumeTrue(
-        Files.exists(CHROMIUM) && Files.exists(DRIVER),
-        "SKIPPED: needs chromium and chromium-driver");
+    Need.CHROMIUM.require();
     LoggingPreferences logs = new LoggingPreferences();
     logs.enable(LogType.BROWSER, Level.ALL);
     logs.enable(LogType.PERFORMANCE, Level.ALL);
     ChromeOptions options = new ChromeOptions();
-    options.setBinary(CHROMIUM.toFile());
+    options.setBinary(Need.CHROMIUM_PROGRAM.toFile());
     options.addArguments(
         "--headless=new",
         "--no-sandbox",
@@ -118,7 +114,7 @@ public final class Browser
     options.setCapability("goog:loggingPrefs", logs);
     ChromeDriverService service =
         new ChromeDriverService.Builder()
-            .usingDriverExecutable(DRIVER.toFile())
+            .usingDriverExecutable(Need.CHROMIUM_DRIVER.toFile())
             .usingAnyFreePort()
             .withSilent(true)
             .build();

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.browser.PageCrawl.Names;
 import io.gofka.system.process.Demo;
@@ -15,11 +17,10 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledIf;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What people do with the pages of a demo cluster: look, send, read, and break it on purpose. */
-@DisabledIf("io.gofka.system.process.Broker#testsApacheKafka")
+@Needs(Need.GOFKA_AS_BROKER)
 @InLongRuns
 class DemoPagesIT {
 

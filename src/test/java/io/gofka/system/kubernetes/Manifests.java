@@ -19,7 +19,6 @@ import io.fabric8.kubernetes.api.model.networking.v1.NetworkPolicy;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.TestFolders;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -63,17 +62,6 @@ public final class Manifests {
 
   private Manifests(List<HasMetadata> all) {
     this.all = all;
-  }
-
-  /** Whether the machine has kubectl; says so on standard error when it has not. */
-  public static boolean canBeRendered() {
-    boolean found =
-        Stream.of(System.getenv("PATH").split(File.pathSeparator))
-            .anyMatch(folder -> Files.isExecutable(Path.of(folder, "kubectl")));
-    if (!found) {
-      System.err.println("SKIPPED: kubectl is not installed");
-    }
-    return found;
   }
 
   /** Renders the kustomization in a folder. */

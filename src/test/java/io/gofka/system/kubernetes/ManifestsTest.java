@@ -17,6 +17,8 @@ import io.gofka.node.config.DiscoverySettings;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.config.Listener;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,13 +32,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The manifests fit together, and every pod gets settings that a node accepts. */
-@EnabledIf("io.gofka.system.kubernetes.Manifests#canBeRendered")
+@Needs(Need.KUBECTL)
 class ManifestsTest {
   private static final Path IMAGE_DEFAULTS = Path.of("docker/gofka.yaml");
 

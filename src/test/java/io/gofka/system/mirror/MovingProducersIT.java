@@ -6,10 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.common.ProducerIds;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import io.gofka.system.KafkaClients;
 import io.gofka.system.Kcat;
 import io.gofka.system.OpenTransactions;
@@ -85,8 +86,8 @@ class MovingProducersIT {
   }
 
   @Test
+  @Needs(Need.KCAT)
   void librdkafkaIsRefusedUntilItIsRestarted() throws Exception {
-    assumeTrue(Kcat.isInstalled());
     Path folder = TestFolders.create("kcat");
     Path pipe = folder.resolve("pipe");
     ForkedProcess.run(List.of("mkfifo", pipe.toString()), LIMIT);

@@ -1,5 +1,6 @@
 package io.gofka.system.process;
 
+import io.gofka.support.Need;
 import java.nio.file.Path;
 
 /** A broker in a process of its own: it can be killed and started again on the same data. */
@@ -62,6 +63,6 @@ public interface Broker extends AutoCloseable {
 
   /** Whether these tests run against Apache Kafka. */
   static boolean testsApacheKafka() {
-    return "kafka".equals(System.getProperty("gofka.peer"));
+    return !Need.GOFKA_AS_BROKER.isMet();
   }
 }

@@ -4,8 +4,8 @@ import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.support.Hang.LONG_LIMIT;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
+import io.gofka.support.Need;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.junit.jupiter.api.Assumptions;
 
 /**
  * The jar of an earlier release, built from its commit in this repository. It is kept in the user's
@@ -52,12 +51,12 @@ public final class EarlierRelease {
     return root.toAbsolutePath().resolve("gofka");
   }
 
-  /** The jar, built now if it isn't there yet. The test is skipped when it can't be built. */
+  /** The jar, built now if it isn't there yet. */
   public Path jar() throws IOException {
     if (Files.exists(jar)) { // It appears there when it is complete.
       return jar;
     }
-    assumeItCanBeBuilt();
+    requireCommit();
     SharedFile.makeOnce(jar, Optional.empty(), this::buildIn);
     return jar;
   }
@@ -67,23 +66,16 @@ public final class EarlierRelease {
     return jar().resolveSibling(CLASSES);
   }
 
-  private void assumeItCanBeBuilt() {
-    String why = "no jar of the earlier release " + commit.substring(0, 8) + ": ";
-    for (String program : List.of("git", "mvn", "tar")) {
-      Assumptions.assumeTrue(isInstalled(program), why + program + " is not installed");
-    }
+  private void requireCommit() {
+    Need.GIT.require();
     ForkedProcess.Result found =
         ForkedProcess.run(List.of("git", "cat-file", "-e", commit + "^{commit}"), LIMIT);
-    Assumptions.assumeTrue(
-        found.exitCode() == 0,
-        why + "its commit is not in this copy of the repository (git fetch --unshallow gets it)");
-  }
-
-  private static boolean isInstalled(String program) {
-    try {
-      return ForkedProcess.run(List.of(program, "--version"), LIMIT).exitCode() == 0;
-    } catch (UncheckedIOException missing) {
-      return false;
+    if (found.exitCode() != 0) {
+      throw new AssertionError(
+          "The test builds the release in commit "
+              + commit
+              + ", which git can't find. Use a full clone, or run git fetch --unshallow.\n"
+              + found.all());
     }
   }
 

@@ -3,7 +3,6 @@ package io.gofka.system.process;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,26 +33,6 @@ public final class NetworkNamespaces implements Hosts, AutoCloseable {
 
   private NetworkNamespaces(int network) {
     this.network = network;
-  }
-
-  /** Whether this machine lets us make namespaces; says why not on standard error. */
-  public static boolean areAvailable() {
-    String name = "gofka-probe-" + ProcessHandle.current().pid();
-    ForkedProcess.Result made = run("ip", "netns", "add", name);
-    run("ip", "netns", "delete", name);
-    if (made.exitCode() != 0) {
-      System.err.println("SKIPPED: no network namespaces (root and iproute2?): " + made.out());
-    }
-    return made.exitCode() == 0;
-  }
-
-  /** Whether {@link #delay} works here; says why not on standard error. */
-  public static boolean canDelay() {
-    boolean can = Files.exists(Path.of("/dev/net/tun")) && run("perl", "-v").exitCode() == 0;
-    if (!can) {
-      System.err.println("SKIPPED: no delay of the network (perl and /dev/net/tun?)");
-    }
-    return can;
   }
 
   /** Namespaces for the nodes 1 to {@code size}. */

@@ -4,10 +4,11 @@ import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 
 /** The faults of the network are faults, and end. */
@@ -28,8 +29,8 @@ class NetworkNamespacesIT {
   }
 
   @Test
+  @Needs(Need.NETWORK_NAMESPACES)
   void connectionsAreCutInOneDirectionAndInBothAndAreLate() {
-    Assumptions.assumeTrue(NetworkNamespaces.areAvailable(), "no network namespaces here");
     List<String> listen = List.of("perl", "-MIO::Socket::INET", "-e", SERVER);
     try (var hosts = NetworkNamespaces.create(3);
         var server = ForkedProcess.start(hosts.on(2, listen), Map.of(), null)) {
@@ -51,7 +52,7 @@ class NetworkNamespacesIT {
       assertFalse(connects(hosts, 3, 2));
       hosts.healAll();
 
-      Assumptions.assumeTrue(NetworkNamespaces.canDelay(), "no delay here");
+      Need.TUN_DEVICE.require();
       hosts.delay(2, 200, 50);
       long begin = System.nanoTime();
       assertTrue(connects(hosts, 1, 2));

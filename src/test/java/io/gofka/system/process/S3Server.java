@@ -1,19 +1,17 @@
 package io.gofka.system.process;
 
 import static io.gofka.support.Hang.LIMIT;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.gofka.platform.bucket.Bucket;
 import io.gofka.platform.bucket.BucketException;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.config.RemoteConfig;
-import java.io.File;
+import io.gofka.support.Need;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +32,9 @@ public final class S3Server implements AutoCloseable {
 
   private S3Server() {}
 
-  /** Skips the test if the program is missing. */
+  /** Fails the test if the program is missing. */
   public static S3Server seaweedFs() throws IOException {
-    String weed = program("weed", "seaweedfs");
+    Need.SEAWEEDFS.require();
     S3Server server = new S3Server();
     Path folder = server.folder;
     Files.writeString(
@@ -47,7 +45,7 @@ public final class S3Server implements AutoCloseable {
         """
             .formatted(ACCESS_KEY, SECRET_KEY));
     List<String> command =
-        new ArrayList<>(List.of(weed, "-logtostderr=true", "server", "-dir=" + folder));
+        new ArrayList<>(List.of("weed", "-logtostderr=true", "server", "-dir=" + folder));
     command.addAll(List.of("-ip=127.0.0.1", "-ip.bind=127.0.0.1", "-master.telemetry=false"));
     // A master that knows that it is alone holds no election.
     command.addAll(List.of("-master.peers=none", "-master.volumeSizeLimitMB=1024"));
@@ -59,14 +57,14 @@ public final class S3Server implements AutoCloseable {
   }
 
   /**
-   * SeaweedFS as the scripts of a container start it, with other ports, address and folder. Skips
+   * SeaweedFS as the scripts of a container start it, with other ports, address and folder. Fails
    * the test if the program is missing.
    *
    * @param healthCheck succeeds when the server is ready
    */
   public static S3Server ofContainer(
       String script, String healthCheck, Map<String, String> variables) {
-    String weed = program("weed", "seaweedfs");
+    Need.SEAWEEDFS.require();
     S3Server server = new S3Server();
     List<String> ports = server.otherPorts();
     String master = "127.0.0.1:" + server.ports.get(1) + "." + server.ports.get(2);
@@ -77,7 +75,7 @@ public final class S3Server implements AutoCloseable {
                 .replace("-s3.port=8333", "-s3.port=" + server.port + " " + String.join(" ", ports))
                 .replace("weed shell", "weed shell -master=" + master);
     List<String> shell = new ArrayList<>(List.of("env", "-i", "HOME=" + server.folder));
-    shell.add("PATH=" + Path.of(weed).getParent() + ":/usr/bin:/bin");
+    shell.add("PATH=" + System.getenv("PATH"));
     variables.forEach((name, value) -> shell.add(name + "=" + value));
     Function<String, List<String>> command =
         text -> Stream.concat(shell.stream(), Stream.of("sh", "-c", here.apply(text))).toList();
@@ -109,15 +107,15 @@ public final class S3Server implements AutoCloseable {
     return port;
   }
 
-  /** A second implementation. Skips the test if the program is missing. */
+  /** A second implementation. Fails the test if the program is missing. */
   public static S3Server rclone() throws IOException {
-    String rclone = program("rclone", "rclone");
+    Need.RCLONE.require();
     S3Server server = new S3Server();
     Path data = server.folder.resolve("data");
     Files.createDirectories(data.resolve(BUCKET));
     return server.start(
         List.of(
-            rclone,
+            "rclone",
             "serve",
             "s3",
             data.toString(),
@@ -130,21 +128,6 @@ public final class S3Server implements AutoCloseable {
     int free = Ports.free();
     ports.add(free);
     return free;
-  }
-
-  private static String program(String name, String condaPackage) {
-    var found =
-        Arrays.stream(System.getenv("PATH").split(File.pathSeparator))
-            .map(directory -> Path.of(directory, name))
-            .filter(Files::isExecutable)
-            .findFirst();
-    if (found.isEmpty()) {
-      String reason =
-          "SKIPPED: " + name + " is not installed; conda-forge has it in " + condaPackage;
-      System.err.println(reason);
-      assumeTrue(false, reason);
-    }
-    return found.orElseThrow().toString();
   }
 
   private S3Server start(List<String> command) {

@@ -1,7 +1,6 @@
 package io.gofka.system.process;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
+import io.gofka.support.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,14 +9,13 @@ import java.util.List;
 
 /**
  * A file system that a test can fill. It is a tmpfs, which only root can mount; otherwise the test
- * is skipped with a visible line.
+ * is skipped.
  */
 public record SmallDisk(Path root) implements AutoCloseable {
   public static SmallDisk mount(Path root, long sizeBytes) throws IOException {
     Files.createDirectories(root);
-    assumeTrue(
-        run("mount", "-t", "tmpfs", "-o", "size=" + sizeBytes, "tmpfs", root.toString()),
-        "SKIPPED: no tmpfs can be mounted here");
+    Need.MOUNTS.require();
+    require("mount", "-t", "tmpfs", "-o", "size=" + sizeBytes, "tmpfs", root.toString());
     return new SmallDisk(root);
   }
 

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * A file system on a device that can be made to answer nothing for a while: its image lies in a
@@ -27,45 +26,36 @@ public final class StallingDisk implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** Mounts one; empty where that is not possible. */
-  public static Optional<StallingDisk> mount() throws IOException {
+  public static StallingDisk mount() throws IOException {
     var disk = new StallingDisk(TestFolders.create("stalling"));
-    if (disk.tryToMount()) {
-      return Optional.of(disk);
+    try {
+      disk.mountLayers();
+    } catch (IOException | RuntimeException failure) {
+      disk.close();
+      throw failure;
     }
-    disk.close();
-    return Optional.empty();
+    return disk;
   }
 
-  private boolean tryToMount() throws IOException {
+  private void mountLayers() throws IOException {
     Path source = Files.createDirectories(folder.resolve("source"));
     Path through = Files.createDirectories(folder.resolve("through"));
     // In memory: a sync must wait for the stall, and not for all that other tests have written.
-    if (!run("mount", "-t", "tmpfs", "-o", "size=" + SIZE_BYTES, "tmpfs", source.toString())) {
-      return false;
-    }
+    require("mount", "-t", "tmpfs", "-o", "size=" + SIZE_BYTES, "tmpfs", source.toString());
     undo.push(List.of("umount", source.toString()));
     Path image = source.resolve("disk.img");
     try (var file = new RandomAccessFile(image.toFile(), "rw")) {
       file.setLength(SIZE_BYTES);
     }
-    if (!run("mkfs.ext4", "-q", "-m", "0", image.toString())
-        || !run("bindfs", source.toString(), through.toString())) {
-      return false;
-    }
+    require("mkfs.ext4", "-q", "-m", "0", image.toString());
+    require("bindfs", source.toString(), through.toString());
     undo.push(List.of("umount", through.toString()));
-    bindfs = output("pgrep", "-f", "bindfs " + source + " ").strip();
+    bindfs = require("pgrep", "-f", "bindfs " + source + " ").strip();
     String device =
-        output("losetup", "-f", "--show", through.resolve("disk.img").toString()).strip();
-    if (bindfs.isEmpty() || device.isEmpty()) {
-      return false;
-    }
+        require("losetup", "-f", "--show", through.resolve("disk.img").toString()).strip();
     undo.push(List.of("losetup", "-d", device));
-    if (!run("mount", device, Files.createDirectories(root()).toString())) {
-      return false;
-    }
+    require("mount", device, Files.createDirectories(root()).toString());
     undo.push(List.of("umount", root().toString()));
-    return true;
   }
 
   /** Where the file system is. */
@@ -120,12 +110,12 @@ public final class StallingDisk implements AutoCloseable {
     }
   }
 
-  private static String output(String... command) {
-    try {
-      var result = ForkedProcess.run(List.of(command), LIMIT);
-      return result.exitCode() == 0 ? result.out() : "";
-    } catch (RuntimeException missing) {
-      return "";
+  /** The output of a command that has to succeed. */
+  private static String require(String... command) {
+    var result = ForkedProcess.run(List.of(command), LIMIT);
+    if (result.exitCode() != 0) {
+      throw new IllegalStateException(String.join(" ", command) + ": " + result.all());
     }
+    return result.out();
   }
 }

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.node.config.ConfigFiles;
 import io.gofka.node.config.NodeConfig;
 import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.Need;
+import io.gofka.support.Needs;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -21,8 +23,6 @@ import org.apache.kafka.common.config.AbstractConfig;
 import org.apache.kafka.common.config.ConfigDef;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -180,7 +180,7 @@ class ReferencesTest {
   }
 
   @Test
-  @DisabledOnOs(value = OS.WINDOWS, disabledReason = "links need a privilege")
+  @Needs(Need.UNIX)
   void mirrorFollowsLinksOnlyWithinTheLimit() throws IOException {
     Path secrets = folder.resolve("secrets");
     Files.createSymbolicLink(secrets.resolve("in"), Files.writeString(secrets.resolve("x"), "x"));

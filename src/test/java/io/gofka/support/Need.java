@@ -1,0 +1,191 @@
+package io.gofka.support;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.condition.OS;
+
+/**
+ * What a test needs besides a JDK. A test declares it with {@link Needs}; a helper calls {@link
+ * #require}. An unmet need fails the test with the remedy, unless it is in {@link #MAY_BE_MISSING}.
+ */
+public enum Need {
+  BINDFS(debian("bindfs")),
+  CHROMIUM(debian("chromium and chromium-driver")),
+  FISH(debian("fish")),
+  GCC(debian("gcc and libc6-dev")),
+  GIT(debian("git")),
+  IPROUTE(debian("iproute2")),
+  JQ(debian("jq")),
+  KCAT(debian("kcat")),
+  KUBECTL(condaForge("kubernetes-client")),
+  LIBRDKAFKA("librdkafka. Run .ci/install --long, or give its folder with -Dgofka.librdkafka"),
+  OPENSSL(debian("openssl")),
+  PROMETHEUS(debian("prometheus")),
+  RCLONE(condaForge("rclone")),
+  SCHEMA_CLIENTS("Confluent's clients for Python and Node.js. Run .ci/install"),
+  SEAWEEDFS(condaForge("seaweedfs")),
+  WINE("wine. Install Debian's package of that name"),
+  ZSH(debian("zsh")),
+
+  LINUX("Linux"),
+  UNIX("a system with /bin/sh and symbolic links"),
+  MOUNTS("the right to mount file systems, which root has"),
+  LOOP_AND_FUSE_DEVICES("a loop device and /dev/fuse, which root may use"),
+  NETWORK_NAMESPACES("the right to create network namespaces, which root has"),
+  TUN_DEVICE("/dev/net/tun"),
+  SCHEDULER_STATISTICS("a kernel that counts waits for a processor in /proc"),
+  WINDOWS_JDK("the folder of a JDK for Windows in GOFKA_WINDOWS_JDK"),
+  GOFKA_AS_BROKER("Gofka as the broker, but -Dgofka.peer chooses Apache Kafka");
+
+  /** The only reasons to skip a test. */
+  private static final Set<Need> MAY_BE_MISSING =
+      EnumSet.of(
+          LINUX,
+          UNIX,
+          MOUNTS,
+          LOOP_AND_FUSE_DEVICES,
+          NETWORK_NAMESPACES,
+          TUN_DEVICE,
+          SCHEDULER_STATISTICS,
+          WINDOWS_JDK,
+          GOFKA_AS_BROKER);
+
+  public static final Path CHROMIUM_PROGRAM = Path.of("/usr/bin/chromium");
+  public static final Path CHROMIUM_DRIVER = Path.of("/usr/bin/chromedriver");
+  public static final Path LIBRDKAFKA_FOLDER =
+      Path.of(System.getProperty("gofka.librdkafka", "target/programs/librdkafka"));
+  public static final Path SCHEMA_CLIENT_MODULES =
+      Path.of("target/programs/schema-clients/node_modules").toAbsolutePath();
+  public static final String WINDOWS_JDK_FOLDER =
+      System.getenv().getOrDefault("GOFKA_WINDOWS_JDK", "");
+
+  /** Another Python on the path doesn't see Debian's packages. */
+  public static final String PYTHON = "/usr/bin/python3";
+
+  private final String description;
+
+  Need(String description) {
+    this.description = description;
+  }
+
+  private static String debian(String packages) {
+    return packages + " from Debian. Run the tests with .ci/run, or use apt-get install";
+  }
+
+  private static String condaForge(String name) {
+    return name
+        + " from conda-forge. Run .ci/install, and add target/programs/conda/bin to the PATH";
+  }
+
+  /** Fails or skips the running test if this need is not met. */
+  public void require() {
+    if (mayBeMissing()) {
+      Assumptions.assumeTrue(isMet(), message());
+    } else if (!isMet()) {
+      throw new AssertionError(message());
+    }
+  }
+
+  boolean mayBeMissing() {
+    return MAY_BE_MISSING.contains(this);
+  }
+
+  String message() {
+    return "The test needs " + description + ".";
+  }
+
+  public boolean isMet() {
+    return switch (this) {
+      case BINDFS -> isOnPath("bindfs");
+      case CHROMIUM -> Files.isExecutable(CHROMIUM_PROGRAM) && Files.isExecutable(CHROMIUM_DRIVER);
+      case FISH -> isOnPath("fish");
+      case GCC -> isOnPath("gcc");
+      case GIT -> isOnPath("git");
+      case IPROUTE -> isOnPath("ip");
+      case JQ -> isOnPath("jq");
+      case KCAT -> isOnPath("kcat");
+      case KUBECTL -> isOnPath("kubectl");
+      case LIBRDKAFKA -> Files.isDirectory(LIBRDKAFKA_FOLDER.resolve("include/librdkafka"));
+      case OPENSSL -> isOnPath("openssl");
+      case PROMETHEUS -> isOnPath("prometheus") && isOnPath("promtool");
+      case RCLONE -> isOnPath("rclone");
+      case SCHEMA_CLIENTS -> hasSchemaClients();
+      case SEAWEEDFS -> isOnPath("weed");
+      case WINE -> isOnPath("wine");
+      case ZSH -> isOnPath("zsh");
+      case LINUX -> OS.LINUX.isCurrentOs();
+      case UNIX -> !OS.WINDOWS.isCurrentOs();
+      case MOUNTS -> LINUX.isMet() && canMount();
+      case LOOP_AND_FUSE_DEVICES ->
+          MOUNTS.isMet() && succeeds("sh", "-c", ": < /dev/fuse && : < \"$(losetup -f)\"");
+      case NETWORK_NAMESPACES -> LINUX.isMet() && canCreateNamespaces();
+      case TUN_DEVICE -> Files.exists(Path.of("/dev/net/tun"));
+      case SCHEDULER_STATISTICS -> Files.exists(Path.of("/proc/thread-self/schedstat"));
+      case WINDOWS_JDK -> !WINDOWS_JDK_FOLDER.isEmpty();
+      case GOFKA_AS_BROKER -> !"kafka".equals(System.getProperty("gofka.peer"));
+    };
+  }
+
+  private static boolean isOnPath(String program) {
+    return Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
+        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program)));
+  }
+
+  private static boolean hasSchemaClients() {
+    return isOnPath("node")
+        && Files.isDirectory(SCHEMA_CLIENT_MODULES.resolve("@confluentinc/schemaregistry"))
+        && Files.isExecutable(Path.of(PYTHON))
+        && succeeds(
+            PYTHON, "-c", "import avro, confluent_kafka, google.protobuf, jsonschema, requests");
+  }
+
+  /** Tries it, because root in a container often lacks the right. */
+  private static boolean canMount() {
+    try {
+      Path folder = Files.createTempDirectory("gofka-probe");
+      boolean mounted =
+          succeeds("mount", "-t", "tmpfs", "tmpfs", folder.toString())
+              && succeeds("umount", "-l", folder.toString());
+      Files.delete(folder);
+      return mounted;
+    } catch (IOException failure) {
+      throw new UncheckedIOException(failure);
+    }
+  }
+
+  private static boolean canCreateNamespaces() {
+    IPROUTE.require();
+    String name = "gofka-probe-" + ProcessHandle.current().pid();
+    return succeeds("ip", "netns", "add", name) && succeeds("ip", "netns", "delete", name);
+  }
+
+  /** A program that is missing or hangs fails the test: that is no reason to skip. */
+  private static boolean succeeds(String... command) {
+    try {
+      Process process =
+          new ProcessBuilder(command)
+              .redirectErrorStream(true)
+              .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      if (!process.waitFor(Hang.LIMIT_MS, TimeUnit.MILLISECONDS)) {
+        process.destroyForcibly();
+        throw new AssertionError(List.of(command) + " did not end.");
+      }
+      return process.exitValue() == 0;
+    } catch (IOException missing) {
+      throw new AssertionError("The test needs " + command[0] + ". Run .ci/install.", missing);
+    } catch (InterruptedException interrupted) {
+      Thread.currentThread().interrupt();
+      throw new AssertionError(List.of(command) + " was interrupted.", interrupted);
+    }
+  }
+}

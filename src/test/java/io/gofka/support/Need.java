@@ -23,6 +23,7 @@ public enum Need {
   FISH(debian("fish")),
   GCC(debian("gcc and libc6-dev")),
   GIT(debian("git")),
+  GPG(debian("gpg and gpg-agent")),
   IPROUTE(debian("iproute2")),
   JQ(debian("jq")),
   KCAT(debian("kcat")),
@@ -110,6 +111,7 @@ public enum Need {
       case FISH -> isOnPath("fish");
       case GCC -> isOnPath("gcc");
       case GIT -> isOnPath("git");
+      case GPG -> isOnPath("gpg") && isOnPath("gpgconf") && isOnPath("gpg-agent");
       case IPROUTE -> isOnPath("ip");
       case JQ -> isOnPath("jq");
       case KCAT -> isOnPath("kcat");

@@ -15,7 +15,8 @@ import org.junit.jupiter.api.Test;
 class SkippedTestsTest {
   private static final Pattern WAYS_TO_SKIP =
       Pattern.compile(
-          "\\.(Assumptions|Disabled|ArchIgnore|ExecutionCondition|TestAbortedException)\\b"
+          "\\.(Assumptions|Disabled|ArchIgnore|ExecutionCondition)\\b"
+              + "|TestAbortedException[(:]"
               + "|\\.condition\\.(Enabled|Disabled|\\*)");
 
   @Test

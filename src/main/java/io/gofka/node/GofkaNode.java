@@ -305,6 +305,11 @@ public final class GofkaNode implements RunningNode {
     return context.bus();
   }
 
+  /** For tests that run their own code on the node's event loops. */
+  Vertx vertx() {
+    return context.vertx();
+  }
+
   /** How partitions are distributed over shards. */
   LogShards shards() {
     return context.shards();

@@ -2,9 +2,8 @@ package io.gofka.bench;
 
 import static io.gofka.support.Hang.LIMIT;
 
+import io.gofka.support.WireClient;
 import io.gofka.system.process.Patience;
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -37,7 +36,7 @@ final class FirstAnswer {
         socket.setTcpNoDelay(true);
         socket.setSoTimeout(10_000);
         socket.getOutputStream().write(metadataRequest());
-        if (brokersInAnswer(new DataInputStream(socket.getInputStream())) >= brokers) {
+        if (brokersInAnswer(WireClient.readFrame(socket)) >= brokers) {
           return;
         }
       } catch (IOException notYet) {
@@ -55,13 +54,7 @@ final class FirstAnswer {
     return frame.putInt(0).array();
   }
 
-  private static int brokersInAnswer(DataInputStream in) throws IOException {
-    int size = in.readInt();
-    byte[] frame = in.readNBytes(size);
-    if (frame.length < size) {
-      throw new EOFException();
-    }
-    ByteBuffer answer = ByteBuffer.wrap(frame);
+  private static int brokersInAnswer(ByteBuffer answer) {
     if (answer.getInt() != CORRELATION_ID) {
       throw new IllegalStateException("the answer belongs to another request");
     }

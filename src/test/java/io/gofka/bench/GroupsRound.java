@@ -1,6 +1,6 @@
 package io.gofka.bench;
 
-import io.gofka.system.WireClient;
+import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;

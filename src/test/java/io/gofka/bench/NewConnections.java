@@ -1,6 +1,6 @@
 package io.gofka.bench;
 
-import java.io.DataInputStream;
+import io.gofka.support.WireClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,8 +115,7 @@ final class NewConnections {
       socket.setTcpNoDelay(true);
       socket.setSoTimeout(TIMEOUT_MS);
       socket.getOutputStream().write(API_VERSIONS);
-      var in = new DataInputStream(socket.getInputStream());
-      in.skipNBytes(in.readInt());
+      WireClient.readFrame(socket);
       if (!resume) {
         socket.getSession().invalidate();
       }

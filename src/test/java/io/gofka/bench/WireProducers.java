@@ -1,7 +1,7 @@
 package io.gofka.bench;
 
+import io.gofka.support.WireClient;
 import io.gofka.system.process.Broker;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -96,8 +96,7 @@ final class WireProducers implements AutoCloseable {
   }
 
   private void awaitAnswer(int connection) throws IOException {
-    var in = new DataInputStream(sockets.get(connection).getInputStream());
-    ByteBuffer answer = ByteBuffer.wrap(in.readNBytes(in.readInt()));
+    ByteBuffer answer = WireClient.readFrame(sockets.get(connection));
     AbstractResponse.parseResponse(answer, HEADER)
         .errorCounts()
         .keySet()

@@ -7,11 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.broker.network.KafkaServerVerticle;
 import io.gofka.common.tls.LogLines;
-import io.gofka.node.GofkaNode;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
@@ -23,7 +22,6 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.utils.Utils;
@@ -77,18 +75,14 @@ class CertsCommandTest {
             "KAFKA_LISTENERS", "SSL://" + address,
             "SERVER_DATA_DIR", folder + "/data",
             "GOFKA_HTTP_PORT", "-1");
-    GofkaNode node =
-        GofkaNode.start(NodeConfigReader.read(Optional.of(folder.resolve("node.yaml")), elsewhere))
-            .await();
-    try {
+    try (TestNode node = new TestNode().withEnvironment(elsewhere)) {
+      node.withYaml(Files.readString(folder.resolve("node.yaml"))).start();
       Properties tools = Utils.loadProps(folder + "/admin.properties");
       tools.put("bootstrap.servers", address);
       try (Admin admin = Admin.create(tools)) {
         assertEquals(1, admin.describeCluster().nodes().get().size());
       }
       tryKcat("kcat -m 3 -b " + address);
-    } finally {
-      node.stop().await();
     }
   }
 

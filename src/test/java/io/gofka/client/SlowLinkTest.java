@@ -5,15 +5,14 @@ import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.HostPort;
-import io.gofka.node.GofkaNode;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.SlowLink;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.subscription.Cancellable;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +25,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The client with a broker that is 100 ms away. */
+@InCi
 class SlowLinkTest {
   private static final int PARTITIONS = 24;
 
@@ -39,7 +39,7 @@ class SlowLinkTest {
   private static final String LARGE = "L".repeat(200_000);
 
   private static SlowLink link;
-  private static GofkaNode node;
+  @RegisterExtension static final TestNode NODE = new TestNode().startedByTest();
 
   /** A key is the number of its partition. */
   private final Topic<String, String> topic =
@@ -52,27 +52,19 @@ class SlowLinkTest {
   private Gofka kafka;
 
   @BeforeAll
-  static void start(@TempDir Path folder) {
+  static void start() {
     HostPort own = new HostPort("127.0.0.1", Ports.free());
     link = new SlowLink(own, Duration.ofMillis(100));
-    node =
-        GofkaNode.start(
-                NodeConfigReader.read(
-                    Map.of(
-                        "server.data_dir", folder.toString(),
-                        "server.id", "1",
-                        "http.port", "-1",
-                        "kafka.listeners", "PLAINTEXT://" + own,
-                        "kafka.advertised.listeners", "PLAINTEXT://" + link.address(),
-                        "kafka.offsets.topic.num.partitions", "1",
-                        "kafka.share.coordinator.state.topic.num.partitions", "1",
-                        "kafka.transaction.state.log.num.partitions", "1")))
-            .await();
+    NODE.with("kafka.listeners", "PLAINTEXT://" + own)
+        .with("kafka.advertised.listeners", "PLAINTEXT://" + link.address())
+        .with("kafka.share.coordinator.state.topic.num.partitions", 1)
+        .with("kafka.offsets.topic.num.partitions", 1)
+        .with("kafka.transaction.state.log.num.partitions", 1)
+        .start();
   }
 
   @AfterAll
   static void stop() {
-    node.stop().await();
     link.close();
   }
 

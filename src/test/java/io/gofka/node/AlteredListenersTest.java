@@ -1,110 +1,69 @@
 package io.gofka.node;
 
-import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.node.config.NodeConfigReader;
-import io.vertx.core.Future;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.support.WireClient;
+import io.gofka.system.process.Await;
+import io.gofka.system.process.Ports;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What administrators do to the listeners of a broker that runs. */
+@InCi
 class AlteredListenersTest {
   private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
   private static final ConfigResource ALL = new ConfigResource(ConfigResource.Type.BROKER, "");
 
-  @TempDir Path folder;
+  private final int port = Ports.free();
 
-  private final int port = freePort();
-  private GofkaNode node;
-
-  @AfterEach
-  void stop() throws Exception {
-    await(node.stop());
-  }
-
-  private static int freePort() {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    } catch (IOException failure) {
-      throw new AssertionError(failure);
-    }
-  }
+  @RegisterExtension
+  final TestNode node =
+      new TestNode()
+          .with("kafka.listeners", "PLAINTEXT://127.0.0.1:" + port)
+          .with(
+              "kafka.listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,EXTRA:PLAINTEXT,SSL:SSL")
+          .startedByTest();
 
   /**
    * @param inCluster whether others could join it, so that it registers as a broker among others
    */
   private void start(boolean inCluster) throws Exception {
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file,
-        """
-        server:
-          data_dir: %s
-          %s
-        http.port: -1
-        kafka:
-          listeners: PLAINTEXT://127.0.0.1:%d
-          listener.security.protocol.map: PLAINTEXT:PLAINTEXT,EXTRA:PLAINTEXT,SSL:SSL
-        """
-            .formatted(folder.resolve("data"), inCluster ? "port: " + freePort() : "id: 1", port));
-    node = await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
+    node.withYaml(inCluster ? "server.port: " + Ports.free() : "server.id: 1").start();
   }
 
-  private static <T> T await(Future<T> future) throws Exception {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private static Admin admin(String host, int port) {
-    return Admin.create(
-        Map.of(
-            "bootstrap.servers",
-            host + ":" + port,
-            "request.timeout.ms",
-            "10000",
-            "default.api.timeout.ms",
-            "20000"));
+  private Admin admin(String host, int port) {
+    return Admin.create(node.client(Map.of("bootstrap.servers", host + ":" + port)));
   }
 
   private static void alter(Admin admin, ConfigResource broker, OpType type, String... setting)
       throws Exception {
     ConfigEntry entry = new ConfigEntry(setting[0], type == OpType.SET ? setting[1] : null);
-    await(
+    get(
         admin
             .incrementalAlterConfigs(Map.of(broker, List.of(new AlterConfigOp(entry, type))))
             .all());
@@ -114,12 +73,8 @@ class AlteredListenersTest {
     alter(admin, BROKER, OpType.SET, "listeners", listeners);
   }
 
-  private static void awaitOpen(String host, int port, boolean open) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (isOpen(host, port) != open) {
-      assertTrue(System.nanoTime() < deadline, port + (open ? " opens" : " closes"));
-      Thread.onSpinWait();
-    }
+  private static void awaitOpen(String host, int port, boolean open) {
+    Await.until(port + (open ? " opens" : " closes"), () -> isOpen(host, port) == open);
   }
 
   private static boolean isOpen(String host, int port) {
@@ -130,13 +85,12 @@ class AlteredListenersTest {
     }
   }
 
-  /** The port at which a client that comes through this one is told to find the broker. */
-  private static void awaitTold(String host, int port) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+  /** Waits until a client that connects to this port is told to find the broker there. */
+  private void awaitTold(String host, int port) {
     try (Admin admin = admin(host, port)) {
-      while (await(admin.describeCluster().nodes()).stream().noneMatch(n -> n.port() == port)) {
-        assertTrue(System.nanoTime() < deadline, "Metadata tells " + port);
-      }
+      Await.until(
+          "Metadata tells " + port,
+          () -> admin.describeCluster().nodes().get().stream().anyMatch(n -> n.port() == port));
     }
   }
 
@@ -144,14 +98,12 @@ class AlteredListenersTest {
   @ValueSource(booleans = {false, true})
   void listenersOpenAndCloseWhileClientsOfAnotherGoOn(boolean inCluster) throws Exception {
     start(inCluster);
-    int extra = freePort();
+    int extra = Ports.free();
     String first = "PLAINTEXT://127.0.0.1:" + port;
-    Map<String, Object> settings =
-        Map.of("bootstrap.servers", "127.0.0.1:" + port, "retries", 0, "linger.ms", 0);
+    Map<String, Object> settings = Map.of("retries", 0, "linger.ms", 0);
     try (Admin admin = admin("127.0.0.1", port);
-        var producer =
-            new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
-      await(admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all());
+        var producer = node.producer(settings)) {
+      get(admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all());
       producer.send(new ProducerRecord<>("t", "before")).get();
 
       set(admin, first + ",EXTRA://[::1]:" + extra);
@@ -169,7 +121,7 @@ class AlteredListenersTest {
   @Test
   void bothFamiliesOfAddressesShareAPortAndAListenerMoves() throws Exception {
     start(false);
-    int other = freePort();
+    int other = Ports.free();
     try (Admin admin = admin("127.0.0.1", port)) {
       set(admin, "PLAINTEXT://127.0.0.1:%d,EXTRA://[::1]:%d".formatted(port, port));
       awaitTold("[::1]", port);
@@ -200,9 +152,9 @@ class AlteredListenersTest {
       assertRefused(
           admin, first + ",EXTRA://127.0.0.1:" + taken.getLocalPort(), "in use by another process");
       assertRefused(admin, "PLAINTEXT://192.0.2.1:" + port, "no such address");
-      assertRefused(admin, first + ",SSL://127.0.0.1:" + freePort(), "set ssl.keystore.location");
+      assertRefused(admin, first + ",SSL://127.0.0.1:" + Ports.free(), "set ssl.keystore.location");
       assertRefused(
-          admin, first + ",OTHER://127.0.0.1:" + freePort(), "OTHER stands for no protocol");
+          admin, first + ",OTHER://127.0.0.1:" + Ports.free(), "OTHER stands for no protocol");
       ExecutionException failed =
           assertThrows(
               ExecutionException.class,
@@ -216,7 +168,7 @@ class AlteredListenersTest {
       assertTrue(failed.getMessage().contains("name.invalid"), failed.getMessage());
       assertEquals(
           first,
-          await(admin.describeConfigs(List.of(BROKER)).all()).get(BROKER).get("listeners").value());
+          get(admin.describeConfigs(List.of(BROKER)).all()).get(BROKER).get("listeners").value());
     }
   }
 
@@ -224,22 +176,22 @@ class AlteredListenersTest {
   @ValueSource(booleans = {false, true})
   void storedListenersHoldAfterARestartUnlessTheyCannotBeHad(boolean inCluster) throws Exception {
     start(inCluster);
-    int stored = freePort();
+    int stored = Ports.free();
     try (Admin admin = admin("127.0.0.1", port)) {
       set(admin, "PLAINTEXT://127.0.0.1:" + stored);
       awaitOpen("127.0.0.1", port, false);
     }
-    await(node.stop());
+    node.stop();
     try (ServerSocket taken = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
       assertTrue(taken.isBound(), "the port of the file is of no account");
       start(inCluster);
       awaitTold("127.0.0.1", stored);
-      await(node.stop());
+      node.stop();
     }
     try (ServerSocket taken = new ServerSocket(stored, 1, InetAddress.getLoopbackAddress())) {
       assertTrue(taken.isBound());
       start(inCluster);
-      assertEquals(List.of("127.0.0.1:" + port), node.bootstrapAddresses());
+      assertEquals(List.of("127.0.0.1:" + port), node.running().bootstrapAddresses());
     }
     try (Admin admin = admin("127.0.0.1", port)) {
       alter(admin, BROKER, OpType.DELETE, "listeners");
@@ -251,7 +203,7 @@ class AlteredListenersTest {
   void limitsForConnectionsAreAlteredForOneBrokerOrAll() throws Exception {
     start(false);
     try (Admin admin = admin("127.0.0.1", port)) {
-      await(admin.describeCluster().nodes());
+      get(admin.describeCluster().nodes());
       alter(admin, ALL, OpType.SET, "max.connections.per.ip.overrides", "localhost:1");
       awaitServed(false);
       alter(admin, BROKER, OpType.SET, "max.connections.per.ip.overrides", "localhost:100");
@@ -263,20 +215,17 @@ class AlteredListenersTest {
     }
   }
 
-  /** Whether another connection gets an answer. */
-  private void awaitServed(boolean served) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-    while (isServed() != served) {
-      assertTrue(System.nanoTime() < deadline, "served: " + served);
-    }
+  /** Waits until a new connection gets an answer, or gets none. */
+  private void awaitServed(boolean served) {
+    Duration limit = served ? Hang.LIMIT : Duration.ofMillis(500);
+    Await.until("served: " + served, () -> isServed(limit) == served);
   }
 
-  private boolean isServed() throws IOException {
+  private boolean isServed(Duration limit) {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(500);
-      // ApiVersions 0, correlation id 1, without a client id.
-      socket.getOutputStream().write(new byte[] {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 1, -1, -1});
-      return socket.getInputStream().read() >= 0;
+      socket.setSoTimeout((int) limit.toMillis());
+      new WireClient(socket).apiVersions();
+      return true;
     } catch (IOException closedOrSilent) {
       return false;
     }

@@ -1,115 +1,70 @@
 package io.gofka.node;
 
-import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.node.config.NodeConfigReader;
-import io.vertx.core.Future;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.system.process.Ports;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.BrokerIdNotRegisteredException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What Kafka's admin client gets with {@code bootstrap.controllers}. */
+@InCi
 class ControllerListenerTest {
-  @TempDir Path folder;
 
-  private GofkaNode node;
+  @RegisterExtension
+  final TestNode node =
+      new TestNode().with("kafka.controller.listener.names", "CONTROLLER").startedByTest();
 
-  @AfterEach
-  void stop() throws Exception {
-    await(node.stop());
-  }
-
-  private void start(String roles, String listeners) throws Exception {
-    start(roles, "port: " + freePort(), listeners);
-  }
-
-  /**
-   * @param port the setting by which the node lets others in; empty for one that is alone
-   */
-  private void start(String roles, String port, String listeners) throws Exception {
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file,
-        """
-        server:
-          roles: [%s]
-          %s
-          data_dir: %s
-        http.port: 0
-        kafka:
-          listeners: %s
-          controller.listener.names: CONTROLLER
-        """
-            .formatted(roles, port, folder.resolve("data"), listeners));
-    node = await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
-  }
-
-  private static int freePort() throws Exception {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
+  /** With {@code server.port}, by which other nodes could join. */
+  private void start(String roles, String listeners) {
+    node.with("server.roles", roles)
+        .with("server.port", Ports.free())
+        .with("kafka.listeners", listeners)
+        .start();
   }
 
   private static Admin admin(String bootstrap, String address) {
-    return Admin.create(
-        Map.of(
-            bootstrap, address, "request.timeout.ms", "10000", "default.api.timeout.ms", "20000"));
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    return Admin.create(Map.of(bootstrap, address, "default.api.timeout.ms", "" + Hang.LIMIT_MS));
   }
 
   private static void assertRefused(Class<? extends Exception> error, KafkaFuture<?> future) {
-    ExecutionException failed = assertThrows(ExecutionException.class, () -> await(future));
+    ExecutionException failed = assertThrows(ExecutionException.class, () -> get(future));
     assertInstanceOf(error, failed.getCause());
   }
 
   @Test
   void controllerThatIsNoBrokerIsAdministeredThroughItsListener() throws Exception {
-    int port = freePort();
+    int port = Ports.free();
     start("controller", "CONTROLLER://127.0.0.1:" + port);
-    assertEquals(List.of("127.0.0.1:" + port), node.bootstrapAddresses());
+    assertEquals(List.of("127.0.0.1:" + port), node.running().bootstrapAddresses());
     try (Admin admin = admin("bootstrap.controllers", "127.0.0.1:" + port)) {
-      assertEquals(port, await(admin.describeCluster().controller()).port());
-      var quorum = await(admin.describeMetadataQuorum().quorumInfo());
+      assertEquals(port, get(admin.describeCluster().controller()).port());
+      var quorum = get(admin.describeMetadataQuorum().quorumInfo());
       assertEquals(1, quorum.voters().size());
       assertEquals(quorum.leaderId(), quorum.voters().get(0).replicaId());
       assertEquals(
           "CONTROLLER", quorum.nodes().get(quorum.leaderId()).endpoints().get(0).listener());
       assertEquals(
           30,
-          await(admin.describeFeatures().featureMetadata())
+          get(admin.describeFeatures().featureMetadata())
               .finalizedFeatures()
               .get("metadata.version")
               .maxVersionLevel());
@@ -119,42 +74,40 @@ class ControllerListenerTest {
 
   @Test
   void nodeThatIsAloneIsAdministeredThroughItsListenerForControllers() throws Exception {
-    int port = freePort();
-    start(
-        "broker, controller",
-        "",
-        "PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d".formatted(freePort(), port));
+    int port = Ports.free();
+    node.with("kafka.listeners", "PLAINTEXT://127.0.0.1:0,CONTROLLER://127.0.0.1:" + port).start();
     try (Admin admin = admin("bootstrap.controllers", "127.0.0.1:" + port)) {
-      var nodes = await(admin.describeCluster().nodes());
+      var nodes = get(admin.describeCluster().nodes());
       assertEquals(List.of(port), nodes.stream().map(Node::port).toList());
-      var node = new ConfigResource(ConfigResource.Type.BROKER, nodes.iterator().next().idString());
+      var broker =
+          new ConfigResource(ConfigResource.Type.BROKER, nodes.iterator().next().idString());
       var rate = new ConfigEntry("leader.replication.throttled.rate", "1000");
-      await(
+      get(
           admin
               .incrementalAlterConfigs(
-                  Map.of(node, List.of(new AlterConfigOp(rate, AlterConfigOp.OpType.SET))))
+                  Map.of(broker, List.of(new AlterConfigOp(rate, AlterConfigOp.OpType.SET))))
               .all());
     }
   }
 
   @Test
   void combinedNodeTellsBrokersAndControllersEachAtItsOwnListener() throws Exception {
-    int port = freePort();
-    int controllerPort = freePort();
+    int port = Ports.free();
+    int controllerPort = Ports.free();
     start(
         "broker, controller",
         "PLAINTEXT://127.0.0.1:%d,CONTROLLER://127.0.0.1:%d".formatted(port, controllerPort));
-    assertEquals(List.of("127.0.0.1:" + port), node.bootstrapAddresses());
+    assertEquals(List.of("127.0.0.1:" + port), node.running().bootstrapAddresses());
     try (Admin brokers = admin("bootstrap.servers", "127.0.0.1:" + port);
         Admin controllers = admin("bootstrap.controllers", "127.0.0.1:" + controllerPort);
         Admin lost = admin("bootstrap.servers", "127.0.0.1:" + controllerPort)) {
-      assertEquals(port, await(brokers.describeCluster().nodes()).iterator().next().port());
+      assertEquals(port, get(brokers.describeCluster().nodes()).iterator().next().port());
       assertEquals(
-          controllerPort, await(controllers.describeCluster().nodes()).iterator().next().port());
-      await(brokers.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all());
+          controllerPort, get(controllers.describeCluster().nodes()).iterator().next().port());
+      get(brokers.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all());
 
       ConfigResource one = new ConfigResource(ConfigResource.Type.BROKER, "1");
-      await(
+      get(
           controllers
               .incrementalAlterConfigs(
                   Map.of(
@@ -166,15 +119,13 @@ class ControllerListenerTest {
               .all());
       assertEquals(
           "2000000",
-          await(brokers.describeConfigs(List.of(one)).all())
+          get(brokers.describeConfigs(List.of(one)).all())
               .get(one)
               .get("message.max.bytes")
               .value());
-      assertTrue(await(controllers.describeMetadataQuorum().quorumInfo()).highWatermark() > 0);
+      assertTrue(get(controllers.describeMetadataQuorum().quorumInfo()).highWatermark() > 0);
       // Who takes a controller for a broker asks for metadata first, which it doesn't offer.
-      assertRefused(
-          UnsupportedVersionException.class,
-          lost.describeCluster(new DescribeClusterOptions().timeoutMs(3_000)).nodes());
+      assertRefused(UnsupportedVersionException.class, lost.describeCluster().nodes());
     }
   }
 }

@@ -12,13 +12,11 @@ import io.gofka.chaos.fault.RunningFault;
 import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageAddresses;
 import io.gofka.metadata.raft.shell.RaftAddresses;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,91 +30,51 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Faults on purpose in a cluster of three controllers and two brokers, all in this process. */
+@InCi
 class FaultsInClusterTest {
   private static final List<String> CONTROLLERS = List.of("c1", "c2", "c3");
   private static final List<String> BROKERS = List.of("b1", "b2");
 
-  private static final String CONTROLLER_LISTENER =
-      """
-      kafka:
-        listeners: CONTROLLER://127.0.0.1:%d
-        controller.listener.names: CONTROLLER
-        listener.security.protocol.map: CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT
-      """;
-
-  @TempDir static Path folder;
-
-  private static final SortedMap<String, GofkaNode> NODES = new TreeMap<>();
+  private static final SortedMap<String, TestNode> NODES = new TreeMap<>();
 
   @BeforeAll
-  static void start() throws Exception {
-    Map<String, Integer> ports = new TreeMap<>();
+  static void start() {
+    Map<String, String> addresses = new TreeMap<>();
     for (String name : CONTROLLERS) {
-      ports.put(name, Ports.free());
+      int port = Ports.free();
+      addresses.put(name, "127.0.0.1:" + port);
+      add(name, "controller", port)
+          .with("kafka.listeners", "CONTROLLER://127.0.0.1:" + Ports.free())
+          .with("kafka.controller.listener.names", "CONTROLLER")
+          .with("kafka.listener.security.protocol.map", "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT");
     }
     String peers =
-        ports.entrySet().stream()
-            .map(entry -> "      " + entry.getKey() + ": 127.0.0.1:" + entry.getValue() + "\n")
-            .collect(Collectors.joining("", "  cluster:\n    peers:\n", ""));
-    String addresses =
-        ports.values().stream()
-            .map(port -> "127.0.0.1:" + port)
-            .collect(Collectors.joining(", ", "broker:\n  controller_address: [", "]\n"));
-    List<Future<GofkaNode>> starting = new ArrayList<>();
-    for (String name : CONTROLLERS) {
-      starting.add(
-          start(
-              name,
-              "controller",
-              ports.get(name),
-              peers,
-              CONTROLLER_LISTENER.formatted(Ports.free())));
-    }
+        CONTROLLERS.stream()
+            .map(name -> name + "=" + addresses.get(name))
+            .collect(Collectors.joining(","));
+    NODES.values().forEach(controller -> controller.with("server.cluster.peers", peers));
     for (String name : BROKERS) {
-      starting.add(
-          start(
-              name,
-              "broker",
-              Ports.free(),
-              "",
-              addresses + "kafka:\n  listeners: PLAINTEXT://127.0.0.1:" + Ports.free() + "\n"));
+      add(name, "broker", Ports.free())
+          .with("broker.controller_address", String.join(",", addresses.values()));
     }
-    await(Future.all(starting));
+    TestNode.startAll(NODES.values());
   }
 
-  private static Future<GofkaNode> start(
-      String name, String role, int port, String peers, String more) throws Exception {
-    Path file = folder.resolve(name + ".yaml");
-    Files.writeString(
-        file,
-        """
-        server:
-          node_id: %s
-          roles: %s
-          address: 127.0.0.1
-          port: %d
-          data_dir: %s
-        %s
-        kraft:
-          timeout: 2s
-          grace_period: 2s
-        http:
-          port: 0
-        chaos:
-          enabled: true
-        %s\
-        """
-            .formatted(name, role, port, folder.resolve(name), peers, more));
-    return GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of()))
-        .onSuccess(
-            node -> {
-              synchronized (NODES) {
-                NODES.put(name, node);
-              }
-            });
+  private static TestNode add(String name, String role, int port) {
+    TestNode node =
+        new TestNode()
+            .with("server.node_id", name)
+            .with("server.roles", role)
+            .with("server.address", "127.0.0.1")
+            .with("server.port", port)
+            .with("kraft.timeout", "2s")
+            .with("kraft.grace_period", "2s")
+            .with("http.port", 0)
+            .with("chaos.enabled", true);
+    NODES.put(name, node);
+    return node;
   }
 
   @AfterEach
@@ -126,7 +84,7 @@ class FaultsInClusterTest {
 
   @AfterAll
   static void stop() {
-    await(Future.join(NODES.values().stream().map(GofkaNode::stop).toList()));
+    TestNode.closeAll(NODES.values());
   }
 
   private static <T> T await(Future<T> future) {
@@ -140,8 +98,8 @@ class FaultsInClusterTest {
     }
   }
 
-  private static List<RunningFault> command(GofkaNode node, FaultCommand command) {
-    return await(node.bus().request(FaultAddresses.FAULTS, command));
+  private static List<RunningFault> command(TestNode node, FaultCommand command) {
+    return await(node.running().bus().request(FaultAddresses.FAULTS, command));
   }
 
   private static void begin(String node, Kind kind, long seconds) {
@@ -161,6 +119,7 @@ class FaultsInClusterTest {
     return await(
         NODES
             .get(node)
+            .running()
             .bus()
             .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
   }
@@ -191,11 +150,12 @@ class FaultsInClusterTest {
   @Test
   void aFencedBrokerLosesItsPlaceAndComesBackByItself() throws Exception {
     until("both brokers are active", () -> !isFenced("b1") && !isFenced("b2"));
-    begin("b2", Kind.FENCE_BROKER, 5);
+    begin("b2", Kind.FENCE_BROKER, 0);
     until("b2 is fenced", () -> isFenced("b2"));
     until(
         "b1 has heard that b2 is fenced, and b2 hasn't",
         () -> seenBy("b1").metadataOffset() > seenBy("b2").metadataOffset());
+    begin("b2", Kind.FENCE_BROKER, 1); // Replaces the fault that has no end.
     until("b2 is back", () -> !isFenced("b2"));
     assertEquals(List.of(), command(NODES.get("b2"), new FaultCommand.Look()));
     until(
@@ -220,7 +180,12 @@ class FaultsInClusterTest {
   void aLeaderStepsDownWhenAsked() throws Exception {
     until("there is a leader", () -> !leader("c1").isEmpty());
     String before = leader("c1");
-    await(NODES.get(before).bus().request(RaftAddresses.STEP_DOWN, new RaftAddresses.StepDown()));
+    await(
+        NODES
+            .get(before)
+            .running()
+            .bus()
+            .request(RaftAddresses.STEP_DOWN, new RaftAddresses.StepDown()));
     until("another one leads", () -> !leader("c1").isEmpty() && !leader("c1").equals(before));
   }
 

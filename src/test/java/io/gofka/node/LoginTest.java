@@ -13,20 +13,18 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.gofka.common.tls.TestCertificates;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.node.login.TestIssuer;
 import io.gofka.platform.security.sasl.LoginAddresses;
 import io.gofka.platform.security.sasl.LoginResult;
 import io.gofka.platform.security.sasl.PasswordCheck;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
@@ -60,6 +58,7 @@ import org.slf4j.LoggerFactory;
 
 /** Kafka's clients log in at a node, with each mechanism. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@InCi
 class LoginTest {
   private static final String MODULES = "org.apache.kafka.common.security.";
   private static final String INVALID = "Authentication failed: Invalid username or password";
@@ -70,24 +69,18 @@ class LoginTest {
   private final Level level = logger.getLevel();
   private final TestCertificates ca = new TestCertificates("CA");
   private final String encrypted = "127.0.0.1:" + Ports.free();
-  private Path folder;
-  private GofkaNode node;
+  private final TestNode node = new TestNode();
 
   @BeforeAll
-  void start(@TempDir Path temporary) throws Exception {
-    folder = temporary;
+  void start(@TempDir Path folder) throws Exception {
+
     log.list = new CopyOnWriteArrayList<>();
     log.start();
     logger.addAppender(log);
     logger.setLevel(Level.INFO);
-    startNode();
-  }
 
-  private void startNode() throws Exception {
     String yaml =
         """
-        server.data_dir: %s
-        http.port: -1
         login:
           users: {admin: admin-secret, altered: first-secret, deleted: first-secret}
           oauth: {issuer: "%s", audience: kafka}
@@ -103,14 +96,12 @@ class LoginTest {
           delegation.token.secret.key: token-secret
         """
             .formatted(
-                folder.resolve("data"),
                 issuer.url(),
                 encrypted,
                 TestCertificates.write(
                     folder.resolve("node.pem"), TestCertificates.pem(ca.node("n"))),
                 TestCertificates.write(folder.resolve("ca.pem"), ca.ca().chainPem()));
-    Path file = Files.writeString(folder.resolve("node.yaml"), yaml);
-    node = await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
+    node.withYaml(yaml).start();
   }
 
   @AfterAll
@@ -118,7 +109,7 @@ class LoginTest {
     logger.detachAppender(log);
     logger.setLevel(level);
     issuer.close();
-    await(node.stop());
+    node.close();
     assertEquals(List.of(), lines().filter(line -> line.contains("-secret")).toList());
   }
 
@@ -133,11 +124,11 @@ class LoginTest {
   }
 
   private Admin admin(String mechanism, String user, String password) {
-    return admin(node.bootstrapAddresses().get(0), mechanism, user, password, "");
+    return admin(node.address(), mechanism, user, password, "");
   }
 
   private Admin admin(String address, String mechanism, String user, String password, String more) {
-    Map<String, Object> settings = new HashMap<>();
+    Map<String, Object> settings = node.client(Map.of());
     String module = mechanism.equals("PLAIN") ? "plain.Plain" : "scram.Scram";
     if (mechanism.equals("OAUTHBEARER")) {
       module = "oauthbearer.OAuthBearer";
@@ -221,7 +212,9 @@ class LoginTest {
 
   private LoginResult checked(String user, String password) throws Exception {
     return await(
-        node.bus().request(LoginAddresses.CHECK_PASSWORD, new PasswordCheck(user, password)));
+        node.running()
+            .bus()
+            .request(LoginAddresses.CHECK_PASSWORD, new PasswordCheck(user, password)));
   }
 
   @Test
@@ -268,7 +261,7 @@ class LoginTest {
 
   private Admin holder(DelegationToken token) {
     return admin(
-        node.bootstrapAddresses().get(0),
+        node.address(),
         "SCRAM-SHA-256",
         token.tokenInfo().tokenId(),
         token.hmacAsBase64String(),
@@ -342,8 +335,7 @@ class LoginTest {
           .all()
           .get();
     }
-    await(node.stop());
-    startNode();
+    node.restart();
 
     assertEquals(INVALID, refusal(admin("PLAIN", "deleted", "first-secret")));
     assertEquals(INVALID, refusal(admin("SCRAM-SHA-256", "altered", "first-secret")));

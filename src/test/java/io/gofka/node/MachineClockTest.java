@@ -1,21 +1,20 @@
 package io.gofka.node;
 
 import static io.gofka.support.Hang.LIMIT;
-import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.MovableClock;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.InLongRuns;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -23,46 +22,28 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** What a node does when its clock is moved on. */
+@InCi
 class MachineClockTest {
   private static final TopicPartition PARTITION = new TopicPartition("records", 0);
 
   private final MovableClock clock = new MovableClock();
-  private final Machine machine = Machine.inMemory(clock, 2, 64 << 20);
-  private final Map<String, Object> client = new HashMap<>();
+
+  @RegisterExtension
+  final TestNode node =
+      new TestNode(Machine.inMemory(clock, 2, 64 << 20))
+          .with("kafka.group.initial.rebalance.delay.ms", 0)
+          .with("kafka.group.min.session.timeout.ms", 1000);
+
   private KafkaProducer<String, String> producer;
-  private Admin admin;
 
   @BeforeEach
-  void start() throws Exception {
-    GofkaNode node =
-        await(
-            GofkaNode.start(
-                NodeConfigReader.read(
-                    Map.of(
-                        "server.data_dir", "/in/memory",
-                        "http.port", "0",
-                        "kafka.group.initial.rebalance.delay.ms", "0",
-                        "kafka.group.min.session.timeout.ms", "1000",
-                        "kafka.listeners", "PLAINTEXT://127.0.0.1:0")),
-                machine));
-    client.put("bootstrap.servers", node.bootstrapAddresses().get(0));
-    producer = new KafkaProducer<>(client, new StringSerializer(), new StringSerializer());
-    admin = Admin.create(client);
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    await(machine.kill());
-    producer.close(Duration.ZERO);
-    admin.close(Duration.ZERO);
-    machine.close();
+  void connect() {
+    producer = node.producer(Map.of());
   }
 
   private void advance(Duration duration) throws Exception {
@@ -71,7 +52,7 @@ class MachineClockTest {
 
   private void createTopic(int partitions, Map<String, String> configs) throws Exception {
     NewTopic topic = new NewTopic(PARTITION.topic(), partitions, (short) 1).configs(configs);
-    admin.createTopics(List.of(topic)).all().get();
+    node.admin().createTopics(List.of(topic)).all().get();
   }
 
   private void send(String key, String value) throws Exception {
@@ -79,7 +60,7 @@ class MachineClockTest {
   }
 
   private long firstOffset() throws Exception {
-    var offsets = admin.listOffsets(Map.of(PARTITION, OffsetSpec.earliest()));
+    var offsets = node.admin().listOffsets(Map.of(PARTITION, OffsetSpec.earliest()));
     return offsets.partitionResult(PARTITION).get().offset();
   }
 
@@ -113,14 +94,13 @@ class MachineClockTest {
     advance(Duration.ofMinutes(61));
     send("b", "closes the segment");
     advance(Duration.ofMinutes(61));
-    try (var consumer =
-        new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer())) {
+    try (var consumer = node.consumer(Map.of())) {
       consumer.assign(List.of(PARTITION));
       Await.until(
           "only the last record of each key is left",
           () -> {
             consumer.seekToBeginning(List.of(PARTITION));
-            var found = consumer.poll(Duration.ofSeconds(1)).records(PARTITION);
+            var found = consumer.poll(Hang.LIMIT).records(PARTITION);
             return !found.isEmpty() && found.get(0).value().equals("9");
           });
     }
@@ -129,7 +109,7 @@ class MachineClockTest {
   @Test
   void committedOffsetsExpire() throws Exception {
     createTopic(1, Map.of());
-    admin
+    node.admin()
         .alterConsumerGroupOffsets("group", Map.of(PARTITION, new OffsetAndMetadata(0)))
         .all()
         .get();
@@ -140,17 +120,22 @@ class MachineClockTest {
   }
 
   private Set<TopicPartition> committed() throws Exception {
-    return admin.listConsumerGroupOffsets("group").partitionsToOffsetAndMetadata().get().keySet();
+    return node.admin()
+        .listConsumerGroupOffsets("group")
+        .partitionsToOffsetAndMetadata()
+        .get()
+        .keySet();
   }
 
   private KafkaConsumer<String, String> member(String instance) {
-    Map<String, Object> settings = new HashMap<>(client);
+    Map<String, Object> settings = new HashMap<>();
+    settings.put("auto.offset.reset", "earliest");
     settings.put("group.id", "group");
     settings.put("group.instance.id", instance); // Such a member doesn't leave when it is closed.
     settings.put("session.timeout.ms", 300_000);
     settings.put("heartbeat.interval.ms", 300);
     settings.put("client.id", instance);
-    var member = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer());
+    var member = node.consumer(settings);
     member.subscribe(List.of(PARTITION.topic()));
     return member;
   }
@@ -162,34 +147,50 @@ class MachineClockTest {
         .sum();
   }
 
+  /** Lets a second member die and moves the clock. Returns the living member's id from before. */
+  private String outliveAnotherMember(KafkaConsumer<?, ?> living) throws Exception {
+    try (var dying = member("dying")) {
+      Await.until(
+          "both have a partition, and send heartbeats",
+          () -> {
+            living.poll(Duration.ofMillis(50));
+            dying.poll(Duration.ofMillis(50));
+            return living.assignment().size() == 1
+                && dying.assignment().size() == 1
+                && heartbeats(dying) > 1;
+          });
+    }
+    String memberId = living.groupMetadata().memberId();
+    advance(Duration.ofMinutes(10));
+    Await.until(
+        "the living member has both partitions",
+        () -> {
+          living.poll(Duration.ofMillis(50));
+          return living.assignment().size() == 2;
+        });
+    return memberId;
+  }
+
   @Test
+  void partitionsOfADeadMemberGoToTheLivingMember() throws Exception {
+    createTopic(2, Map.of());
+    try (var living = member("living")) {
+      outliveAnotherMember(living);
+    }
+  }
+
+  /** After the clock has moved, the living member must send a heartbeat in real time. */
+  @Test
+  @InLongRuns
   void sessionsOfDeadMembersEndAndThoseOfLivingOnesGoOn() throws Exception {
     createTopic(2, Map.of());
     try (var living = member("living")) {
-      try (var dying = member("dying")) {
-        Await.until(
-            "both have a partition, and send heartbeats",
-            () -> {
-              living.poll(Duration.ofMillis(50));
-              dying.poll(Duration.ofMillis(50));
-              return living.assignment().size() == 1
-                  && dying.assignment().size() == 1
-                  && heartbeats(dying) > 1;
-            });
-      }
-      Set<String> generations = new HashSet<>(Set.of(living.groupMetadata().memberId()));
-      advance(Duration.ofMinutes(10));
-      Await.until(
-          "the living member has both partitions",
-          () -> {
-            living.poll(Duration.ofMillis(50));
-            return living.assignment().size() == 2;
-          });
-      generations.add(living.groupMetadata().memberId());
-      assertEquals(1, generations.size(), "it never had to join as a new member");
+      String memberId = outliveAnotherMember(living);
+      assertEquals(
+          memberId, living.groupMetadata().memberId(), "it never had to join as a new member");
       advance(Duration.ofMinutes(10));
       producer.send(new ProducerRecord<>(PARTITION.topic(), 0, "a", "1")).get();
-      assertTrue(living.poll(Duration.ofSeconds(10)).count() > 0);
+      Await.until("the record is read", () -> !living.poll(Duration.ofMillis(50)).isEmpty());
       living.commitSync();
     }
   }

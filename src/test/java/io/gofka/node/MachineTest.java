@@ -1,27 +1,27 @@
 package io.gofka.node;
 
-import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.MovableClock;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -38,38 +38,24 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.IntegerSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes that are killed and started again while their process goes on. */
+@InCi
 class MachineTest {
   private static final int MIB = 1 << 20;
   private static final TopicPartition PARTITION = new TopicPartition("records", 0);
 
-  private final MovableClock clock = new MovableClock();
-  private Machine machine = Machine.inMemory(clock, 1, 64 * MIB);
-  private String folder = "/in/memory";
-  private GofkaNode node;
+  private TestNode node = TestNode.inMemory();
 
-  private Future<GofkaNode> begin(String... more) {
-    Map<String, String> settings = new HashMap<>();
-    settings.put("server.data_dir", folder);
-    settings.put("http.port", "0");
-    settings.put("kafka.listeners", "PLAINTEXT://127.0.0.1:0");
-    for (int i = 0; i < more.length; i += 2) {
-      settings.put(more[i], more[i + 1]);
-    }
-    return GofkaNode.start(NodeConfigReader.read(settings), machine);
-  }
-
-  private Map<String, Object> start(String... more) throws Exception {
-    node = await(begin(more));
-    return Map.of("bootstrap.servers", node.bootstrapAddresses().get(0));
+  /** Returns the settings for a client. */
+  private Map<String, Object> start() {
+    return node.with("http.port", 0).start().client(Map.of());
   }
 
   @AfterEach
-  void close() throws Exception {
-    await(machine.kill());
-    machine.close();
+  void close() {
+    node.kill();
+    node.close();
   }
 
   private static void createTopic(Map<String, Object> bootstrap, Map<String, String> configs)
@@ -83,7 +69,8 @@ class MachineTest {
   /** Sends numbered records and kills the node meanwhile. Returns the acknowledged, by offset. */
   private Map<Long, Integer> killUnderLoad(Map<String, Object> bootstrap) throws Exception {
     Map<Long, Integer> acknowledged = new ConcurrentHashMap<>();
-    CountDownLatch some = new CountDownLatch(300);
+    CompletableFuture<Void> queued = new CompletableFuture<>();
+    CompletableFuture<Void> killed = new CompletableFuture<>();
     Map<String, Object> settings = new HashMap<>(bootstrap);
     settings.put("batch.size", 200); // Many requests, one of them under way at the kill.
     try (var producer =
@@ -95,12 +82,17 @@ class MachineTest {
             (metadata, failure) -> {
               if (failure == null) {
                 acknowledged.put(metadata.offset(), number);
-                some.countDown();
+                // This is the producer's network thread: it sends nothing while it waits here.
+                queued.orTimeout(Hang.LIMIT_MS, TimeUnit.MILLISECONDS).join();
+                if (acknowledged.size() == 300) {
+                  node.kill();
+                  killed.complete(null);
+                }
               }
             });
       }
-      assertTrue(some.await(LIMIT.toSeconds(), TimeUnit.SECONDS));
-      await(node.kill());
+      queued.complete(null);
+      killed.get(Hang.LIMIT_MS, TimeUnit.MILLISECONDS);
       producer.close(Duration.ZERO);
     }
     assertTrue(acknowledged.size() < 20_000, "the node was killed too late");
@@ -137,14 +129,13 @@ class MachineTest {
   }
 
   @Test
-  void killedNodeFindsItsFoldersAsTheyWere(@TempDir Path scratch) throws Exception {
-    machine = Machine.inFolders(clock, 1);
-    folder = scratch.resolve("data").toString();
+  void killedNodeFindsItsFoldersAsTheyWere() throws Exception {
+    node = new TestNode(Machine.inFolders(new MovableClock(), 1));
     Map<String, Object> bootstrap = start();
     createTopic(bootstrap, Map.of());
     Map<Long, Integer> acknowledged = killUnderLoad(bootstrap);
     assertContains(records(start(), acknowledged.size()), acknowledged);
-    await(node.stop()); // The folder is about to be removed.
+    node.stop(); // The folder is about to be removed.
   }
 
   @Test
@@ -152,26 +143,27 @@ class MachineTest {
     Map<String, Object> bootstrap = start();
     createTopic(bootstrap, Map.of("gofka.durability", "fsync"));
     Map<Long, Integer> acknowledged = killUnderLoad(bootstrap);
-    machine.losePower();
+    node.losePower();
     assertContains(records(start(), acknowledged.size()), acknowledged);
   }
 
   @Test
   void killedNodeLeavesNoThreadNoPortAndNoLock() throws Exception {
     start();
-    await(node.kill()); // Some threads belong to all nodes of a process.
+    node.kill(); // Some threads belong to all nodes of a process.
+    node.with("kafka.listeners", "PLAINTEXT://127.0.0.1:" + Ports.free());
     Set<Thread> before = Thread.getAllStackTraces().keySet();
-    String[] address = ((String) start().get("bootstrap.servers")).split(":", -1);
-    int port = Integer.parseInt(address[1]);
+    start();
+    int port = node.port();
     assertEquals(
         List.of(), newThreads(before, thread -> !thread.isDaemon()), "a test may just end");
-    await(node.kill());
+    node.kill();
     assertThrows(
         ConnectException.class, () -> new Socket(InetAddress.getLoopbackAddress(), port).close());
     Await.until(
         () -> "these end: " + newThreads(before, thread -> true),
         () -> newThreads(before, thread -> true).isEmpty());
-    start("kafka.listeners", "PLAINTEXT://127.0.0.1:" + port);
+    start();
   }
 
   private static List<String> newThreads(Set<Thread> before, Predicate<Thread> which) {
@@ -184,24 +176,25 @@ class MachineTest {
   @Test
   void startEndsWhenTheMachineIsKilled() throws Exception {
     Future<GofkaNode> starting =
-        begin(
-            "server.node_id", "waits",
-            "server.roles", "broker",
-            "server.address", "127.0.0.1",
-            "server.port", "" + Ports.free(),
-            "broker.controller_address", "127.0.0.1:" + Ports.free());
-    await(machine.kill());
+        node.with("http.port", 0)
+            .with("server.node_id", "waits")
+            .with("server.roles", "broker")
+            .with("server.address", "127.0.0.1")
+            .with("server.port", Ports.free())
+            .with("broker.controller_address", "127.0.0.1:" + Ports.free())
+            .launch();
+    node.kill();
     ExecutionException failure = assertThrows(ExecutionException.class, () -> await(starting));
     assertEquals("The node was killed", failure.getCause().getMessage());
   }
 
   @Test
   void fullMemoryRefusesRecordsUntilSomeAreDeleted() throws Exception {
-    Map<String, Object> bootstrap = start("kafka.log.segment.bytes", "" + 4 * MIB);
+    node.with("kafka.log.segment.bytes", 4 * MIB);
+    Map<String, Object> bootstrap = start();
     createTopic(bootstrap, Map.of());
     Map<String, Object> settings = new HashMap<>(bootstrap);
-    settings.put("delivery.timeout.ms", 1_000);
-    settings.put("request.timeout.ms", 500);
+    settings.put("retries", 0);
     settings.put("max.request.size", 2 * MIB);
     try (var producer =
             new KafkaProducer<>(settings, new IntegerSerializer(), new ByteArraySerializer());

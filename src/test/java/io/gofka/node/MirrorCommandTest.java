@@ -23,12 +23,13 @@ import io.gofka.metadata.image.MirrorImage;
 import io.gofka.metadata.image.MirroredTopicImage.StopReason;
 import io.gofka.metadata.node.ForwardingVerticle;
 import io.gofka.metadata.record.ToRecord;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.message.AlterMirrorRequest;
 import io.gofka.protocol.message.AlterMirrorRequest.AlterMirrorConfig;
 import io.gofka.protocol.message.UpdateMirrorCommand;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredCreation;
 import io.gofka.protocol.message.UpdateMirrorCommand.MirroredStop;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.netty.buffer.Unpooled;
 import io.vertx.core.Future;
@@ -44,20 +45,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code gofka mirror}, with a source that asks for a certificate and a password. */
+@InCi
 class MirrorCommandTest {
   private static final String PASSWORD = "hush-hush";
   private static final String AWKWARD = PASSWORD + "\"; \\n $1 \\";
 
   @TempDir static Path folder;
 
-  private static GofkaNode source;
-  private static GofkaNode node;
+  @RegisterExtension static final TestNode SOURCE = new TestNode().startedByTest();
+  @RegisterExtension static final TestNode NODE = new TestNode().startedByTest();
 
   @BeforeAll
   static void start() throws Exception {
@@ -76,10 +78,8 @@ class MirrorCommandTest {
     try (OutputStream out = Files.newOutputStream(folder.resolve("ann.jks"))) {
       store.store(out, password);
     }
-    source =
-        start(
-            "source",
-            """
+    SOURCE.withYaml(
+        """
             login.users.ann: %s
             login.users.bob: '%s'
             kafka:
@@ -88,40 +88,22 @@ class MirrorCommandTest {
               ssl.truststore.location: %s
               listener.name.sasl_ssl.ssl.client.auth: required
             """
-                .formatted(
-                    PASSWORD, AWKWARD, folder.resolve("node.pem"), folder.resolve("ca.pem")));
-    node =
-        start(
-            "node",
-            """
+            .formatted(PASSWORD, AWKWARD, folder.resolve("node.pem"), folder.resolve("ca.pem")));
+    NODE.withYaml(
+        """
             kafka:
               listeners: PLAINTEXT://127.0.0.1:0
               config.providers: directory
               config.providers.directory.param.allowed.paths: %s
             """
-                .formatted(Files.createDirectory(folder.resolve("secrets"))));
-  }
-
-  private static GofkaNode start(String name, String settings) throws Exception {
-    Path file = folder.resolve(name + ".yaml");
-    Files.writeString(
-        file, "server.data_dir: " + folder.resolve(name) + "\nhttp.port: 0\n" + settings);
-    return await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    await(Future.all(node.stop(), source.stop()));
-  }
-
-  private static String address(GofkaNode of) {
-    return of.bootstrapAddresses().get(0);
+            .formatted(Files.createDirectory(folder.resolve("secrets"))));
+    TestNode.startAll(List.of(SOURCE, NODE));
   }
 
   /** What it prints, also to the standard error. */
   private static String mirror(int exitCode, String line) {
     CommandLineCalls calls = new CommandLineCalls();
-    int code = calls.run(List.of(("mirror -b " + address(node) + " " + line).split(" +")));
+    int code = calls.run(List.of(("mirror -b " + NODE.address() + " " + line).split(" +")));
     String printed = calls.out.toString() + calls.err;
     assertEquals(exitCode, code, printed);
     assertFalse(printed.contains(PASSWORD) || printed.contains("PRIVATE KEY"), printed);
@@ -150,7 +132,7 @@ class MirrorCommandTest {
   }
 
   private static String create(String name) throws Exception {
-    return "create " + name + " --source " + address(source) + config(PASSWORD, "");
+    return "create " + name + " --source " + SOURCE.address() + config(PASSWORD, "");
   }
 
   @Test
@@ -159,7 +141,7 @@ class MirrorCommandTest {
         0,
         create("a") + " --topics x.* --acls",
         "Mirror 'a' copies 0 topics (0 partitions) and the offsets of 0 groups from %s.\nACLs are not copied"
-            .formatted(address(source)));
+            .formatted(SOURCE.address()));
     assertPrints(0, "--names", "a\n");
     assertPrints(1, create("a"), "already exists");
     assertEquals(
@@ -172,7 +154,7 @@ class MirrorCommandTest {
             "ssl.truststore.certificates"),
         stored("a").keySet());
     assertTrue(stored("a").get("ssl.truststore.certificates").length() > Short.MAX_VALUE);
-    assertPrints(0, "a", "a: nothing to copy from " + address(source));
+    assertPrints(0, "a", "a: nothing to copy from " + SOURCE.address());
     assertPrints(0, "a", "\nTopics: x.*\nACLs: included\n");
 
     assertEquals("Mirror 'a' is changed.\n", mirror(0, "set a --no-acls --throttle 1.5"));
@@ -182,13 +164,13 @@ class MirrorCommandTest {
     assertEquals("x.*", shown.getString("topicPattern"));
     assertFalse(shown.getBoolean("acls"));
     assertEquals(3L << 19, shown.getLong("throttleBytesPerSecond"));
-    assertEquals(await(imageOf(source)).clusterId(), shown.getString("sourceClusterId"));
+    assertEquals(await(imageOf(SOURCE)).clusterId(), shown.getString("sourceClusterId"));
 
     assertPrints(2, "set a", "Give an option to change");
-    assertPrints(2, "set a --source " + address(node), "add --source-config");
+    assertPrints(2, "set a --source " + NODE.address(), "add --source-config");
     Path empty = Files.writeString(folder.resolve("empty.properties"), "");
     assertPrints(
-        1, "set a --source " + address(node) + " --source-config " + empty, "copies from cluster");
+        1, "set a --source " + NODE.address() + " --source-config " + empty, "copies from cluster");
     assertPrints(1, "verify a", "no topics to compare");
     assertPrints(0, "remove a --dry-run", "Nothing has been changed.");
     assertEquals("Mirror 'a' is removed.\n", mirror(0, "remove a"));
@@ -197,20 +179,20 @@ class MirrorCommandTest {
 
   @Test
   void noMirrorIsCreatedForASourceThatCannotBeUsed() throws Exception {
-    String create = "create b --source " + address(source);
+    String create = "create b --source " + SOURCE.address();
     assertPrints(1, create + config("wrong", "") + " --json", "SASL_AUTHENTICATION_FAILED");
     assertPrints(2, create + config(PASSWORD, "sasl.mechanism=OAUTHBEARER"), "OAUTHBEARER");
     assertPrints(2, create + config(PASSWORD, "ssl.keystore.location=gone"), "doesn't exist");
-    assertPrints(1, "create b --source " + address(node), "the source is this cluster");
+    assertPrints(1, "create b --source " + NODE.address(), "the source is this cluster");
     assertPrints(2, "create b", "--source");
     assertPrints(2, create + " --throttle -1", "--throttle takes");
     assertPrints(2, create("promote"), "choose another name");
-    assertEquals(Optional.empty(), await(imageOf(node)).mirrors().mirror("b"));
+    assertEquals(Optional.empty(), await(imageOf(NODE)).mirrors().mirror("b"));
   }
 
   @Test
   void missingLoginIsNamed() throws Exception {
-    String create = "create b --source " + address(source);
+    String create = "create b --source " + SOURCE.address();
     assertPrints(1, create + config(PASSWORD, "security.protocol=SSL"), "it expects a login");
     Path file = folder.resolve("librdkafka.properties");
     Files.writeString(file, "security.protocol=sasl_ssl\nsasl.username=ann");
@@ -242,7 +224,7 @@ class MirrorCommandTest {
   void passwordFromAFileOfTheBrokerIsNotStored() throws Exception {
     Path secrets = folder.resolve("secrets");
     String reference = "${directory:" + secrets.toString().replace('\\', '/') + ":bob}";
-    String create = "create c --topics none --source " + address(source);
+    String create = "create c --topics none --source " + SOURCE.address();
     assertPrints(1, create + asBob("${env:PATH}"), "config.providers.env.param.allowlist.pattern");
     assertPrints(1, create + asBob(reference), "bob: the file doesn't exist");
     assertPrints(2, create + config(PASSWORD, "ssl.key.password=" + reference), "Only the pass");
@@ -254,7 +236,7 @@ class MirrorCommandTest {
     assertTrue(stored("c").get("sasl.jaas.config").contains(reference));
     assertFalse(stored("c").toString().contains(PASSWORD));
     mirror(0, "set c" + asBob(AWKWARD.replace("\\", "\\\\\\\\").replace("\"", "\\\\\"")));
-    ClusterImage image = await(imageOf(node));
+    ClusterImage image = await(imageOf(NODE));
     String texts = image + " " + ToRecord.mirror(image.mirrors().mirror("c").orElseThrow());
     assertFalse(texts.contains(PASSWORD), texts);
     mirror(0, "remove c");
@@ -282,7 +264,7 @@ class MirrorCommandTest {
     String verify = "verify old" + config(PASSWORD, "");
     update("old", new UpdateMirrorCommand().unsure(List.of(customers)));
     assertPrints(0, verify, "customers: 0 keys have the same values. It has missed no deletion.");
-    assertFalse(await(imageOf(node)).mirrors().topic(customers).orElseThrow().unsure());
+    assertFalse(await(imageOf(NODE)).mirrors().topic(customers).orElseThrow().unsure());
     assertPrints(0, "promote old --topics cust.* --force --yes", "1 topic accepts writes.");
     assertEquals(
         """
@@ -294,13 +276,13 @@ class MirrorCommandTest {
 
         orders: gone. Keep the records with `gofka mirror promote --force`, or delete the topic here to copy it again.
         """
-            .formatted(address(source)),
+            .formatted(SOURCE.address()),
         mirror(0, "old").replaceFirst("; group offsets.*", ""));
     assertPrints(0, "", "1 stopped: deleted; 1 promoted");
 
     Topic<String, String> topic = Topic.ofStrings("customers");
     try (Gofka there = connectToSource();
-        Gofka here = Gofka.connect(address(node))) {
+        Gofka here = Gofka.connect(NODE.address())) {
       there.admin().planDeleteTopic("orders").chain(Plan::apply).await().atMost(LIMIT);
       assertPrints(1, verify, "orders: can't be read at the source");
       there.admin().ensureTopic("orders", 1).await().atMost(LIMIT);
@@ -316,8 +298,8 @@ class MirrorCommandTest {
     assertPrints(1, "remove old", "--delete-topics");
     assertPrints(0, "remove old --delete-topics --dry-run", "with all records: orders.");
     assertPrints(0, "remove old --delete-topics --yes", "Its 1 promoted topic stays.");
-    assertEquals(Optional.empty(), await(imageOf(node)).topic("orders"));
-    assertTrue(await(imageOf(node)).topic("customers").isPresent());
+    assertEquals(Optional.empty(), await(imageOf(NODE)).topic("orders"));
+    assertTrue(await(imageOf(NODE)).topic("customers").isPresent());
   }
 
   @Test
@@ -327,8 +309,10 @@ class MirrorCommandTest {
             .key("security.protocol")
             .value(Unpooled.copiedBuffer("NONE", UTF_8));
     var create = new AlterMirrorRequest().name("broken").clientProperties(List.of(wrong));
-    create.source(address(source)).sourceClusterId("other");
-    await(ForwardingVerticle.ask(node.bus(), Commands.ALTER_MIRROR, create, Principal.ANONYMOUS));
+    create.source(SOURCE.address()).sourceClusterId("other");
+    await(
+        ForwardingVerticle.ask(
+            NODE.running().bus(), Commands.ALTER_MIRROR, create, Principal.ANONYMOUS));
     var topic = new MirroredCreation().name("left").partitions(1).replicationFactor((short) 1);
     update("broken", new UpdateMirrorCommand().creations(List.of(topic)));
 
@@ -339,26 +323,30 @@ class MirrorCommandTest {
   }
 
   private static Map<String, String> stored(String mirror) throws Exception {
-    return await(imageOf(node)).mirrors().mirror(mirror).orElseThrow().clientProperties();
+    return await(imageOf(NODE)).mirrors().mirror(mirror).orElseThrow().clientProperties();
   }
 
   private static Gofka connectToSource() throws Exception {
-    return new ClientBuilder(address(source)).properties(stored("old")).connect();
+    return new ClientBuilder(SOURCE.address()).properties(stored("old")).connect();
   }
 
   /** Waits until the manager has created it. */
   private static UUID copied(String name) throws Exception {
-    Await.until(() -> "topic " + name, () -> await(imageOf(node)).topic(name).isPresent());
-    return await(imageOf(node)).topic(name).orElseThrow().id();
+    Await.until(() -> "topic " + name, () -> await(imageOf(NODE)).topic(name).isPresent());
+    return await(imageOf(NODE)).topic(name).orElseThrow().id();
   }
 
   private static void update(String mirror, UpdateMirrorCommand command) throws Exception {
-    long version = await(imageOf(node)).mirrors().mirror(mirror).orElseThrow().version();
+    long version = await(imageOf(NODE)).mirrors().mirror(mirror).orElseThrow().version();
     command.mirror(mirror).mirrorVersion(version);
-    await(ForwardingVerticle.ask(node.bus(), Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS));
+    await(
+        ForwardingVerticle.ask(
+            NODE.running().bus(), Commands.UPDATE_MIRROR, command, Principal.ANONYMOUS));
   }
 
-  private static Future<ClusterImage> imageOf(GofkaNode of) {
-    return of.bus().request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage());
+  private static Future<ClusterImage> imageOf(TestNode of) {
+    return of.running()
+        .bus()
+        .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage());
   }
 }

@@ -1,14 +1,11 @@
 package io.gofka.node;
 
-import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.common.MovableClock;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
-import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,48 +22,28 @@ import org.junit.jupiter.api.Test;
 /** Nodes of which none knows the address of another. DiscoveryIT has a short form of this. */
 @InLongRuns
 class NodesFindEachOtherTest {
-  private static final int MIB = 1 << 20;
 
-  private final MovableClock clock = new MovableClock();
-  private final Map<Integer, Machine> machines = new TreeMap<>();
-  private final Map<Integer, GofkaNode> nodes = new TreeMap<>();
+  private final Map<Integer, TestNode> nodes = new TreeMap<>();
 
-  /** Each start takes place at another port. */
-  private Future<GofkaNode> start(int id, String roles, Map<String, String> discovery) {
-    Map<String, String> settings = new HashMap<>(discovery);
-    settings.put("server.id", Integer.toString(id));
-    settings.put("server.roles", roles);
-    settings.put("server.address", "127.0.0.1");
-    settings.put("server.port", Integer.toString(Ports.free()));
-    settings.put("server.data_dir", "/in/memory");
-    settings.put("server.cluster.discovery", "hazelcast");
-    settings.put("hazelcast.group", "test-" + ProcessHandle.current().pid());
-    settings.putIfAbsent("hazelcast.port", Integer.toString(Ports.free()));
-    settings.put("http.port", "-1");
-    settings.put("kafka.listeners", "PLAINTEXT://127.0.0.1:0");
-    if (roles.contains("controller")) {
-      settings.put("server.cluster.controllers", "3");
-    } else {
-      settings.remove("server.cluster.controllers");
-    }
-    Machine machine = machines.computeIfAbsent(id, made -> Machine.inMemory(clock, 1, 64 * MIB));
-    return GofkaNode.start(NodeConfigReader.read(settings), machine)
-        .onSuccess(node -> nodes.put(id, node));
+  /** Each call gives the node other ports for its next start. */
+  private TestNode node(int id, String roles, Map<String, String> discovery) {
+    TestNode node =
+        nodes
+            .computeIfAbsent(id, first -> TestNode.inMemory())
+            .with("server.id", id)
+            .with("server.roles", roles)
+            .with("server.address", "127.0.0.1")
+            .with("server.port", Ports.free())
+            .with("server.cluster.discovery", "hazelcast")
+            .with("hazelcast.group", "test-" + ProcessHandle.current().pid())
+            .with("hazelcast.port", Ports.free())
+            .with(discovery);
+    return roles.contains("controller") ? node.with("server.cluster.controllers", 3) : node;
   }
 
   @AfterEach
-  void close() throws Exception {
-    for (GofkaNode node : nodes.values()) {
-      await(node.stop());
-    }
-    for (Machine machine : machines.values()) {
-      await(machine.kill());
-      machine.close();
-    }
-  }
-
-  private Admin admin() {
-    return Admin.create(Map.of("bootstrap.servers", nodes.get(1).bootstrapAddresses().get(0)));
+  void close() {
+    TestNode.closeAll(nodes.values());
   }
 
   private static void awaitBrokers(Admin admin, Set<Integer> ids) {
@@ -91,18 +68,16 @@ class NodesFindEachOtherTest {
     Map<String, String> both = new HashMap<>(first);
     both.putAll(names);
     // Two of three controllers: the quorum needs both of them from now on.
-    await(
-        Future.all(
-            start(1, "broker, controller", both),
-            start(2, "controller", names),
-            start(3, "broker", names)));
-    try (Admin admin = admin()) {
+    TestNode.startAll(
+        List.of(
+            node(1, "broker, controller", both),
+            node(2, "controller", names),
+            node(3, "broker", names)));
+    try (Admin admin = Admin.create(nodes.get(1).client(Map.of()))) {
       awaitBrokers(admin, Set.of(1, 3));
-      await(nodes.remove(2).stop());
-      await(start(2, "controller", names));
+      node(2, "controller", names).restart();
       admin.createTopics(List.of(new NewTopic("made-by-both", 1, (short) 2))).all().get();
-      await(nodes.remove(3).stop());
-      await(start(3, "broker", names));
+      node(3, "broker", names).restart();
       Await.until(
           () -> "both replicas are in sync",
           () ->

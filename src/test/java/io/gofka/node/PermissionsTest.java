@@ -9,20 +9,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.client.Gofka;
 import io.gofka.client.GofkaException;
 import io.gofka.client.OpenTransaction;
-import io.gofka.common.MovableClock;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.security.audit.AuditLines;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
-import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -31,8 +29,6 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -46,12 +42,12 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Nodes with an authorizer, and Kafka's clients as User:ANONYMOUS. */
+@InCi
 class PermissionsTest {
   private static final String ME = "principal=\"User:ANONYMOUS\" host=127.0.0.1 ";
   private static final String AUTHORIZER = "kafka.authorizer.class.name";
@@ -59,20 +55,15 @@ class PermissionsTest {
   private static final Map<String, String> OPEN =
       with(CLOSED, "kafka.allow.everyone.if.no.acl.found", "true");
 
-  private final Map<Integer, Machine> machines = new HashMap<>();
-  private final Map<Integer, GofkaNode> nodes = new ConcurrentHashMap<>();
+  @RegisterExtension final TestNode node = node(1);
+  @RegisterExtension final TestNode second = node(2);
+  private Map<String, String> lastSettings = Map.of();
   private final AuditLines audit = new AuditLines();
 
   @AfterEach
-  void close() throws Exception {
+  void close() {
+    second.stop(); // A broker stops faster while its controller runs.
     audit.close();
-    for (GofkaNode node : nodes.values()) {
-      await(node.stop());
-    }
-    for (Machine machine : machines.values()) {
-      await(machine.kill());
-      machine.close();
-    }
   }
 
   private static Map<String, String> with(Map<String, String> settings, String... pairs) {
@@ -83,44 +74,24 @@ class PermissionsTest {
     return all;
   }
 
-  private Future<GofkaNode> launch(int id, Map<String, String> settings) {
-    Map<String, String> all =
-        with(settings, "server.id", "" + id, "server.data_dir", "/in/memory", "http.port", "-1");
-    all.putIfAbsent("kafka.listeners", "PLAINTEXT://127.0.0.1:0");
-    all.put("kafka.group.initial.rebalance.delay.ms", "0");
-    all.put("kafka.offsets.topic.num.partitions", "1");
-    all.put("kafka.transaction.state.log.num.partitions", "1");
-    Machine machine =
-        machines.computeIfAbsent(id, made -> Machine.inMemory(new MovableClock(), 1, 64 << 20));
-    return GofkaNode.start(NodeConfigReader.read(all), machine)
-        .map(
-            node -> {
-              nodes.put(id, node);
-              return node;
-            });
+  private static TestNode node(int id) {
+    return TestNode.inMemory()
+        .with("server.id", id)
+        .with("kafka.group.initial.rebalance.delay.ms", 0)
+        .with("kafka.offsets.topic.num.partitions", 1)
+        .with("kafka.transaction.state.log.num.partitions", 1)
+        .startedByTest();
   }
 
   /** Starts the only node, on the data of its last start; returns its address. */
   private String start(Map<String, String> settings) throws Exception {
-    if (nodes.containsKey(1)) {
-      await(nodes.remove(1).stop());
-    }
-    return await(launch(1, settings)).bootstrapAddresses().get(0);
+    lastSettings.keySet().forEach(node::without);
+    lastSettings = settings;
+    return node.with(settings).restart().address();
   }
 
-  private static Admin admin(String address) {
-    return Admin.create(Map.of("bootstrap.servers", address));
-  }
-
-  private static KafkaProducer<String, String> producer(String address, String transactionalId) {
-    return new KafkaProducer<>(
-        Map.of("bootstrap.servers", address, "transactional.id", transactionalId),
-        new StringSerializer(),
-        new StringSerializer());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return get(future.toCompletionStage().toCompletableFuture());
+  private Admin admin(String address) {
+    return Admin.create(node.client(Map.of("bootstrap.servers", address)));
   }
 
   private static <T> T get(java.util.concurrent.Future<T> future) throws Exception {
@@ -162,7 +133,8 @@ class PermissionsTest {
           SecurityDisabledException.class,
           () -> get(admin.createAcls(List.of(acl("ALLOW READ TOPIC a"))).all()));
     }
-    String message = assertFails(StartException.class, () -> start(CLOSED)).getMessage();
+    node.stop();
+    String message = node.with(CLOSED).refusedStart();
     assertTrue(message.contains("neither super.users nor ACLs"), message);
   }
 
@@ -225,14 +197,12 @@ class PermissionsTest {
     audit.take();
     Map<String, Object> member =
         Map.of(
-            "bootstrap.servers", address,
             "group.id", "shop-1",
             "auto.offset.reset", "earliest",
             "isolation.level", "read_committed");
     try (Admin admin = admin(address);
-        var producer = producer(address, "shop-1");
-        var consumer =
-            new KafkaConsumer<>(member, new StringDeserializer(), new StringDeserializer())) {
+        var producer = node.producer(Map.of("transactional.id", "shop-1"));
+        var consumer = node.consumer(member)) {
       producer.initTransactions();
       producer.beginTransaction();
       get(producer.send(new ProducerRecord<>("orders", "one")));
@@ -257,7 +227,7 @@ class PermissionsTest {
   void transactionWhoseIdIsHiddenIsNotTakenForAnOrphan() throws Exception {
     String address = start(OPEN);
     try (Admin admin = admin(address);
-        var producer = producer(address, "payroll-1");
+        var producer = node.producer(Map.of("transactional.id", "payroll-1"));
         Gofka gofka = Gofka.connect(address)) {
       get(admin.createTopics(topics("orders")).all());
       producer.initTransactions();
@@ -292,18 +262,18 @@ class PermissionsTest {
     controller.put("server.node_id", "one");
     controller.put("kafka.listeners", "CONTROLLER://" + tools);
     controller.put("kafka.controller.listener.names", "CONTROLLER");
-    await(Future.all(launch(1, controller), launch(2, broker)));
-    try (Admin admin = admin(nodes.get(2).bootstrapAddresses().get(0))) {
+    TestNode.startAll(List.of(node.with(controller), second.with(broker)));
+    try (Admin admin = admin(second.address())) {
       get(admin.createTopics(topics("public", "first", "second")).all());
       create(admin, "DENY ALL TOPIC first");
       assertEquals(Set.of("public", "second"), get(admin.listTopics().names()));
     }
-    await(nodes.remove(2).stop());
+    second.stop();
     try (Admin admin = Admin.create(Map.of("bootstrap.controllers", tools))) {
       create(admin, "DENY ALL TOPIC second");
       assertEquals(2, get(admin.describeAcls(AclBindingFilter.ANY).values()).size());
     }
-    try (Admin admin = admin(await(launch(2, broker)).bootstrapAddresses().get(0))) {
+    try (Admin admin = admin(second.start().address())) {
       assertEquals(Set.of("public"), get(admin.listTopics().names()));
     }
   }

@@ -1,26 +1,20 @@
 package io.gofka.node;
 
-import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.system.process.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
+@InCi
 class PortInUseTest {
-  @TempDir private Path folder;
+  @RegisterExtension final TestNode node = new TestNode().startedByTest();
 
   private ServerSocket taken;
 
@@ -34,19 +28,9 @@ class PortInUseTest {
     taken.close();
   }
 
-  private String refusal(String config) throws Exception {
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file, config.formatted(taken.getLocalPort()) + "\nserver.data_dir: " + folder + "/data\n");
-    ExecutionException failed =
-        assertThrows(
-            ExecutionException.class,
-            () ->
-                GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of()))
-                    .toCompletionStage()
-                    .toCompletableFuture()
-                    .get(LIMIT.toSeconds(), TimeUnit.SECONDS));
-    return assertInstanceOf(StartException.class, failed.getCause()).getMessage();
+  private String refusal(String config) {
+    return node.withYaml(config.formatted(taken.getLocalPort(), Ports.free(), Ports.free()))
+        .refusedStart();
   }
 
   private String listenerRefusal() {
@@ -57,7 +41,7 @@ class PortInUseTest {
 
   @Test
   void loneNodeSaysThatThePortOfItsListenerIsTaken() throws Exception {
-    String config = "kafka.listeners: PLAINTEXT://127.0.0.1:%d";
+    String config = "kafka.listeners: PLAINTEXT://127.0.0.1:%1$d";
     assertEquals(listenerRefusal(), refusal(config));
   }
 
@@ -66,8 +50,8 @@ class PortInUseTest {
   void nodeOfAClusterSaysSoBeforeItHasMetTheOthers() throws Exception {
     String config =
         """
-        server: {node_id: n1, id: 1, port: 9, cluster: {peers: {n1: "localhost:9", n2: "localhost:10"}}}
-        kafka.listeners: PLAINTEXT://127.0.0.1:%d
+        server: {node_id: n1, id: 1, port: %2$d, cluster: {peers: {n1: "localhost:%2$d", n2: "localhost:%3$d"}}}
+        kafka.listeners: PLAINTEXT://127.0.0.1:%1$d
         """;
     assertEquals(listenerRefusal(), refusal(config));
   }
@@ -77,7 +61,7 @@ class PortInUseTest {
   void highPortForOtherNodesMayBeFreeAgainSoon() throws Exception {
     String config =
         """
-        server: {node_id: n1, id: 1, port: %1$d, cluster: {peers: {n1: "localhost:%1$d", n2: "localhost:10"}}}
+        server: {node_id: n1, id: 1, port: %1$d, cluster: {peers: {n1: "localhost:%1$d", n2: "localhost:%3$d"}}}
         kafka.listeners: PLAINTEXT://127.0.0.1:0
         """;
     assertEquals(
@@ -92,9 +76,9 @@ class PortInUseTest {
   void theSameForMetricsThatSomebodyCountsOn() throws Exception {
     String config =
         """
-        server: {node_id: n1, id: 1, port: 9, cluster: {peers: {n1: "localhost:9", n2: "localhost:10"}}}
+        server: {node_id: n1, id: 1, port: %2$d, cluster: {peers: {n1: "localhost:%2$d", n2: "localhost:%3$d"}}}
         kafka.listeners: PLAINTEXT://127.0.0.1:0
-        http: {address: 127.0.0.1, port: %d}
+        http: {address: 127.0.0.1, port: %1$d}
         """;
     assertEquals(
         "http.port: the HTTP server can't listen at 127.0.0.1:"

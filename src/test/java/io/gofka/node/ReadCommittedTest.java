@@ -16,17 +16,15 @@ import io.gofka.log.message.LogAddresses;
 import io.gofka.log.message.WriteTransactionMarkers;
 import io.gofka.log.message.WriteTransactionMarkers.MarkerEpoch;
 import io.gofka.log.message.WriteTransactionMarkers.PartitionMarker;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatchBuilder;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +35,6 @@ import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeProducersResult.PartitionProducerState;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.ProducerState;
@@ -45,62 +42,30 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Transactions as Kafka's own consumer and admin client see them. Nobody coordinates transactions
  * yet: they are written over the node's bus.
  */
+@InCi
 class ReadCommittedTest {
   private static final Duration POLL = Duration.ofMillis(500);
 
-  @TempDir static Path folder;
-
-  private static GofkaNode node;
-  private static Admin admin;
+  @RegisterExtension static final TestNode NODE = new TestNode();
 
   private final Map<Long, Integer> sequences = new HashMap<>();
   private TopicIdPartition partition;
-
-  @BeforeAll
-  static void start() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file,
-        """
-        server:
-          data_dir: %s
-        kafka:
-          listeners: PLAINTEXT://127.0.0.1:%d
-        """
-            .formatted(folder.resolve("data"), port));
-    node = await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
-    admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    admin.close();
-    await(node.stop());
-  }
-
-  private static String bootstrap() {
-    return String.join(",", node.bootstrapAddresses());
-  }
 
   private void create(String topic) throws Exception {
     NewTopic wanted = new NewTopic(topic, 1, (short) 1);
     wanted.configs(Map.of("internal.segment.bytes", "2000", "index.interval.bytes", "200"));
     Uuid id =
-        admin.createTopics(List.of(wanted)).topicId(topic).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        NODE.admin()
+            .createTopics(List.of(wanted))
+            .topicId(topic)
+            .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
     partition =
         new TopicIdPartition(
             new UUID(id.getMostSignificantBits(), id.getLeastSignificantBits()), topic, 0);
@@ -124,14 +89,15 @@ class ReadCommittedTest {
     ByteBuf batch = builder.build();
     List<AppendResult> results =
         await(
-            node.bus()
+            NODE.running()
+                .bus()
                 .request(
-                    LogAddresses.LOG_APPEND.at(node.shards().of(partition)),
+                    LogAddresses.LOG_APPEND.at(NODE.running().shards().of(partition)),
                     new AppendRecords(
                         List.of(new PartitionAppend(partition, batch)),
                         Origin.COORDINATOR,
                         (short) -1,
-                        10_000)));
+                        Hang.LIMIT_MS)));
     batch.release();
     assertEquals(ErrorCode.NONE, results.get(0).error());
   }
@@ -141,26 +107,23 @@ class ReadCommittedTest {
         new PartitionMarker(partition, producer, (short) 0, MarkerEpoch.SAME, 0, type);
     List<WriteTransactionMarkers.Written> written =
         await(
-            node.bus()
+            NODE.running()
+                .bus()
                 .request(
-                    LogAddresses.LOG_WRITE_MARKERS.at(node.shards().of(partition)),
+                    LogAddresses.LOG_WRITE_MARKERS.at(NODE.running().shards().of(partition)),
                     new WriteTransactionMarkers(List.of(marker))));
     assertEquals(ErrorCode.NONE, written.get(0).error());
   }
 
   private KafkaConsumer<String, String> consumer(String isolationLevel) {
     KafkaConsumer<String, String> consumer =
-        new KafkaConsumer<>(
+        NODE.consumer(
             Map.of(
-                "bootstrap.servers",
-                bootstrap(),
                 "isolation.level",
                 isolationLevel,
                 // Small fetches begin and end in the middle of transactions.
                 "max.partition.fetch.bytes",
-                300),
-            new StringDeserializer(),
-            new StringDeserializer());
+                300));
     consumer.assign(List.of(kafkas()));
     consumer.seekToBeginning(List.of(kafkas()));
     return consumer;
@@ -243,7 +206,7 @@ class ReadCommittedTest {
     write(1, false, "plain", "plain");
     write(2, true, "open");
     PartitionProducerState state =
-        admin
+        NODE.admin()
             .describeProducers(List.of(kafkas()))
             .partitionResult(kafkas())
             .get(LIMIT.toSeconds(), TimeUnit.SECONDS);

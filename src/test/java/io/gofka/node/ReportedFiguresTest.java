@@ -14,79 +14,44 @@ import io.gofka.dashboard.cluster.RecordJson;
 import io.gofka.dashboard.cluster.ReportSource;
 import io.gofka.dashboard.cluster.TestCluster;
 import io.gofka.metadata.image.ImageAddresses;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.support.TestLoop;
+import io.gofka.support.TestNode;
+import io.gofka.system.process.Await;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The figures that a node reports, compared with what Kafka's own clients have done. */
+@InCi
 class ReportedFiguresTest {
-  @TempDir static Path folder;
 
-  private static GofkaNode node;
-  private static Admin admin;
-  private static Vertx vertx;
+  @RegisterExtension static final TestNode NODE = new TestNode();
   private static TestLoop page;
   private static TestCluster cluster;
   private static List<ReportSource<?>> sources;
 
   @BeforeAll
   static void start() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file,
-        """
-        server:
-          data_dir: %s
-        http:
-          port: -1
-        kafka:
-          listeners: PLAINTEXT://127.0.0.1:%d
-        """
-            .formatted(folder.resolve("data"), port));
-    vertx = GofkaNode.makeVertx();
-    node = await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of()), () -> vertx));
-    admin = Admin.create(Map.of("bootstrap.servers", bootstrap()));
+    Vertx vertx = NODE.running().vertx();
     page = new TestLoop(vertx);
     cluster = new TestCluster();
-    sources = new FiguresArea(vertx, node.bus(), cluster).sources();
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    admin.close();
-    await(node.stop());
-  }
-
-  private static String bootstrap() {
-    return String.join(",", node.bootstrapAddresses());
+    sources = new FiguresArea(vertx, NODE.running().bus(), cluster).sources();
   }
 
   private static JsonObject read(String section) throws Exception {
@@ -95,7 +60,10 @@ class ReportedFiguresTest {
 
   private static JsonObject read(String section, JsonObject interest) throws Exception {
     cluster.image =
-        await(node.bus().request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
+        await(
+            NODE.running()
+                .bus()
+                .request(ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()));
     String self = cluster.image.nodeIds().firstKey();
     if (!cluster.nodes.containsKey(self)) {
       cluster.node(self, cluster.image.nodeIds().get(self), Set.of(), new JsonObject());
@@ -116,7 +84,7 @@ class ReportedFiguresTest {
 
   private static JsonObject readUntil(
       String section, JsonObject interest, Predicate<JsonObject> expected) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    long deadline = System.nanoTime() + Hang.LIMIT.toNanos();
     JsonObject last = read(section, interest);
     while (!expected.test(last)) {
       assertTrue(System.nanoTime() < deadline, section + " is still " + last);
@@ -126,13 +94,13 @@ class ReportedFiguresTest {
   }
 
   private static void create(String topic, int partitions) throws Exception {
-    admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1))).all().get();
+    NODE.admin().createTopics(List.of(new NewTopic(topic, partitions, (short) 1))).all().get();
   }
 
   private static void produce(String topic, int partition, int records) throws Exception {
     try (KafkaProducer<byte[], byte[]> producer =
         new KafkaProducer<>(
-            Map.of("bootstrap.servers", bootstrap(), "client.id", "shop"),
+            NODE.client(Map.of("client.id", "shop")),
             new ByteArraySerializer(),
             new ByteArraySerializer())) {
       for (int i = 0; i < records; i++) {
@@ -162,7 +130,7 @@ class ReportedFiguresTest {
     assertEquals(200, orders.getJsonObject("1").getLong("end"));
     assertEquals(0, orders.getJsonObject("0").getLong("end"));
     assertTrue(orders.getJsonObject("1").getLong("size") > 200L * "value 0".length());
-    admin.deleteTopics(List.of("orders")).all().get();
+    NODE.admin().deleteTopics(List.of("orders")).all().get();
     readUntil("partitions", all -> !all.containsKey("orders"));
   }
 
@@ -170,17 +138,32 @@ class ReportedFiguresTest {
   void producersAndSamplesShowWhoHasWrittenWhat() throws Exception {
     create("watched", 2);
     JsonObject interest = new JsonObject().put("topics", new JsonArray().add("watched"));
-    read("producers", interest);
-    read("samples", interest);
-    produce("watched", 1, 30);
-    JsonObject samples = readUntil("samples", interest, all -> !all.isEmpty());
+
+    JsonObject samples = readAroundRecords("samples", interest);
     JsonObject first = samples.getJsonObject("watched").getJsonArray("1").getJsonObject(0);
-    assertEquals("key " + first.getLong("offset"), first.getString("key"));
+    assertEquals("key " + first.getLong("offset") % 30, first.getString("key"));
     assertEquals("shop", first.getString("client"));
-    JsonObject producers = readUntil("producers", interest, all -> !all.isEmpty());
+    JsonObject producers = readAroundRecords("producers", interest);
     double rate = producers.getJsonObject("watched").getJsonObject("shop").getDouble("1");
     assertTrue(rate > 30 / 6.0 && rate <= 30, "30 records in one to five seconds: " + rate);
     assertEquals(new JsonObject(), read("samples"));
+  }
+
+  /**
+   * Watches the section while 30 records are produced. A section covers only the last seconds, so
+   * it is empty if the records took longer, and then the watch begins again.
+   */
+  private static JsonObject readAroundRecords(String section, JsonObject interest) {
+    JsonObject shown = new JsonObject();
+    Await.until(
+        section + " shows the records",
+        () -> {
+          read(section); // Ends the watch.
+          read(section, interest);
+          produce("watched", 1, 30);
+          return !shown.mergeIn(read(section, interest)).isEmpty();
+        });
+    return shown;
   }
 
   @Test
@@ -190,7 +173,7 @@ class ReportedFiguresTest {
     readUntil("traffic", now -> now.getInteger("connections") > 0);
     try (KafkaProducer<byte[], byte[]> producer =
         new KafkaProducer<>(
-            Map.of("bootstrap.servers", bootstrap(), "client.id", "till"),
+            NODE.client(Map.of("client.id", "till")),
             new ByteArraySerializer(),
             new ByteArraySerializer())) {
       JsonObject traffic =
@@ -233,10 +216,7 @@ class ReportedFiguresTest {
           sources.forEach(ReportSource::rest);
           return Future.succeededFuture();
         });
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (countsErrors()) {
-      assertTrue(System.nanoTime() < deadline, "errors are still counted");
-    }
+    Await.until("errors are no longer counted", () -> !countsErrors());
     causeError();
     assertFalse(countsErrors());
   }
@@ -244,13 +224,14 @@ class ReportedFiguresTest {
   private static void causeError() {
     assertThrows(
         ExecutionException.class,
-        () -> admin.describeTopics(List.of("missing")).allTopicNames().get());
+        () -> NODE.admin().describeTopics(List.of("missing")).allTopicNames().get());
   }
 
   private static boolean countsErrors() throws Exception {
     MeasureTraffic.Traffic traffic =
         await(
-            node.bus()
+            NODE.running()
+                .bus()
                 .request(
                     NetworkAddresses.TRAFFIC_MEASURE.at(0),
                     new MeasureTraffic(Errors.AS_BEFORE, false)));

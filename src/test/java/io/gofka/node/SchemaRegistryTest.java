@@ -8,18 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.MovableClock;
 import io.gofka.metadata.image.ImageAddresses;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.schema.Mode;
 import io.gofka.schema.Registry;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.Schema;
 import io.gofka.schema.SchemaType;
 import io.gofka.schema.Version;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Future;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,70 +28,58 @@ import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The registries of three brokers in this process. Each test begins without {@code _schemas}. */
+@InCi
 class SchemaRegistryTest {
   private static final String TOPIC = "_schemas";
-  private static final List<Machine> MACHINES = new ArrayList<>();
-  private static final List<GofkaNode> BROKERS = new ArrayList<>();
+  private static final List<TestNode> NODES = new ArrayList<>();
+  private static final List<TestNode> BROKERS = new ArrayList<>();
   private static Admin admin;
 
   @BeforeAll
-  static void start() throws Exception {
+  static void start() {
     int port = Ports.free();
-    await(start(100, port, Map.of("server.roles", "controller")));
-    var broker = Map.of("server.roles", "broker", "broker.controller_address", "127.0.0.1:" + port);
-    List<Future<GofkaNode>> starting =
-        List.of(
-            start(1, Ports.free(), broker),
-            start(2, Ports.free(), broker),
-            start(3, Ports.free(), broker));
-    BROKERS.addAll(await(Future.all(starting)).list());
-    admin = Admin.create(bootstrap());
+    node(100, "controller", port).start();
+    for (int id = 1; id <= 3; id++) {
+      BROKERS.add(
+          node(id, "broker", Ports.free()).with("broker.controller_address", "127.0.0.1:" + port));
+    }
+    TestNode.startAll(BROKERS);
+    admin = BROKERS.get(0).admin();
+    Await.until(
+        "three brokers are active", () -> admin.describeCluster().nodes().get().size() == 3);
   }
 
-  private static Future<GofkaNode> start(int id, int port, Map<String, String> role) {
-    Map<String, String> settings = new HashMap<>(role);
-    settings.putAll(
-        Map.of(
-            "server.id",
-            String.valueOf(id),
-            "server.address",
-            "127.0.0.1",
-            "server.port",
-            String.valueOf(port),
-            "server.data_dir",
-            "/gofka/" + id,
-            "server.initial_backoff",
-            "20ms",
-            "http.port",
-            "-1",
-            "kafka.transaction.state.log.num.partitions",
-            "1",
-            "kafka.listeners",
-            "PLAINTEXT://127.0.0.1:" + Ports.free()));
-    Machine machine = Machine.inMemory(new MovableClock(), 1, 200 << 20);
-    MACHINES.add(machine);
-    return GofkaNode.start(NodeConfigReader.read(settings), machine);
+  private static TestNode node(int id, String role, int port) {
+    TestNode node =
+        new TestNode(Machine.inMemory(new MovableClock(), 1, 200 << 20))
+            .with("server.id", id)
+            .with("server.roles", role)
+            .with("server.address", "127.0.0.1")
+            .with("server.port", port)
+            .with("server.initial_backoff", "20ms")
+            .with("kafka.transaction.state.log.num.partitions", 1);
+    NODES.add(node);
+    return node;
   }
 
   @AfterEach
   void deleteTopic() throws Exception {
     admin.deleteTopics(List.of(TOPIC)).all().get();
     // The leader learns of that a moment later, and answers from the old topic until then.
-    for (GofkaNode broker : BROKERS) {
+    for (TestNode broker : BROKERS) {
       Await.until(
           "the broker knows of the deletion",
           () ->
               await(
                       broker
+                          .running()
                           .bus()
                           .request(
                               ImageAddresses.METADATA_IMAGE, new ImageAddresses.CurrentImage()))
@@ -101,10 +89,9 @@ class SchemaRegistryTest {
   }
 
   @AfterAll
-  static void stop() throws Exception {
-    admin.close();
-    await(Future.join(MACHINES.stream().map(Machine::kill).toList()));
-    MACHINES.forEach(Machine::close);
+  static void stop() {
+    NODES.forEach(TestNode::kill);
+    TestNode.closeAll(NODES);
   }
 
   @Test
@@ -147,8 +134,7 @@ class SchemaRegistryTest {
   void topicOfKafkaClientsIsReadAndThenHandedOver() throws Exception {
     createCompacted(1);
     assertTrue(refusal(register(1, "a", 200)).getMessage().contains("hand the topic over"));
-    try (var producer =
-        new KafkaProducer<>(bootstrap(), new StringSerializer(), new StringSerializer())) {
+    try (var producer = BROKERS.get(0).producer(Map.of())) {
       for (int id = 1_001; id <= 1_003; id++) {
         producer.send(versionOfOthers(id)).get();
         assertEquals("\"int\"", await(registry(0).schema(id)).text());
@@ -164,10 +150,8 @@ class SchemaRegistryTest {
   @Test
   void onlyCommittedTransactionsOfAMirrorCount() throws Exception {
     createCompacted(1);
-    Map<String, Object> settings = new HashMap<>(bootstrap());
-    settings.putAll(Map.of("transactional.id", "mirror", "retry.backoff.ms", 10));
-    try (var mirror =
-        new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer())) {
+    Map<String, Object> settings = Map.of("transactional.id", "mirror", "retry.backoff.ms", 10);
+    try (var mirror = BROKERS.get(0).producer(settings)) {
       mirror.initTransactions();
       mirror.beginTransaction();
       mirror.send(versionOfOthers(901)).get();
@@ -211,12 +195,8 @@ class SchemaRegistryTest {
     admin.createTopics(List.of(topic.configs(Map.of("cleanup.policy", "compact")))).all().get();
   }
 
-  private static Map<String, Object> bootstrap() {
-    return Map.of("bootstrap.servers", BROKERS.get(0).bootstrapAddresses().get(0));
-  }
-
   private static Registry registry(int broker) {
-    return BROKERS.get(broker).registry().orElseThrow();
+    return BROKERS.get(broker).running().registry().orElseThrow();
   }
 
   private static Schema schema(int number) {

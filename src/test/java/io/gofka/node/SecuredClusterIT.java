@@ -1,27 +1,19 @@
 package io.gofka.node;
 
-import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.gofka.common.tls.CertificateAuthority;
 import io.gofka.common.tls.Identity;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
-import io.vertx.core.Future;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -42,42 +34,35 @@ class SecuredClusterIT {
 
   @TempDir Path folder;
 
-  private final Map<Integer, GofkaNode> nodes = new ConcurrentHashMap<>();
   private final List<Integer> ports = IDS.stream().map(id -> Ports.free()).toList();
   private final List<String> listeners =
       IDS.stream().map(id -> "127.0.0.1:" + Ports.free()).toList();
   private final Map<String, Object> client =
       Map.of("bootstrap.servers", String.join(",", listeners));
 
+  private final List<TestNode> nodes = IDS.stream().map(this::node).toList();
+
   @AfterEach
-  void stop() throws Exception {
-    await(Future.join(nodes.values().stream().map(GofkaNode::stop).toList()));
+  void stop() {
+    TestNode.closeAll(nodes);
   }
 
-  private static void await(Future<?> future) throws Exception {
-    future.toCompletionStage().toCompletableFuture().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private Future<GofkaNode> start(int id, Map<String, String> protection) {
-    Map<String, String> settings = new HashMap<>(protection);
-    settings.put("server.id", Integer.toString(id));
-    settings.put("server.address", "127.0.0.1");
-    settings.put("server.port", ports.get(id - 1).toString());
-    settings.put("server.data_dir", folder.resolve("node-" + id).toString());
-    settings.put(
-        "server.cluster.peers",
+  private TestNode node(int id) {
+    String peers =
         IDS.stream()
             .map(each -> "gofka-" + each + "=127.0.0.1:" + ports.get(each - 1))
-            .collect(Collectors.joining(",")));
-    settings.put("http.port", "-1");
-    settings.put("kafka.listeners", "PLAINTEXT://" + listeners.get(id - 1));
-    return GofkaNode.start(NodeConfigReader.read(settings)).onSuccess(node -> nodes.put(id, node));
+            .collect(Collectors.joining(","));
+    return new TestNode()
+        .with("server.id", id)
+        .with("server.address", "127.0.0.1")
+        .with("server.port", ports.get(id - 1))
+        .with("server.cluster.peers", peers)
+        .with("kafka.listeners", "PLAINTEXT://" + listeners.get(id - 1));
   }
 
   private void startAll(Map<String, String> protection) throws Exception {
-    List<Future<GofkaNode>> starting = new ArrayList<>();
-    IDS.forEach(id -> starting.add(start(id, protection)));
-    await(Future.all(starting));
+    nodes.forEach(node -> node.with(protection));
+    TestNode.startAll(nodes);
     try (Admin admin = Admin.create(client)) {
       Await.until("three brokers", () -> admin.describeCluster().nodes().get().size() == 3);
       NewTopic topic =
@@ -107,9 +92,8 @@ class SecuredClusterIT {
             Map.of(SECRET, OLD),
             Map.of(SECRET, NEW + "," + OLD),
             Map.of(SECRET, NEW))) {
-      for (int id : IDS) {
-        await(nodes.remove(id).stop());
-        await(start(id, step));
+      for (TestNode node : nodes) {
+        node.without(SECRET + "_required").with(step).restart();
         assertReplicates();
       }
     }
@@ -132,15 +116,12 @@ class SecuredClusterIT {
             trust.toString());
     assertEquals(
         "server.cluster.tls: the file " + keys + " (server.cluster.tls.keystore) doesn't exist.",
-        assertThrows(ExecutionException.class, () -> await(start(1, protection)))
-            .getCause()
-            .getMessage());
+        nodes.get(0).with(protection).refusedStart());
     Files.writeString(keys, node.keyPem() + node.chainPem());
 
     startAll(protection);
     assertReplicates();
-    await(nodes.remove(1).stop());
-    await(start(1, protection));
+    nodes.get(0).restart();
 
     assertReplicates();
   }

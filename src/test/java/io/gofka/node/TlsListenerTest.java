@@ -2,7 +2,6 @@ package io.gofka.node;
 
 import static io.gofka.common.tls.TestCertificates.pem;
 import static io.gofka.common.tls.TestCertificates.write;
-import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -17,12 +16,14 @@ import io.gofka.common.tls.Identity;
 import io.gofka.common.tls.LogLines;
 import io.gofka.common.tls.TestCertificates;
 import io.gofka.common.tls.TlsSettings;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.Hang;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.TestNode;
+import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.netty.handler.ssl.OpenSsl;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -30,11 +31,9 @@ import java.nio.file.Path;
 import java.security.cert.Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import javax.net.ssl.SSLSocket;
@@ -63,11 +62,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Kafka's clients at the TLS listeners of one node, with each implementation of TLS. */
 @ParameterizedClass
 @ValueSource(strings = {"BoringSSL", "SunJSSE"})
+@InCi
 class TlsListenerTest {
   private static final TestCertificates CA = new TestCertificates("CA");
   private static final Map<String, String> ALICE = CA.trusting(CA.client("CN=alice,O=Shop"));
   private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
-  private static final byte[] API_VERSIONS = {0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 7, -1, -1};
 
   /** Asks for certificates. */
   private static final int STRICT = Ports.free();
@@ -79,7 +78,7 @@ class TlsListenerTest {
   private static final int CONTROLLER = Ports.free();
 
   @TempDir static Path folder;
-  private static GofkaNode node;
+  private static TestNode node;
 
   private final LogLines log = new LogLines(KafkaServerVerticle.class);
 
@@ -87,12 +86,8 @@ class TlsListenerTest {
 
   @BeforeParameterizedClassInvocation
   static void start(String provider) throws Exception {
-    Path file =
-        write(
-            folder.resolve("node.yaml"),
-            """
-            server.data_dir: %s
-            http.port: -1
+    String yaml =
+        """
             kafka:
               listeners: SSL://127.0.0.1:%d,OLD_ONE://127.0.0.1:%d,PLAINTEXT://127.0.0.1:%d,TOOLS://127.0.0.1:%d
               controller.listener.names: TOOLS
@@ -107,25 +102,21 @@ class TlsListenerTest {
               ssl.principal.mapping.rules: RULE:^CN=(.*),O=Shop$/$1/
               listener.name.old_one.ssl.enabled.protocols: TLSv1.2
             """
-                .formatted(
-                    folder.resolve(provider),
-                    STRICT,
-                    OLD,
-                    PLAIN,
-                    CONTROLLER,
-                    write(folder.resolve("node.pem"), pem(CA.node("first"))),
-                    write(folder.resolve("ca.pem"), CA.ca().chainPem()),
-                    provider));
-    node = start(file, Map.of("KAFKA_LISTENER_NAME_OLD__ONE_SSL_CLIENT_AUTH", "none"));
-  }
-
-  private static GofkaNode start(Path file, Map<String, String> environment) throws Exception {
-    return await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), environment)));
+            .formatted(
+                STRICT,
+                OLD,
+                PLAIN,
+                CONTROLLER,
+                write(folder.resolve("node.pem"), pem(CA.node("first"))),
+                write(folder.resolve("ca.pem"), CA.ca().chainPem()),
+                provider);
+    node = new TestNode().withYaml(yaml);
+    node.withEnvironment(Map.of("KAFKA_LISTENER_NAME_OLD__ONE_SSL_CLIENT_AUTH", "none")).start();
   }
 
   @AfterParameterizedClassInvocation
   static void stop() throws Exception {
-    await(node.stop());
+    node.close();
   }
 
   @AfterEach
@@ -134,7 +125,7 @@ class TlsListenerTest {
   }
 
   private static Map<String, Object> client(int port, Map<String, String> tls, String... more) {
-    Map<String, Object> settings = new HashMap<>(tls);
+    Map<String, Object> settings = node.client(tls);
     settings.put("bootstrap.servers", "127.0.0.1:" + port);
     for (int i = 0; i < more.length; i += 2) {
       settings.put(more[i], more[i + 1]);
@@ -173,16 +164,12 @@ class TlsListenerTest {
   private static SSLSocket connect(int port, Map<String, String> tls) throws IOException {
     var sockets = FileTls.load(TlsSettings.of(tls), "Test").current().context().getSocketFactory();
     SSLSocket socket = (SSLSocket) sockets.createSocket("127.0.0.1", port);
-    socket.setSoTimeout(60_000);
+    socket.setSoTimeout(Hang.LIMIT_MS);
     return socket;
   }
 
   private static void ask(Socket socket) throws IOException {
-    socket.getOutputStream().write(API_VERSIONS);
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    int bytes = in.readInt();
-    assertEquals(7, in.readInt());
-    in.skipNBytes(bytes - Integer.BYTES);
+    new WireClient(socket).apiVersions();
   }
 
   @Test
@@ -333,11 +320,7 @@ class TlsListenerTest {
 
   @Test
   void nodeDoesNotStartWithSettingsThatCannotWork() {
-    Path file =
-        write(
-            folder.resolve("wrong.yaml"),
-            "server.data_dir: %s\nhttp.port: -1\nkafka.listeners: SSL://127.0.0.1:0\n"
-                .formatted(folder.resolve("wrong")));
+
     String location = "KAFKA_SSL_KEYSTORE_LOCATION";
     Path expired = write(folder.resolve("expired.pem"), pem(CA.expired("CN=old")));
     Map.of(
@@ -347,9 +330,10 @@ class TlsListenerTest {
             Map.of(location, folder + "/node.pem", "KAFKA_SSL_CLIENT_AUTH", "requested"))
         .forEach(
             (reason, environment) -> {
-              String message =
-                  assertThrows(Exception.class, () -> start(file, environment)).getMessage();
-              assertTrue(message.contains("listener SSL can't use TLS: " + reason), message);
+              try (TestNode wrong = new TestNode().with("kafka.listeners", "SSL://127.0.0.1:0")) {
+                String message = wrong.withEnvironment(environment).refusedStart();
+                assertTrue(message.contains("listener SSL can't use TLS: " + reason), message);
+              }
             });
   }
 

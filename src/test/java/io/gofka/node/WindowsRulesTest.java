@@ -1,15 +1,14 @@
 package io.gofka.node;
 
 import static io.gofka.support.Hang.LIMIT;
-import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.MovableClock;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.disk.StrictDisks;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.Ports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,22 +20,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionReplica;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A whole node on disks with the rules of Windows and macOS. */
+@InCi
 class WindowsRulesTest {
   private static final int RECORDS = 8;
   private static final String A = Path.of("/a").toAbsolutePath().toString();
@@ -44,38 +39,27 @@ class WindowsRulesTest {
 
   private final MovableClock clock = new MovableClock();
   private final StrictDisks disks = new StrictDisks(clock);
-  private final Machine machine = new Machine(Optional.of(clock), 2, disks, Optional.empty());
-  private final String address = "127.0.0.1:" + Ports.free();
   private final Map<String, Object> client =
       Map.of(
-          "bootstrap.servers", address,
           "auto.offset.reset", "earliest",
           "fetch.max.wait.ms", 10,
           "linger.ms", 0,
           "retry.backoff.ms", 10);
-  private GofkaNode node;
-  private Admin admin;
 
-  @BeforeEach
-  void start() throws Exception {
-    Map<String, String> settings =
-        Map.of(
-            "server.data_dir", A,
-            "http.port", "0",
-            "kafka.log.dirs", A + "," + B,
-            "kafka.auto.create.topics.enable", "false",
-            "kafka.log.segment.delete.delay.ms", "1",
-            "kafka.log.cleaner.backoff.ms", "20",
-            "kafka.metadata.log.max.record.bytes.between.snapshots", "200",
-            "kafka.listeners", "PLAINTEXT://" + address);
-    node = await(GofkaNode.start(NodeConfigReader.read(settings), machine));
-    admin = Admin.create(client);
-  }
+  @RegisterExtension
+  final TestNode node =
+      new TestNode(new Machine(Optional.of(clock), 2, disks, Optional.empty()))
+          .with("server.data_dir", A)
+          .with("http.port", 0)
+          .with("kafka.log.dirs", A + "," + B)
+          .with("kafka.auto.create.topics.enable", false)
+          .with("kafka.log.segment.delete.delay.ms", 1)
+          .with("kafka.log.cleaner.backoff.ms", 20)
+          .with("kafka.metadata.log.max.record.bytes.between.snapshots", 200);
 
   @AfterEach
   void stop() throws Exception {
-    admin.close(Duration.ZERO);
-    await(node.stop());
+    node.stop();
     assertEquals(List.of(), disks.refused());
     assertEquals(List.of(), disks.openFiles(), "a test's folder could not be removed");
   }
@@ -88,7 +72,10 @@ class WindowsRulesTest {
             "cleanup.policy", policy,
             "gofka.durability", "fsync",
             "min.cleanable.dirty.ratio", "0.01");
-    admin.createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(configs))).all().get();
+    node.admin()
+        .createTopics(List.of(new NewTopic(topic, 1, (short) 1).configs(configs)))
+        .all()
+        .get();
   }
 
   private static List<String> values(String topic, int from) {
@@ -98,8 +85,7 @@ class WindowsRulesTest {
   }
 
   private void fill(List<String> topics) throws Exception {
-    try (var producer =
-        new KafkaProducer<>(client, new StringSerializer(), new StringSerializer())) {
+    try (var producer = node.producer(client)) {
       for (String topic : topics) {
         for (String value : values(topic, 0)) {
           producer
@@ -110,10 +96,6 @@ class WindowsRulesTest {
     }
   }
 
-  private KafkaConsumer<String, String> consumer() {
-    return new KafkaConsumer<>(client, new StringDeserializer(), new StringDeserializer());
-  }
-
   private static TopicPartition partition(String topic) {
     return new TopicPartition(topic, 0);
   }
@@ -121,7 +103,7 @@ class WindowsRulesTest {
   private List<String> read(String topic) {
     List<TopicPartition> partition = List.of(partition(topic));
     List<String> values = new ArrayList<>();
-    try (var consumer = consumer()) {
+    try (var consumer = node.consumer(client)) {
       consumer.assign(partition);
       long end = consumer.endOffsets(partition).get(partition(topic));
       while (consumer.position(partition(topic)) < end) {
@@ -132,13 +114,14 @@ class WindowsRulesTest {
   }
 
   private void move(String topic, String directory) throws Exception {
-    int broker = admin.describeCluster().nodes().get().iterator().next().id();
+    int broker = node.admin().describeCluster().nodes().get().iterator().next().id();
     var replica = new TopicPartitionReplica(topic, 0, broker);
-    admin.alterReplicaLogDirs(Map.of(replica, directory)).all().get();
+    node.admin().alterReplicaLogDirs(Map.of(replica, directory)).all().get();
     Await.until(
         topic + " is in " + directory,
         () -> {
-          var where = admin.describeReplicaLogDirs(List.of(replica)).all().get().get(replica);
+          var where =
+              node.admin().describeReplicaLogDirs(List.of(replica)).all().get().get(replica);
           return directory.equals(where.getCurrentReplicaLogDir())
               && where.getFutureReplicaLogDir() == null;
         });
@@ -162,7 +145,7 @@ class WindowsRulesTest {
     CompletableFuture<Void> reading =
         CompletableFuture.runAsync(
             () -> {
-              try (var consumer = consumer()) {
+              try (var consumer = node.consumer(client)) {
                 consumer.assign(topics.stream().map(WindowsRulesTest::partition).toList());
                 while (!done.get()) {
                   if (!consumer.poll(Duration.ofMillis(10)).isEmpty()) {
@@ -176,8 +159,11 @@ class WindowsRulesTest {
       fill(topics);
       move("moved", A);
       move("moved", B);
-      admin.deleteRecords(Map.of(partition("cut"), RecordsToDelete.beforeOffset(5))).all().get();
-      admin.deleteTopics(List.of("deleted")).all().get();
+      node.admin()
+          .deleteRecords(Map.of(partition("cut"), RecordsToDelete.beforeOffset(5)))
+          .all()
+          .get();
+      node.admin().deleteTopics(List.of("deleted")).all().get();
       create("deleted", "delete");
       fill(List.of("deleted"));
       assertEquals(values("cut", 5), read("cut"));
@@ -187,7 +173,7 @@ class WindowsRulesTest {
           .advance(Duration.ofDays(8))
           .toCompletableFuture()
           .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-      var first = admin.listOffsets(Map.of(partition("expiring"), OffsetSpec.earliest()));
+      var first = node.admin().listOffsets(Map.of(partition("expiring"), OffsetSpec.earliest()));
       assertEquals(RECORDS, first.partitionResult(partition("expiring")).get().offset());
       Await.until("the log is compacted", () -> read("compacted").size() <= 2);
       Await.until(
@@ -200,7 +186,7 @@ class WindowsRulesTest {
     assertTrue(stored(A + "/metadata").stream().anyMatch(name -> name.endsWith(".snapshot")));
 
     stop();
-    start();
+    node.start();
     assertTrue(read("compacted").containsAll(values("compacted", RECORDS - 1)));
     assertEquals(List.of(), read("expiring"));
   }
@@ -216,16 +202,15 @@ class WindowsRulesTest {
       move(topic, B);
     }
     assertTrue(stored(B + "/logs").containsAll(List.of("Orders-0", "con-0", longest + "-0")));
-    admin.deleteTopics(List.of("Orders", "AUX.x")).all().get();
+    node.admin().deleteTopics(List.of("Orders", "AUX.x")).all().get();
     create("Orders", "delete");
     create("AUX.x", "delete");
     fill(List.of("Orders", "AUX.x"));
     move("ORDERS", A);
 
-    admin.close(Duration.ZERO);
-    await(machine.kill());
+    node.kill();
     disks.losePower();
-    start();
+    node.start();
     for (String topic : topics) {
       assertEquals(values(topic, 0), read(topic));
     }

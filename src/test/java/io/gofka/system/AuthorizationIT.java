@@ -11,10 +11,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import io.gofka.broker.api.MessageText;
-import io.gofka.common.MovableClock;
-import io.gofka.node.GofkaNode;
-import io.gofka.node.Machine;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.platform.security.audit.AuditLines;
 import io.gofka.protocol.ApiKey;
 import io.gofka.protocol.ApiMessage;
@@ -22,6 +18,8 @@ import io.gofka.protocol.Wire;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.support.TestNode;
+import io.gofka.support.WireClient;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -80,6 +78,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -111,20 +110,18 @@ class AuthorizationIT {
 
   private static final String GOFKA = "127.0.0.1:" + Ports.free();
   private static final String KAFKA = "127.0.0.1:" + Ports.free();
-  private static final Machine MACHINE = Machine.inMemory(new MovableClock(), 1, 64 << 20);
-  private static GofkaNode gofka;
+  @RegisterExtension static final TestNode NODE = TestNode.inMemory().startedByTest();
   private static Broker kafka;
 
   @BeforeAll
   static void start() throws Exception {
     String controller = "127.0.0.1:" + Ports.free();
     BrokerSettings apache = BrokerSettings.ofCluster("authorization", "512m");
-    Map<String, String> node =
-        new HashMap<>(Map.of("server.id", "1", "server.data_dir", "/in/memory", "http.port", "-1"));
-    node.put("kafka.listeners", "SASL_PLAINTEXT://" + GOFKA);
+
+    NODE.with("kafka.listeners", "SASL_PLAINTEXT://" + GOFKA);
     for (var setting : sharedSettings().entrySet()) {
       apache = apache.with(setting.getKey(), setting.getValue());
-      node.put("kafka." + setting.getKey(), setting.getValue());
+      NODE.with("kafka." + setting.getKey(), setting.getValue());
     }
     String listeners = "SASL_PLAINTEXT://%s,CONTROLLER://%s,PLAINTEXT://127.0.0.1:%d";
     kafka =
@@ -137,7 +134,7 @@ class AuthorizationIT {
                     "SASL_PLAINTEXT:SASL_PLAINTEXT,CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT")
                 .with("super.users", "User:admin;User:ANONYMOUS")); // Kafka's own connections.
     kafka.launch();
-    gofka = GofkaNode.start(NodeConfigReader.read(node), MACHINE).await();
+    NODE.start();
     prepare(GOFKA);
     kafka.awaitReady();
     prepare(KAFKA);
@@ -199,10 +196,6 @@ class AuthorizationIT {
     if (kafka != null) {
       kafka.close();
     }
-    if (gofka != null) {
-      gofka.stop().await();
-    }
-    MACHINE.close();
   }
 
   // ---- beside Apache Kafka

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.ProcessStats;
-import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;
@@ -147,26 +147,19 @@ class HostileInputIT {
   }
 
   private static void assertAnswers(Socket socket, int correlationId) throws IOException {
-    var in = new DataInputStream(socket.getInputStream());
-    int size = in.readInt();
-    assertEquals(correlationId, in.readInt());
-    in.readNBytes(size - 4);
+    assertEquals(correlationId, WireClient.readFrame(socket).getInt());
   }
 
   private static List<ApiKeys> servedApis() throws IOException {
     var apis = new ArrayList<ApiKeys>();
     try (var socket = connect()) {
-      socket.getOutputStream().write(apiVersions(1));
-      var in = new DataInputStream(socket.getInputStream());
-      in.readInt();
-      in.readInt();
-      assertEquals(0, in.readShort());
-      for (int count = in.readInt(); count > 0; count--) {
-        short key = in.readShort();
+      var versions = new WireClient(socket).apiVersions();
+      assertEquals(0, versions.errorCode());
+      for (var api : versions.apiKeys()) {
+        short key = api.apiKey();
         if (ApiKeys.hasId(key)) { // HostileFrames adds Gofka's own keys.
           apis.add(ApiKeys.forId(key));
         }
-        in.readInt();
       }
     }
     return apis;
@@ -291,13 +284,12 @@ class HostileInputIT {
                       .putInt(7)
                       .putShort((short) -1)
                       .array()));
-      var in = new DataInputStream(socket.getInputStream());
-      in.readInt();
-      assertEquals(7, in.readInt());
-      assertEquals(35, in.readShort(), "UNSUPPORTED_VERSION");
-      assertEquals(1, in.readInt(), "and the range of ApiVersions itself");
-      assertEquals(ApiKeys.API_VERSIONS.id, in.readShort());
-      in.readInt();
+      ByteBuffer in = WireClient.readFrame(socket);
+      assertEquals(7, in.getInt());
+      assertEquals(35, in.getShort(), "UNSUPPORTED_VERSION");
+      assertEquals(1, in.getInt(), "and the range of ApiVersions itself");
+      assertEquals(ApiKeys.API_VERSIONS.id, in.getShort());
+      assertEquals(2 * Short.BYTES, in.remaining());
       // The connection lives on.
       socket.getOutputStream().write(apiVersions(8));
       assertAnswers(socket, 8);

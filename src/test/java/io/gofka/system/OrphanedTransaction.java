@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.WireClient;
 import io.gofka.system.process.BrokerSettings;
 import java.io.IOException;
 import java.util.List;

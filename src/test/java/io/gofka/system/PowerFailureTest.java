@@ -1,78 +1,51 @@
 package io.gofka.system;
 
-import static io.gofka.support.Hang.await;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.cli.CommandLineCalls;
 import io.gofka.common.MovableClock;
-import io.gofka.node.GofkaNode;
 import io.gofka.node.Machine;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerGroupMetadata;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.serialization.StringDeserializer;
-import org.apache.kafka.common.serialization.StringSerializer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A node in memory loses everything that it has not synced. */
+@InCi
 class PowerFailureTest {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final Map<String, String> FSYNC = Map.of("gofka.durability", "fsync");
 
-  private final Machine machine = Machine.inMemory(new MovableClock(), 1, 64 << 20);
-  private final List<KafkaProducer<String, String>> producers = new ArrayList<>();
-  private String bootstrap;
+  @RegisterExtension final TestNode node = node(1);
 
-  @BeforeEach
-  void start() throws Exception {
-    bootstrap = start(machine);
+  private static TestNode node(int processors) {
+    return new TestNode(Machine.inMemory(new MovableClock(), processors, 64 << 20))
+        .with("kafka.offsets.topic.num.partitions", 1)
+        .with("kafka.transaction.state.log.num.partitions", 2)
+        .with("kafka.share.coordinator.state.topic.num.partitions", 1)
+        .with("kafka.group.share.min.heartbeat.interval.ms", 100)
+        .with("kafka.group.share.heartbeat.interval.ms", 100)
+        .with("kafka.group.share.assignment.interval.ms", 0);
   }
 
-  private static String start(Machine machine) throws Exception {
-    Map<String, String> settings = new HashMap<>();
-    settings.put("server.data_dir", "/in/memory");
-    settings.put("http.port", "-1");
-    settings.put("kafka.listeners", "PLAINTEXT://127.0.0.1:0");
-    settings.put("kafka.offsets.topic.num.partitions", "1");
-    settings.put("kafka.transaction.state.log.num.partitions", "2");
-    settings.put("kafka.share.coordinator.state.topic.num.partitions", "1");
-    settings.put("kafka.group.share.min.heartbeat.interval.ms", "100");
-    settings.put("kafka.group.share.heartbeat.interval.ms", "100");
-    settings.put("kafka.group.share.assignment.interval.ms", "0");
-    return await(GofkaNode.start(NodeConfigReader.read(settings), machine))
-        .bootstrapAddresses()
-        .get(0);
-  }
-
-  @AfterEach
-  void close() throws Exception {
-    producers.forEach(producer -> producer.close(Duration.ZERO));
-    await(machine.kill());
-    machine.close();
-  }
-
-  private void failPower() throws Exception {
-    await(machine.kill());
-    producers.forEach(producer -> producer.close(Duration.ZERO));
-    machine.losePower();
-    start();
+  private void failPower() {
+    node.losePower();
+    node.start();
   }
 
   @Test
@@ -80,21 +53,19 @@ class PowerFailureTest {
     createTopic(ORDERS.topic(), Map.of());
     var before = producer("billing");
     commit(before, "first", 1); // The internal topics exist before anybody wants fsync.
-    try (Admin admin = KafkaClients.admin(bootstrap)) {
-      var fsync =
-          new AlterConfigOp(new ConfigEntry("gofka.durability", "fsync"), AlterConfigOp.OpType.SET);
-      var topic = new ConfigResource(ConfigResource.Type.TOPIC, ORDERS.topic());
-      get(admin.incrementalAlterConfigs(Map.of(topic, List.of(fsync))).all());
-    }
+
+    var fsync =
+        new AlterConfigOp(new ConfigEntry("gofka.durability", "fsync"), AlterConfigOp.OpType.SET);
+    var topic = new ConfigResource(ConfigResource.Type.TOPIC, ORDERS.topic());
+    get(node.admin().incrementalAlterConfigs(Map.of(topic, List.of(fsync))).all());
     commit(before, "second", 2);
     begin(before, "open");
 
     failPower();
 
-    try (Admin admin = KafkaClients.admin(bootstrap)) {
-      var offsets = get(admin.listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata());
-      assertEquals(Map.of(ORDERS, new OffsetAndMetadata(2)), offsets);
-    }
+    var offsets =
+        get(node.admin().listConsumerGroupOffsets("billing").partitionsToOffsetAndMetadata());
+    assertEquals(Map.of(ORDERS, new OffsetAndMetadata(2)), offsets);
     commit(producer("billing"), "third", 3);
     assertEquals(List.of("first", "second", "third"), committedUpTo("third"));
   }
@@ -102,19 +73,15 @@ class PowerFailureTest {
   @Test
   void groupOffsetsThatAMirrorHasCopiedOutlastItsPromotion() throws Exception {
     var offsets = Map.of(ORDERS, new OffsetAndMetadata(1));
-    Machine other = Machine.inMemory(new MovableClock(), 2, 64 << 20);
-    String source = start(other);
-    try (Admin admin = KafkaClients.admin(source);
-        var producer = KafkaClients.producer(source, Map.of())) {
+    try (TestNode source = node(2).start();
+        var producer = source.producer(Map.of())) {
+      Admin admin = source.admin();
       KafkaClients.createTopic(admin, ORDERS.topic(), 1, Map.of());
       producer.send(new ProducerRecord<>(ORDERS.topic(), "first")).get();
       get(admin.alterConsumerGroupOffsets("billing", offsets).all());
-      mirror("create old --source " + source);
+      mirror("create old --source " + source.address());
       Await.until("the offset is copied", () -> offsets.equals(offsetsOf("billing")));
       mirror("promote old --force --yes");
-    } finally {
-      await(other.kill());
-      other.close();
     }
 
     failPower();
@@ -125,14 +92,13 @@ class PowerFailureTest {
 
   private void mirror(String line) {
     var calls = new CommandLineCalls();
-    int exitCode = calls.run(List.of(("mirror " + line + " -b " + bootstrap).split(" ")));
+    int exitCode = calls.run(List.of(("mirror " + line + " -b " + node.address()).split(" ")));
     assertEquals(0, exitCode, calls.err::toString);
   }
 
   private Map<TopicPartition, OffsetAndMetadata> offsetsOf(String group) throws Exception {
-    try (Admin admin = KafkaClients.admin(bootstrap)) {
-      return get(admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
-    }
+
+    return get(node.admin().listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata());
   }
 
   @Test
@@ -152,7 +118,7 @@ class PowerFailureTest {
   @Test
   void fsyncOfATopicCoversWhatItsShareGroupHasAccepted() throws Exception {
     String name;
-    try (var queue = new ShareQueue(bootstrap).create(FSYNC)) {
+    try (var queue = new ShareQueue(node.address()).create(FSYNC)) {
       name = queue.name;
       queue.send("done");
       ShareQueue.accept(queue.member(ShareQueue.EXPLICIT), 1);
@@ -167,7 +133,7 @@ class PowerFailureTest {
   void shareGroupThatWasResetToALostEndGetsTheNewRecords() throws Exception {
     createTopic("other", FSYNC); // The reset is on disk, and the records are not.
     String name;
-    try (var queue = new ShareQueue(bootstrap).create(Map.of())) {
+    try (var queue = new ShareQueue(node.address()).create(Map.of())) {
       name = queue.name;
       queue.send("lost", "lost");
       get(queue.admin.alterShareGroupOffsets(name, Map.of(queue.partition(), 2L)).all());
@@ -179,24 +145,22 @@ class PowerFailureTest {
   }
 
   private List<String> deliveriesAfterSending(String queue, String... values) throws Exception {
-    try (var producer = KafkaClients.producer(bootstrap, Map.of("linger.ms", "10000"));
-        var member = ShareQueue.subscribe(bootstrap, queue, ShareQueue.EXPLICIT)) {
+    try (var producer = KafkaClients.producer(node.address(), Map.of("linger.ms", "10000"));
+        var member = ShareQueue.subscribe(node.address(), queue, ShareQueue.EXPLICIT)) {
       KafkaClients.send(producer, new TopicPartition(queue, 0), List.of(values));
       return ShareQueue.deliveries(ShareQueue.next(member));
     }
   }
 
   private void createTopic(String name, Map<String, String> settings) throws Exception {
-    try (Admin admin = KafkaClients.admin(bootstrap)) {
-      KafkaClients.createTopic(admin, name, 1, settings);
-    }
+
+    KafkaClients.createTopic(node.admin(), name, 1, settings);
   }
 
   private KafkaProducer<String, String> producer(String transactionalId) {
-    Map<String, Object> settings =
-        Map.of("bootstrap.servers", bootstrap, "transactional.id", transactionalId);
-    var producer = new KafkaProducer<>(settings, new StringSerializer(), new StringSerializer());
-    producers.add(producer);
+    Map<String, Object> settings = Map.of("transactional.id", transactionalId);
+    var producer = node.producer(settings);
+
     producer.initTransactions();
     return producer;
   }
@@ -216,11 +180,9 @@ class PowerFailureTest {
   }
 
   private List<String> committedUpTo(String last) {
-    Map<String, Object> settings =
-        Map.of("bootstrap.servers", bootstrap, "isolation.level", "read_committed");
+    Map<String, Object> settings = Map.of("isolation.level", "read_committed");
     List<String> values = new ArrayList<>();
-    try (var consumer =
-        new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
+    try (var consumer = node.consumer(settings)) {
       consumer.assign(List.of(ORDERS));
       consumer.seek(ORDERS, 0);
       Await.until(

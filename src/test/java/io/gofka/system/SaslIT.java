@@ -14,14 +14,14 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
+import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -44,23 +44,13 @@ class SaslIT {
   @BeforeAll
   static void start() throws IOException {
     issuer = new TestIssuer();
-    int[] ports = freePorts();
+    int[] ports = IntStream.generate(Ports::free).limit(4).toArray();
     controller = "127.0.0.1:" + ports[0];
     broker = "127.0.0.1:" + ports[1];
     NODES.add(node(1, "controller", ports[2], ports[2], controller));
     NODES.add(node(2, "broker", ports[3], ports[2], broker));
     for (ForkedProcess node : NODES) {
       Await.until(node::out, LONG_LIMIT, () -> node.out().contains(" is ready for "));
-    }
-  }
-
-  private static int[] freePorts() throws IOException {
-    InetAddress local = InetAddress.getLoopbackAddress();
-    try (var a = new ServerSocket(0, 1, local);
-        var b = new ServerSocket(0, 1, local);
-        var c = new ServerSocket(0, 1, local);
-        var d = new ServerSocket(0, 1, local)) {
-      return new int[] {a.getLocalPort(), b.getLocalPort(), c.getLocalPort(), d.getLocalPort()};
     }
   }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.GofkaProcess;

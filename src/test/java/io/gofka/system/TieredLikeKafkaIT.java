@@ -5,6 +5,7 @@ import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.WireClient;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;

@@ -77,6 +77,7 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
   private NetServer server;
   private long sweeper;
   private boolean stopping;
+  private long drainTimeoutMs = DRAIN_TIMEOUT_MS;
 
   /**
    * @param gate what the listeners share that have the same limits
@@ -325,8 +326,13 @@ public final class KafkaServerVerticle extends VerticleBase implements Connectio
     handshakes.ifPresent(TlsHandshakes::close);
     // Calls each connection's shutdown handler, and closes those that are left after the time.
     return server
-        .shutdown(DRAIN_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .shutdown(drainTimeoutMs, TimeUnit.MILLISECONDS)
         .onComplete(closed -> vertx.cancelTimer(sweeper));
+  }
+
+  /** For tests: replaces {@link #DRAIN_TIMEOUT_MS}. Call it before the verticle is undeployed. */
+  void drainWithin(long timeoutMs) {
+    drainTimeoutMs = timeoutMs;
   }
 
   private static long nowMs() {

@@ -1,30 +1,20 @@
 package io.gofka.broker.api;
 
-import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.node.GofkaNode;
-import io.gofka.node.config.NodeConfig;
-import io.gofka.node.config.NodeConfigReader;
-import io.vertx.core.Future;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.clients.admin.Config;
@@ -49,12 +39,11 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicIdException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The admin requests as Kafka's own client makes them and understands the answers. */
+@InCi
 class AdminClientTest {
   private static final ConfigResource BROKER = new ConfigResource(ConfigResource.Type.BROKER, "1");
   private static final ConfigResource ALL_BROKERS =
@@ -62,57 +51,14 @@ class AdminClientTest {
   private static final ConfigResource LOGGERS =
       new ConfigResource(ConfigResource.Type.BROKER_LOGGER, "1");
 
-  @TempDir static Path folder;
-
-  private static GofkaNode node;
-  private static Admin admin;
-
-  @BeforeAll
-  static void start() throws Exception {
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file,
-        """
-        server:
-          data_dir: %s
-        kafka:
-          listeners: PLAINTEXT://127.0.0.1:%d
-          num.partitions: 3
-          max.request.partition.size.limit: 7
-        """
-            .formatted(folder.resolve("data"), freePort()));
-    NodeConfig config = NodeConfigReader.read(Optional.of(file), Map.of());
-    node = await(GofkaNode.start(config));
-    Properties properties = new Properties();
-    properties.put("bootstrap.servers", String.join(",", node.bootstrapAddresses()));
-    admin = Admin.create(properties);
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    admin.close();
-    await(node.stop());
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
-    }
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
+  @RegisterExtension
+  static final TestNode NODE =
+      new TestNode()
+          .with("kafka.num.partitions", 3)
+          .with("kafka.max.request.partition.size.limit", 7);
 
   private static void assertRefused(Class<? extends Exception> error, KafkaFuture<?> future) {
-    ExecutionException failed = assertThrows(ExecutionException.class, () -> await(future));
+    ExecutionException failed = assertThrows(ExecutionException.class, () -> get(future));
     assertInstanceOf(error, failed.getCause());
   }
 
@@ -121,27 +67,27 @@ class AdminClientTest {
   }
 
   private static void create(NewTopic... topics) throws Exception {
-    await(admin.createTopics(List.of(topics)).all());
+    get(NODE.admin().createTopics(List.of(topics)).all());
   }
 
   private static TopicDescription describe(String topic) throws Exception {
-    return await(admin.describeTopics(List.of(topic)).allTopicNames()).get(topic);
+    return get(NODE.admin().describeTopics(List.of(topic)).allTopicNames()).get(topic);
   }
 
   private static Config config(ConfigResource resource) throws Exception {
-    return await(admin.describeConfigs(List.of(resource)).all()).get(resource);
+    return get(NODE.admin().describeConfigs(List.of(resource)).all()).get(resource);
   }
 
   private static void alter(ConfigResource resource, String key, String value, OpType type)
       throws Exception {
-    await(altering(resource, key, value, type));
+    get(altering(resource, key, value, type));
   }
 
   private static KafkaFuture<Void> altering(
       ConfigResource resource, String key, String value, OpType type) {
     Collection<AlterConfigOp> operations =
         List.of(new AlterConfigOp(new ConfigEntry(key, value), type));
-    return admin.incrementalAlterConfigs(Map.of(resource, operations)).all();
+    return NODE.admin().incrementalAlterConfigs(Map.of(resource, operations)).all();
   }
 
   private static ConfigResource topicResource(String name) {
@@ -151,30 +97,32 @@ class AdminClientTest {
   @Test
   void clusterIsDescribedWithTheAddressTheClientHasReached() throws Exception {
     var cluster =
-        admin.describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true));
-    var nodes = await(cluster.nodes());
+        NODE.admin()
+            .describeCluster(new DescribeClusterOptions().includeAuthorizedOperations(true));
+    var nodes = get(cluster.nodes());
     assertEquals(1, nodes.size());
     var only = nodes.iterator().next();
     assertEquals(1, only.id());
-    assertEquals(node.bootstrapAddresses(), List.of(only.host() + ":" + only.port()));
-    assertEquals(1, await(cluster.controller()).id());
-    assertEquals(22, await(cluster.clusterId()).length());
-    assertTrue(await(cluster.authorizedOperations()).contains(AclOperation.ALTER));
+    assertEquals(NODE.running().bootstrapAddresses(), List.of(only.host() + ":" + only.port()));
+    assertEquals(1, get(cluster.controller()).id());
+    assertEquals(22, get(cluster.clusterId()).length());
+    assertTrue(get(cluster.authorizedOperations()).contains(AclOperation.ALTER));
   }
 
   @Test
   void createdTopicIsTherePartitionByPartitionWithItsConfiguration() throws Exception {
     CreateTopicsResult created =
-        admin.createTopics(List.of(topic("created", 4).configs(Map.of("retention.ms", "1234567"))));
-    await(created.all());
-    assertEquals(4, await(created.numPartitions("created")));
-    assertEquals(1, await(created.replicationFactor("created")));
-    ConfigEntry retention = await(created.config("created")).get("retention.ms");
+        NODE.admin()
+            .createTopics(List.of(topic("created", 4).configs(Map.of("retention.ms", "1234567"))));
+    get(created.all());
+    assertEquals(4, get(created.numPartitions("created")));
+    assertEquals(1, get(created.replicationFactor("created")));
+    ConfigEntry retention = get(created.config("created")).get("retention.ms");
     assertEquals("1234567", retention.value());
     assertEquals(ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG, retention.source());
 
     TopicDescription described = describe("created");
-    assertEquals(await(created.topicId("created")), described.topicId());
+    assertEquals(get(created.topicId("created")), described.topicId());
     assertEquals(4, described.partitions().size());
     described
         .partitions()
@@ -185,8 +133,8 @@ class AdminClientTest {
               assertEquals(List.of(), partition.elr());
             });
     var byId =
-        await(
-            admin
+        get(
+            NODE.admin()
                 .describeTopics(TopicCollection.ofTopicIds(List.of(described.topicId())))
                 .allTopicIds());
     assertEquals("created", byId.get(described.topicId()).name());
@@ -201,32 +149,35 @@ class AdminClientTest {
   @Test
   void validationCreatesNothing() throws Exception {
     var options = new CreateTopicsOptions().validateOnly(true);
-    await(admin.createTopics(List.of(topic("validated", 2)), options).all());
-    assertFalse(await(admin.listTopics().names()).contains("validated"));
+    get(NODE.admin().createTopics(List.of(topic("validated", 2)), options).all());
+    assertFalse(get(NODE.admin().listTopics().names()).contains("validated"));
     assertRefused(
         InvalidPartitionsException.class,
-        admin.createTopics(List.of(topic("validated", 0)), options).all());
+        NODE.admin().createTopics(List.of(topic("validated", 0)), options).all());
   }
 
   @Test
   void refusalsReachTheClientAsWhatTheyAre() throws Exception {
     create(topic("refusals", 1));
     assertRefused(
-        TopicExistsException.class, admin.createTopics(List.of(topic("refusals", 1))).all());
+        TopicExistsException.class, NODE.admin().createTopics(List.of(topic("refusals", 1))).all());
     assertRefused(
         InvalidConfigurationException.class,
-        admin.createTopics(List.of(topic("refusals2", 1).configs(Map.of("no.such", "1")))).all());
+        NODE.admin()
+            .createTopics(List.of(topic("refusals2", 1).configs(Map.of("no.such", "1"))))
+            .all());
     assertRefused(
         UnknownTopicOrPartitionException.class,
-        admin.describeTopics(List.of("no-such-topic")).allTopicNames());
+        NODE.admin().describeTopics(List.of("no-such-topic")).allTopicNames());
     assertRefused(
-        UnknownTopicOrPartitionException.class, admin.deleteTopics(List.of("no-such-topic")).all());
+        UnknownTopicOrPartitionException.class,
+        NODE.admin().deleteTopics(List.of("no-such-topic")).all());
     assertRefused(
         UnknownTopicIdException.class,
-        admin.deleteTopics(TopicCollection.ofTopicIds(List.of(new Uuid(1, 2)))).all());
+        NODE.admin().deleteTopics(TopicCollection.ofTopicIds(List.of(new Uuid(1, 2)))).all());
     assertRefused(
         UnknownTopicOrPartitionException.class,
-        admin.describeConfigs(List.of(topicResource("no-such-topic"))).all());
+        NODE.admin().describeConfigs(List.of(topicResource("no-such-topic"))).all());
     assertRefused(
         InvalidRequestException.class, altering(BROKER, "num.partitions", "5", OpType.SET));
   }
@@ -241,7 +192,7 @@ class AdminClientTest {
       names.add("paged-" + i);
     }
     var options = new DescribeTopicsOptions().partitionSizeLimitPerResponse(3);
-    var described = await(admin.describeTopics(names, options).allTopicNames());
+    var described = get(NODE.admin().describeTopics(names, options).allTopicNames());
     assertEquals(names, described.keySet());
     for (int i = 0; i < 9; i++) {
       assertEquals(1 + i % 4, described.get("paged-" + i).partitions().size());
@@ -251,11 +202,11 @@ class AdminClientTest {
   @Test
   void partitionsAreAdded() throws Exception {
     create(topic("growing", 2));
-    await(admin.createPartitions(Map.of("growing", NewPartitions.increaseTo(5))).all());
+    get(NODE.admin().createPartitions(Map.of("growing", NewPartitions.increaseTo(5))).all());
     assertEquals(5, describe("growing").partitions().size());
     assertRefused(
         InvalidPartitionsException.class,
-        admin.createPartitions(Map.of("growing", NewPartitions.increaseTo(5))).all());
+        NODE.admin().createPartitions(Map.of("growing", NewPartitions.increaseTo(5))).all());
   }
 
   @Test
@@ -263,9 +214,10 @@ class AdminClientTest {
     create(topic("deleted", 1), topic("deleted-by-id", 1));
     Uuid first = describe("deleted").topicId();
     Uuid other = describe("deleted-by-id").topicId();
-    await(admin.deleteTopics(List.of("deleted")).all());
-    await(admin.deleteTopics(TopicCollection.ofTopicIds(List.of(other))).all());
-    Set<String> names = await(admin.listTopics(new ListTopicsOptions().listInternal(true)).names());
+    get(NODE.admin().deleteTopics(List.of("deleted")).all());
+    get(NODE.admin().deleteTopics(TopicCollection.ofTopicIds(List.of(other))).all());
+    Set<String> names =
+        get(NODE.admin().listTopics(new ListTopicsOptions().listInternal(true)).names());
     assertFalse(names.contains("deleted") || names.contains("deleted-by-id"));
     create(topic("deleted", 1));
     assertFalse(first.equals(describe("deleted").topicId()));
@@ -294,7 +246,7 @@ class AdminClientTest {
     assertTrue(plain.synonyms().isEmpty());
     var options = new DescribeConfigsOptions().includeSynonyms(true).includeDocumentation(true);
     ConfigEntry full =
-        await(admin.describeConfigs(List.of(resource), options).all())
+        get(NODE.admin().describeConfigs(List.of(resource), options).all())
             .get(resource)
             .get("retention.ms");
     assertFalse(full.synonyms().isEmpty());
@@ -345,12 +297,12 @@ class AdminClientTest {
     var kinds = Set.of(ConfigResource.Type.GROUP, ConfigResource.Type.CLIENT_METRICS);
     Set<ConfigResource> listed =
         Set.copyOf(
-            await(
-                admin
+            get(
+                NODE.admin()
                     .listConfigResources(
                         kinds, new org.apache.kafka.clients.admin.ListConfigResourcesOptions())
                     .all()));
     assertEquals(Set.of(group, metrics), listed);
-    assertTrue(await(admin.listConfigResources().all()).contains(BROKER));
+    assertTrue(get(NODE.admin().listConfigResources().all()).contains(BROKER));
   }
 }

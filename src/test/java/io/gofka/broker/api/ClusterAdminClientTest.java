@@ -1,25 +1,18 @@
 package io.gofka.broker.api;
 
-import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.node.GofkaNode;
-import io.gofka.node.config.NodeConfigReader;
-import io.vertx.core.Future;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
@@ -38,67 +31,31 @@ import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.VoterNotFoundException;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The admin requests of a cluster as Kafka's own client makes them, to a cluster of one node. */
+@InCi
 class ClusterAdminClientTest {
   private static final TopicPartition PARTITION = new TopicPartition("t", 0);
   private static final String ELR = "eligible.leader.replicas.version";
 
-  @TempDir static Path folder;
-
-  private static GofkaNode node;
-  private static Admin admin;
+  @RegisterExtension static final TestNode NODE = new TestNode();
 
   @BeforeAll
-  static void start() throws Exception {
-    int port;
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      port = socket.getLocalPort();
-    }
-    Path file = folder.resolve("node.yaml");
-    Files.writeString(
-        file,
-        """
-        server:
-          data_dir: %s
-        kafka:
-          listeners: PLAINTEXT://127.0.0.1:%d
-        """
-            .formatted(folder.resolve("data"), port));
-    node = await(GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of())));
-    admin = Admin.create(Map.of("bootstrap.servers", "127.0.0.1:" + port));
-    await(admin.createTopics(List.of(new NewTopic("t", 1, (short) 1))).all());
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    admin.close();
-    await(node.stop());
-  }
-
-  private static <T> T await(Future<T> future) throws Exception {
-    return future
-        .toCompletionStage()
-        .toCompletableFuture()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private static <T> T await(KafkaFuture<T> future) throws Exception {
-    return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+  static void createTopic() throws Exception {
+    get(NODE.admin().createTopics(List.of(new NewTopic("t", 1, (short) 1))).all());
   }
 
   private static void assertRefused(Class<? extends Exception> error, KafkaFuture<?> future) {
-    ExecutionException failed = assertThrows(ExecutionException.class, () -> await(future));
+    ExecutionException failed = assertThrows(ExecutionException.class, () -> get(future));
     assertInstanceOf(error, failed.getCause());
   }
 
   @Test
   void featuresBeginAtTheirHighestLevelAndCanBeChanged() throws Exception {
-    var features = await(admin.describeFeatures().featureMetadata());
+    var features = get(NODE.admin().describeFeatures().featureMetadata());
     var supported = features.supportedFeatures();
     assertEquals(
         Set.of(
@@ -130,18 +87,19 @@ class ClusterAdminClientTest {
   }
 
   private static int level(String feature) throws Exception {
-    var level = await(admin.describeFeatures().featureMetadata()).finalizedFeatures().get(feature);
+    var level =
+        get(NODE.admin().describeFeatures().featureMetadata()).finalizedFeatures().get(feature);
     return level == null ? 0 : level.maxVersionLevel();
   }
 
   private static void update(String feature, int level, UpgradeType type, boolean validateOnly)
       throws Exception {
-    await(updating(feature, level, type, validateOnly));
+    get(updating(feature, level, type, validateOnly));
   }
 
   private static KafkaFuture<Void> updating(
       String feature, int level, UpgradeType type, boolean validateOnly) {
-    return admin
+    return NODE.admin()
         .updateFeatures(
             Map.of(feature, new FeatureUpdate((short) level, type)),
             new UpdateFeaturesOptions().validateOnly(validateOnly))
@@ -152,15 +110,18 @@ class ClusterAdminClientTest {
   void electionsAreAnsweredForEachPartition() throws Exception {
     TopicPartition unknown = new TopicPartition("t", 9);
     var results =
-        await(admin.electLeaders(ElectionType.PREFERRED, Set.of(PARTITION, unknown)).partitions());
+        get(
+            NODE.admin()
+                .electLeaders(ElectionType.PREFERRED, Set.of(PARTITION, unknown))
+                .partitions());
     assertInstanceOf(ElectionNotNeededException.class, results.get(PARTITION).orElseThrow());
     assertInstanceOf(UnknownTopicOrPartitionException.class, results.get(unknown).orElseThrow());
-    assertEquals(Map.of(), await(admin.electLeaders(ElectionType.UNCLEAN, null).partitions()));
+    assertEquals(Map.of(), get(NODE.admin().electLeaders(ElectionType.UNCLEAN, null).partitions()));
   }
 
   @Test
   void reassignmentsAreAnsweredForEachPartition() throws Exception {
-    await(reassigning(PARTITION, Optional.of(new NewPartitionReassignment(List.of(1)))));
+    get(reassigning(PARTITION, Optional.of(new NewPartitionReassignment(List.of(1)))));
     assertRefused(
         InvalidReplicaAssignmentException.class,
         reassigning(PARTITION, Optional.of(new NewPartitionReassignment(List.of(1, 7)))));
@@ -169,23 +130,23 @@ class ClusterAdminClientTest {
         reassigning(new TopicPartition("u", 0), Optional.empty()));
     assertRefused(
         NoReassignmentInProgressException.class, reassigning(PARTITION, Optional.empty()));
-    assertEquals(Map.of(), await(admin.listPartitionReassignments().reassignments()));
+    assertEquals(Map.of(), get(NODE.admin().listPartitionReassignments().reassignments()));
   }
 
   private static KafkaFuture<Void> reassigning(
       TopicPartition partition, Optional<NewPartitionReassignment> to) {
-    return admin.alterPartitionReassignments(Map.of(partition, to)).all();
+    return NODE.admin().alterPartitionReassignments(Map.of(partition, to)).all();
   }
 
   @Test
   void onlyWhoIsThereCanBeUnregisteredAddedOrRemoved() {
-    assertRefused(BrokerIdNotRegisteredException.class, admin.unregisterBroker(77).all());
+    assertRefused(BrokerIdNotRegisteredException.class, NODE.admin().unregisterBroker(77).all());
     Uuid directory = Uuid.randomUuid();
     assertRefused(
         InvalidRequestException.class,
-        admin
+        NODE.admin()
             .addRaftVoter(4, directory, Set.of(new RaftVoterEndpoint("CONTROLLER", "h", 9093)))
             .all());
-    assertRefused(VoterNotFoundException.class, admin.removeRaftVoter(4, directory).all());
+    assertRefused(VoterNotFoundException.class, NODE.admin().removeRaftVoter(4, directory).all());
   }
 }

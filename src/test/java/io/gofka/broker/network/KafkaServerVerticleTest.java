@@ -3,6 +3,7 @@ package io.gofka.broker.network;
 import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.support.Hang.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,12 +20,13 @@ import io.gofka.protocol.message.ApiVersionsRequest;
 import io.gofka.protocol.message.ApiVersionsResponse;
 import io.gofka.protocol.message.HeartbeatRequest;
 import io.gofka.protocol.message.HeartbeatResponse;
+import io.gofka.support.Hang;
+import io.gofka.support.WireClient;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.io.ByteArrayOutputStream;
-import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -34,6 +36,7 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Map;
@@ -145,7 +148,7 @@ class KafkaServerVerticleTest {
 
   private Socket connect() throws IOException {
     Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.actualPort());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout(Hang.LIMIT_MS);
     sockets.add(socket);
     return socket;
   }
@@ -175,21 +178,19 @@ class KafkaServerVerticleTest {
 
   /** Reads one response; returns its correlation id. */
   private static int readResponse(Socket socket) throws IOException {
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    byte[] response = new byte[in.readInt() - 4];
-    int correlationId = in.readInt();
-    in.readFully(response);
-    return correlationId;
+    return WireClient.readFrame(socket).getInt();
   }
 
   private static void assertClosed(Socket socket) {
-    assertThrows(
-        IOException.class,
-        () -> {
-          if (socket.getInputStream().read() < 0) {
-            throw new EOFException();
-          }
-        });
+    IOException ended =
+        assertThrows(
+            IOException.class,
+            () -> {
+              if (socket.getInputStream().read() < 0) {
+                throw new EOFException();
+              }
+            });
+    assertFalse(ended instanceof SocketTimeoutException, "the connection is still open");
   }
 
   private Promise<Reply> nextHeartbeat() throws InterruptedException {
@@ -242,10 +243,10 @@ class KafkaServerVerticleTest {
     sendHeartbeat(socket, 7);
     nextHeartbeat().fail(new ApiException(ErrorCode.UNKNOWN_MEMBER_ID, "no such member"));
 
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    assertEquals(6, in.readInt());
-    assertEquals(7, in.readInt());
-    assertEquals(ErrorCode.UNKNOWN_MEMBER_ID.code(), in.readShort());
+    ByteBuffer in = WireClient.readFrame(socket);
+    assertEquals(6, in.remaining());
+    assertEquals(7, in.getInt());
+    assertEquals(ErrorCode.UNKNOWN_MEMBER_ID.code(), in.getShort());
   }
 
   @Test
@@ -254,14 +255,14 @@ class KafkaServerVerticleTest {
     Socket socket = connect();
     send(socket, 18, 99, 5, new byte[0]);
 
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    assertEquals(4 + 2 + 4 + 6, in.readInt());
-    assertEquals(5, in.readInt());
-    assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), in.readShort());
-    assertEquals(1, in.readInt());
-    assertEquals(18, in.readShort());
-    assertEquals(ApiKey.API_VERSIONS.lowestVersion(), in.readShort());
-    assertEquals(ApiKey.API_VERSIONS.highestVersion(), in.readShort());
+    ByteBuffer in = WireClient.readFrame(socket);
+    assertEquals(4 + 2 + 4 + 6, in.remaining());
+    assertEquals(5, in.getInt());
+    assertEquals(ErrorCode.UNSUPPORTED_VERSION.code(), in.getShort());
+    assertEquals(1, in.getInt());
+    assertEquals(18, in.getShort());
+    assertEquals(ApiKey.API_VERSIONS.lowestVersion(), in.getShort());
+    assertEquals(ApiKey.API_VERSIONS.highestVersion(), in.getShort());
 
     send(socket, 18, 0, 6, new byte[0]);
     assertEquals(6, readResponse(socket), "the connection goes on");
@@ -357,7 +358,7 @@ class KafkaServerVerticleTest {
   private static void assertSilent(Socket socket) throws IOException {
     socket.setSoTimeout(20);
     assertThrows(SocketTimeoutException.class, () -> socket.getInputStream().read());
-    socket.setSoTimeout(10_000);
+    socket.setSoTimeout(Hang.LIMIT_MS);
   }
 
   @Test
@@ -416,13 +417,11 @@ class KafkaServerVerticleTest {
     sendHeartbeat(socket, 1);
     Promise<Reply> held = nextHeartbeat();
 
-    long beganNs = System.nanoTime();
+    server.drainWithin(Hang.LONG_LIMIT.toMillis()); // Longer than this test waits.
     Future<Void> stopped = vertx.undeploy(deployment);
     held.complete(Reply.of(new HeartbeatResponse()));
     await(stopped);
 
-    long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNs);
-    assertTrue(tookMs < KafkaServerVerticle.DRAIN_TIMEOUT_MS, "took " + tookMs + " ms");
     assertEquals(1, readResponse(socket));
   }
 
@@ -433,6 +432,7 @@ class KafkaServerVerticleTest {
     sendHeartbeat(socket, 1);
     Promise<Reply> held = nextHeartbeat();
 
+    server.drainWithin(Hang.LONG_LIMIT.toMillis()); // Longer than this test waits.
     Future<Void> stopped = vertx.undeploy(deployment);
     held.complete(Reply.of(new HeartbeatResponse()));
 
@@ -447,7 +447,7 @@ class KafkaServerVerticleTest {
    * connects until then is cut off.
    */
   private void awaitRefusal() throws IOException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
+    long deadline = System.nanoTime() + Hang.LIMIT.toNanos();
     while (System.nanoTime() < deadline) {
       try (Socket late = new Socket(InetAddress.getLoopbackAddress(), server.actualPort())) {
         assertEquals(-1, late.getInputStream().read());
@@ -484,7 +484,7 @@ class KafkaServerVerticleTest {
     await(onContext(context, () -> other.get().deploy(context)));
     await(onContext(context, () -> other.get().undeploy(context)));
     WeakReference<KafkaServerVerticle> left = new WeakReference<>(other.getAndSet(null));
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(10);
+    long deadline = System.nanoTime() + Hang.LIMIT.toNanos();
     while (left.get() != null) {
       assertTrue(System.nanoTime() < deadline, "something still holds it");
       System.gc();

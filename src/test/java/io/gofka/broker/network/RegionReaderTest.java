@@ -18,6 +18,7 @@ import io.gofka.protocol.message.FetchRequest;
 import io.gofka.protocol.message.FetchResponse;
 import io.gofka.protocol.message.FetchResponse.FetchableTopicResponse;
 import io.gofka.protocol.message.FetchResponse.PartitionData;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
 import io.netty.channel.DefaultFileRegion;
 import io.vertx.core.Future;
@@ -108,7 +109,7 @@ class RegionReaderTest {
     TestLoop.await(vertx.deployVerticle(server));
     socket = new Socket();
     socket.setReceiveBufferSize(64 * 1024);
-    socket.setSoTimeout(30_000);
+    socket.setSoTimeout(Hang.LIMIT_MS);
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.actualPort()));
   }
 

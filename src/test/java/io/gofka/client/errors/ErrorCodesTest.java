@@ -13,15 +13,14 @@ import io.gofka.client.connection.Remedy;
 import io.gofka.client.errors.ErrorProxy.Case;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.HostPort;
-import io.gofka.node.GofkaNode;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.ApiKey;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Ports;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +31,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -40,14 +39,13 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Each API answers each of its error codes once: what the client does then is held against {@link
  * Remedies}, and so is the client's own table.
  */
+@InCi
 class ErrorCodesTest {
   private static final Topic<String, String> TOPIC = Topic.ofStrings("t");
 
-  @TempDir static Path folder;
-
   private static final AtomicInteger NUMBER = new AtomicInteger();
   private static final Vertx VERTX = Vertx.vertx();
-  private static GofkaNode node;
+  @RegisterExtension static final TestNode NODE = new TestNode().startedByTest();
   private static ErrorProxy proxy;
   private static int port;
 
@@ -55,23 +53,10 @@ class ErrorCodesTest {
   static void start() throws Exception {
     int own = Ports.free();
     port = Ports.free();
-    node =
-        await(
-            GofkaNode.start(
-                NodeConfigReader.read(
-                    Map.of(
-                        "server.data_dir",
-                        folder.toString(),
-                        "server.id",
-                        "1",
-                        "http.port",
-                        "-1",
-                        "kafka.listeners",
-                        "PLAINTEXT://127.0.0.1:" + own,
-                        "kafka.advertised.listeners",
-                        "PLAINTEXT://127.0.0.1:" + port,
-                        "kafka.group.initial.rebalance.delay.ms",
-                        "0"))));
+    NODE.with("kafka.listeners", "PLAINTEXT://127.0.0.1:" + own)
+        .with("kafka.advertised.listeners", "PLAINTEXT://127.0.0.1:" + port)
+        .with("kafka.group.initial.rebalance.delay.ms", 0)
+        .start();
     proxy = new ErrorProxy(VERTX, port, new HostPort("127.0.0.1", own));
     try (Gofka kafka = Gofka.connect("127.0.0.1:" + own)) {
       kafka.admin().ensureTopic("t", 1).await().atMost(LIMIT);
@@ -81,7 +66,7 @@ class ErrorCodesTest {
 
   @AfterAll
   static void stop() throws Exception {
-    await(node.stop());
+
     await(VERTX.close());
   }
 

@@ -8,22 +8,20 @@ import io.gofka.client.Gofka;
 import io.gofka.client.KafkaRecord;
 import io.gofka.client.Topic;
 import io.gofka.common.HostPort;
-import io.gofka.node.GofkaNode;
-import io.gofka.node.config.NodeConfigReader;
 import io.gofka.protocol.ApiKey;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.TestNode;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Ports;
 import io.smallrye.mutiny.Uni;
 import io.vertx.core.Vertx;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A transactional consumer that gets no answer to its commit asks the group how it has ended. */
 @InLongRuns
@@ -35,28 +33,21 @@ class LostCommitTest {
   private final AtomicBoolean hasSent = new AtomicBoolean();
   private final AtomicBoolean hasLostCommit = new AtomicBoolean();
   private final AtomicBoolean hasAskedGroup = new AtomicBoolean();
-  private GofkaNode node;
+  @RegisterExtension final TestNode node = new TestNode().startedByTest();
   private ErrorProxy proxy;
   private Gofka kafka;
   private Gofka impatient;
 
   @BeforeEach
-  void start(@TempDir Path folder) throws Exception {
+  void start() throws Exception {
     int own = Ports.free();
     int port = Ports.free();
-    node =
-        GofkaNode.start(
-                NodeConfigReader.read(
-                    Map.of(
-                        "server.data_dir", folder.toString(),
-                        "server.id", "1",
-                        "http.port", "-1",
-                        "kafka.listeners", "PLAINTEXT://127.0.0.1:" + own,
-                        "kafka.advertised.listeners", "PLAINTEXT://127.0.0.1:" + port,
-                        "kafka.offsets.topic.num.partitions", "1",
-                        "kafka.transaction.state.log.num.partitions", "1",
-                        "kafka.group.initial.rebalance.delay.ms", "0")))
-            .await();
+    node.with("kafka.listeners", "PLAINTEXT://127.0.0.1:" + own)
+        .with("kafka.advertised.listeners", "PLAINTEXT://127.0.0.1:" + port)
+        .with("kafka.group.initial.rebalance.delay.ms", 0)
+        .with("kafka.offsets.topic.num.partitions", 1)
+        .with("kafka.transaction.state.log.num.partitions", 1)
+        .start();
     proxy = new ErrorProxy(vertx, port, new HostPort("127.0.0.1", own));
     kafka = Gofka.connect("127.0.0.1:" + port);
     impatient =
@@ -71,7 +62,6 @@ class LostCommitTest {
   void stop() {
     impatient.close();
     kafka.close();
-    node.stop().await();
     vertx.close().await();
   }
 

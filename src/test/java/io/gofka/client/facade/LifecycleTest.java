@@ -13,6 +13,8 @@ import io.gofka.client.Position;
 import io.gofka.client.Topic;
 import io.gofka.client.connection.ClientLoop;
 import io.gofka.client.connection.ScriptedCluster;
+import io.gofka.common.tls.LogLines;
+import io.gofka.support.Hang;
 import io.gofka.system.process.Await;
 import io.smallrye.mutiny.Multi;
 import io.smallrye.mutiny.TimeoutException;
@@ -24,9 +26,11 @@ import io.vertx.core.VertxOptions;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -118,15 +122,25 @@ class LifecycleTest {
   /** It takes connections, and never answers. */
   @Test
   void closingDoesNotWaitForAConnectionThatIsBeingOpened() throws IOException {
-    try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
-      Gofka kafka = Gofka.connect("127.0.0.1:" + silent.getLocalPort());
+    try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress());
+        LogLines log = new LogLines(Lifecycle.class)) {
+      // No timeout ends the connection: a close that waited for it would give up, with a warning.
+      long neverMs = Hang.LONG_LIMIT.toMillis();
+      Gofka kafka =
+          Gofka.builder("127.0.0.1:" + silent.getLocalPort())
+              .properties(
+                  Map.of(
+                      "socket.connection.setup.timeout.ms", neverMs, "request.timeout.ms", neverMs))
+              .connect();
       CompletableFuture<?> question = kafka.admin().topics().subscribeAsCompletionStage();
-      silent.accept();
-      long begun = System.nanoTime();
-      kafka.close();
-      assertTrue(Duration.ofNanos(System.nanoTime() - begun).toSeconds() < 5);
+      Socket opening = silent.accept();
+      try (opening) {
+        kafka.close();
+      }
+      assertEquals(0, log.count("Client: "), "warnings");
       var cause =
-          assertThrows(ExecutionException.class, () -> question.get(5, TimeUnit.SECONDS))
+          assertThrows(
+                  ExecutionException.class, () -> question.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
               .getCause();
       assertTrue(
           cause instanceof GofkaException.Unavailable || cause instanceof IllegalStateException,
@@ -199,6 +213,7 @@ class LifecycleTest {
                 ms -> hang(closed, "connections")),
             600);
     lifecycle.close();
+    Await.until("the last part is being closed", () -> closed.contains("connections"));
     lifecycle.await();
     lifecycle.whenClosed().await().atMost(LIMIT);
     assertEquals(List.of("consumers", "producer", "connections"), closed);

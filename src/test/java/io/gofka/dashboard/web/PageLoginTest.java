@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.dashboard.call.Caller;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The page of a node whose only listener needs a login. Each test has users of its own. */
+@InCi
 class PageLoginTest {
   private static Vertx vertx;
   private static SecuredNode node;

@@ -14,14 +14,14 @@ import io.gofka.common.tls.TlsSettings;
 import io.gofka.schema.RegistryException;
 import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
+import io.gofka.system.process.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.net.PemTrustOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -38,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /** Settings of the HTTP server that each need a node of their own. */
+@InCi
 class PageProtectionTest {
   private static final String OPEN = "kafka.listeners: PLAINTEXT://127.0.0.1:0\n";
 
@@ -172,12 +173,12 @@ class PageProtectionTest {
   @Test
   @InLongRuns
   void pageOfAControllerActsAsItsUserAtAnotherNode() throws IOException {
-    int port = freePort();
+    int port = Ports.free();
     String shared =
         SecuredNode.LOCKED.replaceAll("kafka.listeners.*\n", "") + "server.address: 127.0.0.1\n";
     String broker =
         "server.node_id: b\nserver.roles: broker\nserver.port: %d\nkafka.listeners: SASL_PLAINTEXT://127.0.0.1:0\n"
-                .formatted(freePort())
+                .formatted(Ports.free())
             + "broker.controller_address: 127.0.0.1:"
             + port;
     try (SecuredNode page =
@@ -208,7 +209,7 @@ class PageProtectionTest {
 
   @Test
   void pageOfAControllerNeedsALoginOnceABrokerDoes() throws IOException {
-    String port = "" + freePort();
+    String port = "" + Ports.free();
     String controller =
         "server: {node_id: c, roles: controller, address: 127.0.0.1, port: " + port + "}\n";
     String broker =
@@ -219,19 +220,13 @@ class PageProtectionTest {
         kafka.listener.security.protocol.map: CLIENT:SASL_PLAINTEXT
         kafka.inter.broker.listener.name: CLIENT
         """
-            .formatted(freePort(), port);
+            .formatted(Ports.free(), port);
     try (SecuredNode page = new SecuredNode(folder.resolve("c"), controller)) {
       assertEquals(200, page.send("GET", "/api/v1/topics", "").statusCode());
       try (SecuredNode locked = new SecuredNode(folder.resolve("b"), broker)) {
         assertEquals(401, locked.send("GET", "/api/v1/topics", "").statusCode());
         eventually(401, () -> page.send("GET", "/api/v1/topics", "").statusCode());
       }
-    }
-  }
-
-  private static int freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      return socket.getLocalPort();
     }
   }
 }

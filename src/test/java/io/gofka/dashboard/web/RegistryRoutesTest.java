@@ -23,6 +23,7 @@ import io.gofka.schema.SubjectVersion;
 import io.gofka.schema.Version;
 import io.gofka.schema.rest.RegistryAddress;
 import io.gofka.schema.rest.RemoteRegistry;
+import io.gofka.support.InCi;
 import io.gofka.system.process.Ports;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.RequestOptions;
@@ -47,6 +48,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** The REST API of a node that needs a login. Each test has subjects and users of its own. */
+@InCi
 class RegistryRoutesTest {
   private static final String AUTHORIZATION = "Authorization";
   private static final String ADMIN = basic("admin", "adminadmin");

@@ -4,22 +4,16 @@ import static io.gofka.support.Hang.LIMIT;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.gofka.node.GofkaNode;
-import io.gofka.node.config.NodeConfigReader;
+import io.gofka.support.TestNode;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.WebSocketConnectOptions;
 import io.vertx.core.json.JsonObject;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -37,26 +31,19 @@ public final class SecuredNode implements AutoCloseable {
 
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final GofkaNode node;
+  private final TestNode node = new TestNode().without("kafka.listeners").with("http.port", 0);
 
   public SecuredNode(Path folder, String settings) {
     try {
-      Path file = Files.createDirectories(folder).resolve("node.yaml");
-      Files.writeString(
-          file, "server.data_dir: " + folder.resolve("data") + "\nhttp.port: 0\n" + settings);
-      node =
-          GofkaNode.start(NodeConfigReader.read(Optional.of(file), Map.of()))
-              .toCompletionStage()
-              .toCompletableFuture()
-              .orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS)
-              .join();
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+      node.with("server.data_dir", folder.resolve("data")).withYaml(settings).start();
+    } catch (RuntimeException refused) {
+      node.close();
+      throw refused;
     }
   }
 
   public URI page() {
-    return node.page().orElseThrow();
+    return node.running().page().orElseThrow();
   }
 
   /**
@@ -132,6 +119,6 @@ public final class SecuredNode implements AutoCloseable {
 
   @Override
   public void close() {
-    node.stop().toCompletionStage().toCompletableFuture().join();
+    node.close();
   }
 }

@@ -35,7 +35,9 @@ import io.gofka.protocol.message.ProduceResponse;
 import io.gofka.protocol.message.RequestHeader;
 import io.gofka.protocol.message.ResponseHeader;
 import io.gofka.protocol.record.RecordBatchBuilder;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
+import io.gofka.support.WireClient;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -74,7 +76,7 @@ class RecordTransferTest extends GroupBroker {
     CreatableTopic topic =
         new CreatableTopic().name("records").numPartitions(2).replicationFactor((short) 1);
     topic.configs().add(new CreatableTopicConfig().name("file.delete.delay.ms").value("0"));
-    CreateTopicsRequest create = new CreateTopicsRequest().timeoutMs(10_000);
+    CreateTopicsRequest create = new CreateTopicsRequest().timeoutMs(Hang.LIMIT_MS);
     create.topics().add(topic);
     ask(CreateTopicsHandler::new, create, 7, CreateTopicsResponse::read);
     Random random = new Random(7);
@@ -87,7 +89,7 @@ class RecordTransferTest extends GroupBroker {
               .build();
       TopicProduceData data = new TopicProduceData().name("records");
       data.partitionData().add(new PartitionProduceData().index(i % 2).records(Payload.of(batch)));
-      ProduceRequest request = new ProduceRequest().acks((short) 1).timeoutMs(10_000);
+      ProduceRequest request = new ProduceRequest().acks((short) 1).timeoutMs(Hang.LIMIT_MS);
       request.topicData().add(data);
       ProduceResponse response = ask(ProduceHandler::new, request, 9, ProduceResponse::read);
       assertEquals(NONE, response.responses().get(0).partitionResponses().get(0).errorCode());
@@ -117,7 +119,7 @@ class RecordTransferTest extends GroupBroker {
     Socket socket = new Socket();
     sockets.add(socket);
     socket.setReceiveBufferSize(64 * 1024); // What the client doesn't read stays with the broker.
-    socket.setSoTimeout(30_000);
+    socket.setSoTimeout(Hang.LIMIT_MS);
     socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), server.actualPort()));
     return socket;
   }
@@ -144,13 +146,6 @@ class RecordTransferTest extends GroupBroker {
     }
   }
 
-  private static byte[] readFrame(Socket socket) throws IOException {
-    DataInputStream in = new DataInputStream(socket.getInputStream());
-    byte[] frame = new byte[in.readInt()];
-    in.readFully(frame);
-    return frame;
-  }
-
   private static FetchResponse response(byte[] frame) {
     ByteBuf bytes = Unpooled.wrappedBuffer(frame);
     ResponseHeader.read(bytes, ApiKey.FETCH.responseHeaderVersion(FETCH_VERSION));
@@ -166,8 +161,8 @@ class RecordTransferTest extends GroupBroker {
       sendFetch(reading, i);
     }
     for (int i = 0; i < 3; i++) {
-      byte[] sent = readFrame(sending);
-      assertArrayEquals(sent, readFrame(reading));
+      byte[] sent = WireClient.readFrame(sending).array();
+      assertArrayEquals(sent, WireClient.readFrame(reading).array());
       for (FetchResponse.PartitionData partition : response(sent).responses().get(0).partitions()) {
         assertEquals(NONE, partition.errorCode());
         assertTrue(partition.records().size() > BATCHES * BATCH_BYTES);
@@ -179,7 +174,7 @@ class RecordTransferTest extends GroupBroker {
   void whatIsOnItsWayOutlivesItsSegments() throws Exception {
     Socket other = connect(RecordTransfer.SENDFILE);
     sendFetch(other, 1);
-    byte[] expected = readFrame(other);
+    byte[] expected = WireClient.readFrame(other).array();
     List<DataInputStream> begun = new ArrayList<>();
     for (RecordTransfer transfer : RecordTransfer.values()) {
       Socket socket = connect(transfer);
@@ -189,7 +184,7 @@ class RecordTransferTest extends GroupBroker {
       begun.add(in);
     }
 
-    DeleteTopicsRequest delete = new DeleteTopicsRequest().timeoutMs(10_000);
+    DeleteTopicsRequest delete = new DeleteTopicsRequest().timeoutMs(Hang.LIMIT_MS);
     delete.topicNames().add("records");
     ask(DeleteTopicsHandler::new, delete, 5, DeleteTopicsResponse::read);
     while (hasSegments("records")) {

@@ -5,11 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.broker.api.NodeInTest;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.system.process.Await;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -43,28 +44,18 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 import org.apache.kafka.common.quota.ClientQuotaFilterComponent;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Quotas as Kafka's own clients set and feel them. */
+@InCi
 class ThrottledClientsTest {
-  @TempDir static Path folder;
 
-  private static NodeInTest node;
-
-  @BeforeAll
-  static void start() throws Exception {
-    node = new NodeInTest(folder, "quota.window.num: 2");
-  }
-
-  @AfterAll
-  static void stop() throws Exception {
-    node.stop();
-  }
+  @RegisterExtension
+  static final TestNode NODE =
+      new TestNode().with("http.port", 0).with("kafka.quota.window.num", 2);
 
   /** Of a text like "user=ann client-id", where a type without a name is its default. */
   private static ClientQuotaEntity entity(String text) {
@@ -78,7 +69,7 @@ class ThrottledClientsTest {
 
   private static KafkaFuture<Void> set(String entity, String key, Double value) {
     var change = List.of(new ClientQuotaAlteration.Op(key, value));
-    return node.admin()
+    return NODE.admin()
         .alterClientQuotas(List.of(new ClientQuotaAlteration(entity(entity), change)))
         .all();
   }
@@ -88,7 +79,7 @@ class ThrottledClientsTest {
   }
 
   private static double throttled(String quota) {
-    return node.metric("gofka_quota_throttled_total{quota=\"" + quota + "\"}").orElseThrow();
+    return NODE.metric("gofka_quota_throttled_total{quota=\"" + quota + "\"}").orElseThrow();
   }
 
   private static boolean wasThrottled(Map<MetricName, ? extends Metric> metrics) {
@@ -99,15 +90,17 @@ class ThrottledClientsTest {
 
   @Test
   void producerAndConsumerAreThrottledAndThenFreed() throws Exception {
-    node.admin().createTopics(List.of(new NewTopic("bytes", 1, (short) 1))).all().get();
+    NODE.admin().createTopics(List.of(new NewTopic("bytes", 1, (short) 1))).all().get();
     set("client-id=app", "producer_byte_rate", 50_000.0).get();
     set("user=ANONYMOUS client-id=app", "consumer_byte_rate", 50_000.0).get();
     var record = new ProducerRecord<byte[], byte[]>("bytes", new byte[110_000]);
     var bytes = new ByteArrayDeserializer();
     try (var producer =
             new KafkaProducer<>(
-                node.client("app"), new ByteArraySerializer(), new ByteArraySerializer());
-        var consumer = new KafkaConsumer<>(node.client("app"), bytes, bytes)) {
+                NODE.client(Map.of("client.id", "app")),
+                new ByteArraySerializer(),
+                new ByteArraySerializer());
+        var consumer = new KafkaConsumer<>(NODE.client(Map.of("client.id", "app")), bytes, bytes)) {
       producer.send(record).get();
       assertTrue(wasThrottled(producer.metrics()));
       set("client-id=app", "producer_byte_rate", null).get();
@@ -165,7 +158,7 @@ class ThrottledClientsTest {
 
   /** With a new client, because the connection of a refused one is muted. */
   private static void asTool(Work work) throws Exception {
-    Admin tool = Admin.create(node.client("tool"));
+    Admin tool = Admin.create(NODE.client(Map.of("client.id", "tool")));
     try {
       work.with(tool);
     } finally {
@@ -184,7 +177,9 @@ class ThrottledClientsTest {
     List<Socket> sockets = connectUntilThrottled();
     try {
       // The metric may have been counted for any of the last ones; the others stay open.
-      NodeInTest.until(() -> sockets.stream().anyMatch(ThrottledClientsTest::wasClosed));
+      Await.until(
+          "a connection is closed",
+          () -> sockets.stream().anyMatch(ThrottledClientsTest::wasClosed));
     } finally {
       close(sockets);
       set("ip=127.0.0.1", "connection_creation_rate", null).get();
@@ -202,7 +197,7 @@ class ThrottledClientsTest {
   private static void limitConnections(AlterConfigOp.OpType operation) throws Exception {
     var limit = new AlterConfigOp(new ConfigEntry("max.connection.creation.rate", "1"), operation);
     var brokers = new ConfigResource(ConfigResource.Type.BROKER, "");
-    node.admin().incrementalAlterConfigs(Map.of(brokers, List.of(limit))).all().get();
+    NODE.admin().incrementalAlterConfigs(Map.of(brokers, List.of(limit))).all().get();
   }
 
   private static List<Socket> connectUntilThrottled() throws IOException {
@@ -210,7 +205,7 @@ class ThrottledClientsTest {
     List<Socket> sockets = new ArrayList<>();
     while (throttled("connection_creation_rate") == before) {
       for (int burst = 0; burst < 3; burst++) {
-        sockets.add(new Socket(InetAddress.getLoopbackAddress(), node.port()));
+        sockets.add(new Socket(InetAddress.getLoopbackAddress(), NODE.port()));
       }
     }
     return sockets;
@@ -269,6 +264,6 @@ class ThrottledClientsTest {
 
   private static Map<ClientQuotaEntity, Map<String, Double>> described(ClientQuotaFilter filter)
       throws Exception {
-    return node.admin().describeClientQuotas(filter).entities().get();
+    return NODE.admin().describeClientQuotas(filter).entities().get();
   }
 }

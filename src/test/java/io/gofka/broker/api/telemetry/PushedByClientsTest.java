@@ -3,77 +3,58 @@ package io.gofka.broker.api.telemetry;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.gofka.broker.api.NodeInTest;
-import java.io.DataInputStream;
+import io.gofka.support.InCi;
+import io.gofka.support.TestNode;
+import io.gofka.support.WireClient;
+import io.gofka.system.process.Await;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.message.ApiVersionsResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
-import org.apache.kafka.common.protocol.ByteBufferAccessor;
-import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Client metrics from Kafka's own producer to /metrics. */
+@InCi
 class PushedByClientsTest {
   private static final String SENT = "kafka_client_producer_record_send_total{client_id=\"shop\"";
   private static final String FAILED = "kafka_client_producer_record_error_total";
 
+  @RegisterExtension
+  final TestNode node =
+      new TestNode().with("http.port", 0).with("kafka.telemetry.max.bytes", 100_000);
+
   @Test
-  void pushedMetricsFollowTheSubscription(@TempDir Path folder) throws Exception {
-    NodeInTest node = new NodeInTest(folder, "telemetry.max.bytes: 100000");
-    try {
-      assertFalse(offersTelemetry(node), "without a subscription, clients have nothing to ask");
-      subscribe(node, "org.apache.kafka.producer.record.send.");
-      NodeInTest.until(() -> offersTelemetry(node));
-      var text = new StringSerializer();
-      try (var producer = new KafkaProducer<>(node.client("shop"), text, text)) {
-        for (int record = 0; record < 3; record++) {
-          producer.send(new ProducerRecord<>("orders", "order")).get();
-        }
-        NodeInTest.until(() -> node.metric(SENT).orElse(0.0) >= 3);
-        assertEquals(Optional.empty(), node.metric(FAILED));
+  void pushedMetricsFollowTheSubscription() throws Exception {
 
-        subscribe(node, "org.apache.kafka.producer.record.error.");
-        NodeInTest.until(() -> node.metric(FAILED).isPresent());
-        assertEquals(Optional.empty(), node.metric(SENT));
+    assertFalse(offersTelemetry(), "without a subscription, clients have nothing to ask");
+    subscribe("org.apache.kafka.producer.record.send.");
+    Await.until("telemetry is offered", () -> offersTelemetry());
+    try (var producer = node.producer(Map.of("client.id", "shop"))) {
+      for (int record = 0; record < 3; record++) {
+        producer.send(new ProducerRecord<>("orders", "order")).get();
       }
-    } finally {
-      node.stop();
+      Await.until("the sent records are shown", () -> node.metric(SENT).orElse(0.0) >= 3);
+      assertEquals(Optional.empty(), node.metric(FAILED));
+
+      subscribe("org.apache.kafka.producer.record.error.");
+      Await.until("the errors are shown", () -> node.metric(FAILED).isPresent());
+      assertEquals(Optional.empty(), node.metric(SENT));
     }
   }
 
-  private static boolean offersTelemetry(NodeInTest node) {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), node.port())) {
-      // ApiVersions in version 0: size, key, version, correlation id and an empty client id.
-      socket
-          .getOutputStream()
-          .write(ByteBuffer.allocate(14).putInt(10).putShort(ApiKeys.API_VERSIONS.id).array());
-      DataInputStream in = new DataInputStream(socket.getInputStream());
-      ByteBuffer frame = ByteBuffer.wrap(in.readNBytes(in.readInt()));
-      var body = new ByteBufferAccessor(frame.position(Integer.BYTES));
-      return new ApiVersionsResponseData(body, (short) 0)
-              .apiKeys()
-              .find(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS.id)
-          != null;
-    } catch (IOException failure) {
-      throw new UncheckedIOException(failure);
+  private boolean offersTelemetry() throws IOException {
+    try (var client = new WireClient(node.address())) {
+      return client.apiVersions().apiKeys().find(ApiKeys.GET_TELEMETRY_SUBSCRIPTIONS.id) != null;
     }
   }
 
-  private static void subscribe(NodeInTest node, String metrics) throws Exception {
+  private void subscribe(String metrics) throws Exception {
     List<AlterConfigOp> settings =
         List.of(
                 new ConfigEntry("metrics", metrics),

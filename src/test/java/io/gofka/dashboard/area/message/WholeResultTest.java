@@ -3,6 +3,7 @@ package io.gofka.dashboard.area.message;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.dashboard.web.SecuredNode;
+import io.gofka.support.InCi;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Export, sending again and dead letters, for a user who may read "dead" and write "orders". */
+@InCi
 class WholeResultTest {
   private static SecuredNode node;
 

@@ -1,6 +1,6 @@
 package io.gofka.log;
 
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.io.IOException;
 import java.util.Random;
 import java.util.function.LongFunction;
@@ -49,29 +49,18 @@ public abstract class RandomHistory {
     }
   }
 
-  /**
-   * Runs as many as {@code <property>.seeds} says, from {@code <property>.seed} on; a failure says
-   * how to replay it.
-   *
-   * @param count how many a build runs without that property; a long run has ten times as many
-   */
-  public static Run runAll(
-      String property, int count, LongFunction<? extends RandomHistory> ofSeed) {
+  /** Runs the history of each seed. */
+  public static Run runAll(Seeds seeds, LongFunction<? extends RandomHistory> ofSeed) {
     Encounters met = new Encounters();
-    int histories = Amount.of(property + ".seeds", count, 10 * count);
-    long first = Long.getLong(property + ".seed", 0);
-    for (long seed = first; seed < first + histories; seed++) {
+    for (long seed : seeds) {
       RandomHistory history = ofSeed.apply(seed);
       try {
         history.run();
       } catch (IOException | RuntimeException | Error failure) {
-        throw new AssertionError(
-            "seed %d, step %d (replay with -D%s.seeds=1 -D%s.seed=%d)"
-                .formatted(seed, history.step(), property, property, seed),
-            failure);
+        throw new AssertionError("step " + history.step() + ": " + failure, failure);
       }
       met.addAll(history.met);
     }
-    return new Run(histories, met);
+    return new Run(seeds.count(), met);
   }
 }

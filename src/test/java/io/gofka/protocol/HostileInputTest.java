@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.lang.management.ManagementFactory;
@@ -18,10 +20,10 @@ import org.junit.jupiter.api.Test;
  * Frames that were valid once, of every message in every version, mutilated in all the ways that
  * have brought down brokers. Whatever comes: the answer is a message or a {@link WireException},
  * what is allocated stays in proportion to the frame, and nobody keeps a reference to it. A failure
- * names the seed and the frame; {@code -Dgofka.protocol.seed=} runs it again.
+ * names the seed and the frame.
  */
+@InCi
 class HostileInputTest {
-  private static final long SEED = Long.getLong("gofka.protocol.seed", 20_261_122L);
 
   private static final int MIN_INPUTS = 200_000;
 
@@ -55,6 +57,7 @@ class HostileInputTest {
           hex("8080808000"), // a long zero
           hex("ffffffffffffffffff01")); // ten bytes
 
+  private final long seed = Seeds.single(20_261_122L);
   private final ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
   private Class<? extends ApiMessage> type;
@@ -86,7 +89,7 @@ class HostileInputTest {
     ApiMessage empty = type.getConstructor().newInstance();
     for (int v = empty.lowestSupportedVersion(); v <= empty.highestSupportedVersion(); v++) {
       version = (short) v;
-      Random random = new Random(SEED * 31 + type.getSimpleName().hashCode() * 1009L + v);
+      Random random = new Random(seed * 31 + type.getSimpleName().hashCode() * 1009L + v);
       Shape shape = KafkaObjects.shape(kafkas, v);
       byte[] frame =
           GofkaObjects.write(GofkaObjects.create(type, Content.random(shape, random, 1)), version);
@@ -212,7 +215,7 @@ class HostileInputTest {
   }
 
   private String describe(byte[] frame) {
-    return (type.getSimpleName() + " v" + version + " of seed " + SEED + ", frame ")
+    return (type.getSimpleName() + " v" + version + " of seed " + seed + ", frame ")
         + HexFormat.of().formatHex(frame);
   }
 

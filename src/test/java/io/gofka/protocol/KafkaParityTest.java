@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import io.netty.buffer.Unpooled;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,11 +22,11 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * Every message in every version against Kafka's own classes for it: same content, same bytes, in
- * both directions. A failure names the seed; {@code -Dgofka.protocol.seed=} runs it again.
+ * both directions.
  */
 class KafkaParityTest {
-  private static final long SEED = Long.getLong("gofka.protocol.seed", 20_261_122L);
-  private static final int TRIALS = 8;
+  private static final long SEED = 20_261_122L;
+  private static final int TRIALS = Amount.of(1, 8, 8);
 
   private record Pair(Class<? extends ApiMessage> ours, Class<? extends Message> kafkas) {}
 
@@ -146,6 +148,7 @@ class KafkaParityTest {
   }
 
   private static void runInAllVersions(Pair pair, Trial trial) throws Exception {
+    long seed = Seeds.single(SEED);
     ApiMessage message = pair.ours.getConstructor().newInstance();
     Message kafkas = pair.kafkas.getConstructor().newInstance();
     assertEquals(kafkas.lowestSupportedVersion(), message.lowestSupportedVersion());
@@ -153,10 +156,9 @@ class KafkaParityTest {
     for (int v = message.lowestSupportedVersion(); v <= message.highestSupportedVersion(); v++) {
       for (int i = 0; i < TRIALS; i++) {
         try {
-          trial.run(pair, (short) v, new Random(SEED * 31 + v * 1009L + i));
+          trial.run(pair, (short) v, new Random(seed * 31 + v * 1009L + i));
         } catch (Exception | AssertionError e) {
-          throw new AssertionError(
-              pair.ours.getSimpleName() + " v" + v + " trial " + i + " of seed " + SEED, e);
+          throw new AssertionError(pair.ours.getSimpleName() + " v" + v + " trial " + i, e);
         }
       }
     }

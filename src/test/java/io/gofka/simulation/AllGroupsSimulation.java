@@ -22,22 +22,8 @@ public final class AllGroupsSimulation {
   private final AllGroupsWorkload workload;
 
   record Result(
-      long seed,
-      boolean hasBlackouts,
-      long hash,
-      Map<Tally, Long> tallies,
-      Optional<Violation> violation,
-      String trace) {
-
-    /** The failure, and the command that repeats it. */
-    String replay() {
-      return "seed %d: %s%n".formatted(seed, violation.orElseThrow().getMessage())
-          + "replay: ./mvnw test -Dtest=AllGroupsSimulationTest#seedFromTheCommandLine"
-          + " -Dgofka.sim.seed="
-          + seed
-          + (hasBlackouts ? " -Dgofka.sim.blackouts=" + Blackouts.WITH_FSYNC : "");
-    }
-  }
+      long seed, long hash, Map<Tally, Long> tallies, Optional<Violation> violation, String trace)
+      implements SeedResult {}
 
   private AllGroupsSimulation(long seed, boolean hasBlackouts, boolean tracing) {
     this.mix = FaultMix.ofReplication(new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 31));
@@ -62,7 +48,6 @@ public final class AllGroupsSimulation {
     }
     return new Result(
         seed,
-        hasBlackouts,
         simulation.world.hash(),
         simulation.workload.tallies(),
         violation,

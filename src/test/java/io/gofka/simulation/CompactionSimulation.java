@@ -8,8 +8,8 @@ public final class CompactionSimulation {
   private CompactionSimulation() {}
 
   /** What became of a seed. */
-  record Result(
-      long seed, long hash, int comparisons, Optional<Violation> violation, String trace) {}
+  record Result(long seed, long hash, int comparisons, Optional<Violation> violation, String trace)
+      implements SeedResult {}
 
   static Result run(long seed, boolean tracing) {
     FaultMix mix = FaultMix.ofReplication(new SplittableRandom(seed * 0x9E3779B97F4A7C15L + 41));
@@ -24,7 +24,7 @@ public final class CompactionSimulation {
     } catch (RuntimeException thrown) {
       violation = Optional.of(new Violation("simulation doesn't throw", thrown.toString(), thrown));
     }
-    String trace = violation.isPresent() ? mix + "\n" + world.lastTrace() : "";
+    String trace = world.tracing() ? mix + "\n" + world.lastTrace() : "";
     return new Result(seed, world.hash(), workload.comparisons(), violation, trace);
   }
 

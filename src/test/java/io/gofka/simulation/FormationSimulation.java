@@ -37,7 +37,8 @@ final class FormationSimulation {
   private boolean troubled = true;
 
   /** What became of a seed. */
-  record Result(long seed, long hash, Optional<Violation> violation, String trace) {}
+  record Result(long seed, long hash, Optional<Violation> violation, String trace)
+      implements SeedResult {}
 
   private FormationSimulation(long seed, boolean tracing) {
     this(seed, tracing, 0);

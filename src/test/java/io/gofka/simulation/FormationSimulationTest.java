@@ -3,38 +3,19 @@ package io.gofka.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Amount;
-import java.util.Optional;
-import java.util.stream.LongStream;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/**
- * New controllers form their first quorum among faults: see {@link FormationSimulation}. Further
- * seeds: {@code -Dgofka.sim.from=… -Dgofka.simulation.formations=1000000}.
- */
+/** New controllers form their first quorum among faults: see {@link FormationSimulation}. */
 @ExtendWith(QuietLogs.class)
 class FormationSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.formations", 3_000, 200_000);
+  private static final Seeds SEEDS = Seeds.of(20, 3_000, 200_000);
 
   @Test
   void noSeedFormsTwoQuorumsAndEachFormsOne() {
-    long from = Long.getLong("gofka.sim.from", 0);
-    Optional<FormationSimulation.Result> failed =
-        LongStream.range(from, from + SEEDS)
-            .parallel()
-            .mapToObj(seed -> FormationSimulation.run(seed, false))
-            .filter(result -> result.violation().isPresent())
-            .findAny();
-    assertTrue(failed.isEmpty(), () -> replay(failed.get()));
-  }
-
-  private static String replay(FormationSimulation.Result failed) {
-    return "seed %d: %s%nreplay: ./mvnw test -Dtest=FormationSimulationTest#seedFromTheCommandLine"
-            .formatted(failed.seed(), failed.violation().orElseThrow().getMessage())
-        + " -Dgofka.sim.seed="
-        + failed.seed();
+    SeedResult.checkAll(SEEDS, FormationSimulation::run);
   }
 
   @Test
@@ -47,25 +28,11 @@ class FormationSimulationTest {
   }
 
   @Test
+  @InCi
   void sameSeedIsTheSameRun() {
     for (long seed = 0; seed < 50; seed++) {
       assertEquals(
           FormationSimulation.run(seed, false).hash(), FormationSimulation.run(seed, true).hash());
     }
-  }
-
-  /** Replay: with the trace of what happened at last on the standard output. */
-  @Test
-  @EnabledIfSystemProperty(named = "gofka.sim.seed", matches = "-?[0-9]+")
-  void seedFromTheCommandLine() {
-    FormationSimulation.Result result =
-        FormationSimulation.run(Long.getLong("gofka.sim.seed"), true);
-    System.out.println(result.trace());
-    result
-        .violation()
-        .ifPresent(
-            found -> {
-              throw found;
-            });
   }
 }

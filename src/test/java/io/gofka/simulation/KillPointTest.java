@@ -3,12 +3,14 @@ package io.gofka.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.InCi;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** A crash before and after every effect of twelve scenarios: see {@link KillPoints}. */
+@InCi
 class KillPointTest {
   @Test
   void quorumSurvivesACrashAtEveryEffectOfEveryScenario() {

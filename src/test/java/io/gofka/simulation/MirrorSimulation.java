@@ -29,11 +29,8 @@ public final class MirrorSimulation {
 
   /** What became of a seed. */
   record Result(
-      long seed,
-      long hash,
-      Set<Situation> situations,
-      Optional<Violation> violation,
-      String trace) {}
+      long seed, long hash, Set<Situation> situations, Optional<Violation> violation, String trace)
+      implements SeedResult {}
 
   private MirrorSimulation(long seed, boolean tracing) {
     this.world = new World(seed, tracing, 2_000_000);

@@ -3,7 +3,8 @@ package io.gofka.simulation;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Amount;
+import io.gofka.support.InCi;
+import io.gofka.support.TestRun;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -11,8 +12,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
  * The simulation would find bugs: each of the mutants is found within {@link MutationProof#SEEDS}
- * seeds. Since that takes minutes, a build hunts for some of those only that commit too early;
- * {@code -Dgofka.sim.mutants=all} for all of them.
+ * seeds. Since that takes minutes, CI hunts for a sample, and the long run for all.
  */
 @ExtendWith(QuietLogs.class)
 class MutationTest {
@@ -27,8 +27,9 @@ class MutationTest {
   }
 
   @Test
+  @InCi
   void mutantsAreFound() {
-    boolean all = "all".equals(System.getProperty("gofka.sim.mutants")) || Amount.of(0, 1) == 1;
+    boolean all = TestRun.CURRENT == TestRun.LONG;
     List<Mutant> hunted =
         all
             ? MutationProof.all()

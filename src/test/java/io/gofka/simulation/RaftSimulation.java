@@ -43,7 +43,8 @@ final class RaftSimulation {
       int acknowledged,
       double progressTimeouts,
       Optional<Violation> violation,
-      String trace) {}
+      String trace)
+      implements SeedResult {}
 
   RaftSimulation(long seed, boolean tracing) {
     this.seed = seed;
@@ -81,7 +82,7 @@ final class RaftSimulation {
         cluster.workload().acknowledged(),
         liveness.worstProgressTimeouts(),
         violation,
-        violation.isPresent() ? mix + "\n" + world.lastTrace() : "");
+        world.tracing() ? mix + "\n" + world.lastTrace() : "");
   }
 
   private void run() {

@@ -31,7 +31,8 @@ final class ReplicationSimulation {
       int commits,
       int toldWithoutController,
       Optional<Violation> violation,
-      String trace) {}
+      String trace)
+      implements SeedResult {}
 
   ReplicationSimulation(long seed, boolean tracing) {
     this.seed = seed;
@@ -67,7 +68,7 @@ final class ReplicationSimulation {
         workload.groupClients().acknowledged(),
         workload.groupClients().toldWithoutController(),
         violation,
-        violation.isPresent() ? mix + "\n" + world.lastTrace() : "");
+        world.tracing() ? mix + "\n" + world.lastTrace() : "");
   }
 
   private void run() {

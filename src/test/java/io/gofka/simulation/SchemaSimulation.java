@@ -1,5 +1,6 @@
 package io.gofka.simulation;
 
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 
@@ -7,30 +8,32 @@ import java.util.stream.LongStream;
 public final class SchemaSimulation {
   private SchemaSimulation() {}
 
-  /**
-   * @param finding empty when everything held
-   */
-  record Result(long hash, int numChecks, String finding) {}
+  record Result(long hash, int numChecks, Optional<Violation> violation, String trace)
+      implements SeedResult {}
 
   static Result run(long seed, boolean tracing) {
     World world = new World(seed, tracing);
     Cluster cluster =
         new Cluster(world, FaultMix.ofReplication(new SplittableRandom(seed)), SchemaWorkload::new);
     SchemaWorkload workload = (SchemaWorkload) cluster.workload();
-    String finding = "";
+    Optional<Violation> violation = Optional.empty();
     try {
       CompactionSimulation.run(cluster, workload);
     } catch (Violation found) {
-      finding = "seed " + seed + " " + found.getMessage() + (tracing ? world.lastTrace() : "");
+      violation = Optional.of(found);
     }
-    return new Result(world.hash(), workload.numChecks(), finding);
+    return new Result(world.hash(), workload.numChecks(), violation, world.lastTrace());
   }
 
   /** What the first seed that fails has found; empty when none fails. */
   public static String firstFailure(long from, long count) {
     return LongStream.range(from, from + count)
-        .mapToObj(seed -> run(seed, false).finding())
-        .filter(finding -> !finding.isEmpty())
+        .mapToObj(
+            seed ->
+                run(seed, false)
+                    .violation()
+                    .map(found -> "seed " + seed + " " + found.getMessage()))
+        .flatMap(Optional::stream)
         .findFirst()
         .orElse("");
   }

@@ -38,11 +38,8 @@ public final class TierSimulation {
 
   /** What became of a seed. */
   record Result(
-      long seed,
-      long hash,
-      Set<Situation> situations,
-      Optional<Violation> violation,
-      String trace) {}
+      long seed, long hash, Set<Situation> situations, Optional<Violation> violation, String trace)
+      implements SeedResult {}
 
   /** The bucket at one moment, and the batches of each partition that were committed in it. */
   private record Remains(MemoryBucket objects, String folder, List<List<Entry>> batches) {}

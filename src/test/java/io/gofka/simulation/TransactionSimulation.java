@@ -37,23 +37,13 @@ final class TransactionSimulation {
   record Result(
       long seed,
       OptionalInt killAtStep,
-      Blackouts blackouts,
       long hash,
       int stepsOfFirstCommit,
       Map<Tally, Long> tallies,
       long read,
       Optional<Violation> violation,
-      String trace) {
-    /** The failure, and the command that repeats it. */
-    String replay() {
-      return "seed %d: %s%n".formatted(seed, violation.orElseThrow().getMessage())
-          + "replay: ./mvnw test -Dtest=ClusterTransactionsSimulationTest#seedFromTheCommandLine"
-          + " -Dgofka.sim.seed="
-          + seed
-          + (killAtStep.isPresent() ? " -Dgofka.sim.kill=" + killAtStep.getAsInt() : "")
-          + (blackouts == Blackouts.NONE ? "" : " -Dgofka.sim.blackouts=" + blackouts);
-    }
-  }
+      String trace)
+      implements SeedResult {}
 
   private TransactionSimulation(
       long seed, OptionalInt killAtStep, Blackouts blackouts, boolean tracing) {
@@ -90,7 +80,6 @@ final class TransactionSimulation {
     return new Result(
         seed,
         killAtStep,
-        blackouts,
         simulation.world.hash(),
         simulation.stepsOfFirstCommit,
         simulation.workload.transactions().tallies(),

@@ -14,15 +14,6 @@ public final class Amount {
     return LONG || Boolean.getBoolean("gofka.all");
   }
 
-  /**
-   * @param property that says how much, if somebody sets it
-   * @param sample for a build
-   * @param whole for a release
-   */
-  public static int of(String property, int sample, int whole) {
-    return Integer.getInteger(property, of(sample, whole));
-  }
-
   public static int of(int sample, int whole) {
     return of(sample, sample, whole);
   }

@@ -34,10 +34,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -207,7 +207,7 @@ class ClientConsumerIT {
 
   private static void handleSlowly(KafkaRecord<?, ?> record, Collection<String> handled)
       throws InterruptedException {
-    TimeUnit.MILLISECONDS.sleep(ThreadLocalRandom.current().nextInt(5));
+    TimeUnit.MILLISECONDS.sleep(new SplittableRandom(place(record).hashCode()).nextInt(5));
     handled.add(place(record));
   }
 

@@ -43,7 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Groups of the reactive client's members, alone and together with those of Kafka's client. */
 class ClientGroupsIT {
   private static final String ASSIGNORS = "org.apache.kafka.clients.consumer.";
-  private static final int MANY = Amount.of("gofka.members", 100, 1_000);
+  private static final int MANY = Amount.of(100, 1_000);
 
   @RegisterExtension
   static final BrokerFixture FIXTURE =

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Seeds;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -158,9 +159,7 @@ class CompactionIT {
   @InLongRuns
   @Test
   void killsWithinCompactionLoseNothing() throws Exception {
-    long seed = Long.getLong("gofka.crash.seed", System.nanoTime());
-    System.out.println("Replay with -Dgofka.crash.seed=" + seed);
-    var random = new Random(seed);
+    var random = new Random(Seeds.singleOrNewInLongRuns(1));
     try (Broker broker = Broker.create(SETTINGS)) {
       broker.start();
       TopicPartition partition = createTopic(broker, "killed");

@@ -15,7 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -85,7 +85,7 @@ final class ConsumerProgram {
               return Gofka.toUni(
                       () ->
                           vertx.timer(
-                              1 + ThreadLocalRandom.current().nextInt(MAX_DELAY_MS),
+                              1 + new SplittableRandom(place.hashCode()).nextInt(MAX_DELAY_MS),
                               TimeUnit.MILLISECONDS))
                   .invoke(() -> print(out, "end " + place));
             });

@@ -7,6 +7,7 @@ import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.support.Seeds;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -24,13 +25,10 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
-/**
- * {@code kill -9} under load, and clean stops. {@code -Dgofka.crash.seed=} and {@code
- * -Dgofka.crash.rounds=} run it otherwise.
- */
+/** {@code kill -9} under load, and clean stops. */
 class CrashIT {
-  private static final int ROUNDS = Amount.of("gofka.crash.rounds", 2, 30);
-  private static final int FSYNC_ROUNDS = Amount.of("gofka.crash.rounds", 2, 20);
+  private static final int ROUNDS = Amount.of(2, 30);
+  private static final int FSYNC_ROUNDS = Amount.of(2, 20);
 
   /** How often a recovery is killed, each time later. */
   private static final int RECOVERIES = Amount.of(2, 4);
@@ -54,9 +52,7 @@ class CrashIT {
   }
 
   private static void killUnderLoad(BrokerSettings settings, int rounds) throws Exception {
-    long seed = Long.getLong("gofka.crash.seed", System.nanoTime());
-    System.out.println("Replay with -Dgofka.crash.seed=" + seed);
-    var random = new Random(seed);
+    var random = new Random(Seeds.singleOrNewInLongRuns(1));
     try (Broker broker = Broker.create(settings)) {
       broker.start();
       try (var load = new CrashWorkload(broker.bootstrap(), "crash")) {

@@ -12,7 +12,6 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.clients.admin.Admin;
@@ -303,12 +302,6 @@ final class CrashWorkload implements AutoCloseable {
             "offset " + record.offset() + " was promised to " + promised.get(record.offset()));
       }
     }
-  }
-
-  /** A partition of the load, any. */
-  TopicPartition somePartition() {
-    return new TopicPartition(
-        topic, ThreadLocalRandom.current().nextInt(KafkaClients.CODECS.size()));
   }
 
   long acknowledgements() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.support.Seeds;
 import io.gofka.support.WireClient;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -45,12 +46,12 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * What comes through real sockets from those who mean no good, to a broker with little memory,
  * while a good client goes on working. The bulk of hostile input is tried at the codec, without
- * sockets. {@code -Dgofka.hostile.seed=} and {@code -Dgofka.hostile.inputs=} run it otherwise.
+ * sockets.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @Needs(Need.GOFKA_AS_BROKER)
 class HostileInputIT {
-  private static final int INPUTS = Integer.getInteger("gofka.hostile.inputs", 40_000);
+  private static final int INPUTS = 40_000;
   private static final int THREADS = 4;
   private static final int FRAME_LIMIT = 1024 * 1024;
   private static final long HEAP_GROWTH = 24L * 1024 * 1024;
@@ -168,7 +169,7 @@ class HostileInputIT {
   @Test
   @Order(1)
   void mutilatedRequestsOfEveryApiAndVersionHarmNobody() throws Exception {
-    long seed = Long.getLong("gofka.hostile.seed", 20_261_122L);
+    long seed = Seeds.single(20_261_122L);
     List<ApiKeys> apis = servedApis();
     assertTrue(apis.size() > 25, () -> "only " + apis);
     var sent = new AtomicInteger();

@@ -6,6 +6,7 @@ import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
+import io.gofka.support.Seeds;
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -27,19 +28,17 @@ import org.junit.jupiter.api.Timeout;
  * Three nodes, each broker and controller, of which one after the other is killed, paused or cut
  * off while clients work: nothing acknowledged is lost, duplicated or reordered.
  *
- * <p>{@code -Dgofka.chaos.seconds=600} goes on for longer, {@code -Dgofka.chaos.seed=N} chooses the
- * same faults again, {@code -Dgofka.peer=kafka} asks Apache Kafka the same.
+ * <p>The seed chooses the faults. {@code -Dgofka.peer=kafka} asks Apache Kafka the same.
  */
 @Timeout(value = 2, unit = TimeUnit.HOURS) // Every wait has a limit of its own.
 class ReplicationIT {
   private static final int NODES = 3;
-  private static final Duration CHAOS =
-      Duration.ofSeconds(Amount.of("gofka.chaos.seconds", 15, 600));
+  private static final Duration CHAOS = Duration.ofSeconds(Amount.of(15, 600));
 
   private static final Function<BrokerSettings, Broker> PROCESS =
       Broker.testsApacheKafka() ? ApacheKafkaProcess::new : GofkaProcess::new;
 
-  private final long seed = Long.getLong("gofka.chaos.seed", System.nanoTime());
+  private final long seed = Seeds.singleOrNewInLongRuns(1);
 
   private static BrokerSettings settings(String name) {
     return BrokerSettings.ofCluster(name, "384m")
@@ -94,7 +93,6 @@ class ReplicationIT {
 
   private void chaos(String name, Hosts hosts, Optional<NetworkNamespaces> network)
       throws Exception {
-    System.out.println("chaos " + name + " with -Dgofka.chaos.seed=" + seed);
     try (var cluster = Cluster.combined(NODES, settings(name), PROCESS, hosts)) {
       cluster.start();
       try (var load =

@@ -15,6 +15,7 @@ import static org.apache.kafka.common.resource.ResourceType.TRANSACTIONAL_ID;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Seeds;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
@@ -53,12 +54,12 @@ import org.junit.jupiter.api.Timeout;
 class StreamsFaultsIT {
 
   /** With fewer than 7, not every instance is killed, and the test fails. */
-  private static final int ROUNDS = Integer.getInteger("gofka.streams.rounds", 25);
+  private static final int ROUNDS = 25;
 
   private static final int STANDBYS = Integer.getInteger("gofka.streams.standbys", 0);
 
   private final List<NumbersInstance> instances = new ArrayList<>();
-  private final Random random = new Random(Long.getLong("gofka.sim.seed", 1));
+  private final Random random = new Random(Seeds.single(1));
   private NumbersLoad load;
 
   private static BrokerSettings brokers(int replicas) {

@@ -38,6 +38,7 @@ public final class LogRecovery {
   private final TopicIdPartition partition;
   private final LogConfig config;
   private final long timestampMs;
+  private final RecoveryPoint.Thresholds thresholds;
   private final List<Long> baseOffsets = new ArrayList<>();
   private final List<Long> indexOffsets = new ArrayList<>();
   private final List<Long> snapshotOffsets = new ArrayList<>();
@@ -46,13 +47,19 @@ public final class LogRecovery {
   private final AbortedRecovery aborted;
   private CleanerCheckpoint cleaned = CleanerCheckpoint.NEVER_CLEANED;
 
-  private LogRecovery(
-      Disk disk, String folder, TopicIdPartition partition, LogConfig config, long timestampMs) {
+  LogRecovery(
+      Disk disk,
+      String folder,
+      TopicIdPartition partition,
+      LogConfig config,
+      long timestampMs,
+      RecoveryPoint.Thresholds thresholds) {
     this.disk = disk;
     this.folder = folder;
     this.partition = partition;
     this.config = config;
     this.timestampMs = timestampMs;
+    this.thresholds = thresholds;
     this.aborted = new AbortedRecovery(disk, folder);
   }
 
@@ -91,10 +98,15 @@ public final class LogRecovery {
       double jitter,
       ProducerMemory memory)
       throws IOException {
-    LogRecovery recovery = new LogRecovery(disk, folder, partition, config, timestampMs);
-    RecoveredLog recovered = recovery.recover(memory);
+    return new LogRecovery(
+            disk, folder, partition, config, timestampMs, RecoveryPoint.Thresholds.DEFAULT)
+        .openLog(jitter, memory);
+  }
+
+  PartitionLog openLog(double jitter, ProducerMemory memory) throws IOException {
+    RecoveredLog recovered = recover(memory);
     PartitionLog log = new PartitionLog(disk, folder, partition, config, recovered, jitter);
-    log.compaction().restore(recovery.cleaned);
+    log.compaction().restore(cleaned);
     return log;
   }
 
@@ -153,7 +165,7 @@ public final class LogRecovery {
     LogSnapshots snapshots = new LogSnapshots(disk, folder, partition, snapshotOffsets);
     snapshots.keepAlso(baseOffsets::contains); // Whether the log is tiered is not known here.
     RecoveryPoint recoveryPoint =
-        new RecoveryPoint(disk, folder, partition, epochs, snapshot.state(), snapshots);
+        new RecoveryPoint(disk, folder, partition, epochs, snapshot.state(), snapshots, thresholds);
     freeSpace();
     Proven proven = prove(found, active, recoveryPoint);
     if (leftovers.contains(LogFiles.TRUNCATION)) {
@@ -264,7 +276,7 @@ public final class LogRecovery {
     Set<Segment> toProve = new LinkedHashSet<>(found.unproven());
     Set<Segment> toSync = new LinkedHashSet<>();
     int tail = active.sizeBytes() - found.proven().sizeBytes();
-    if (tail >= RecoveryPoint.MAX_BYTES || !toProve.isEmpty()) {
+    if (tail >= thresholds.maxBytes() || !toProve.isEmpty()) {
       toProve.remove(active); // Last: its index proves that everything before it is durable.
       toProve.add(active);
     }

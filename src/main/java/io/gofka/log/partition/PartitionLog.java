@@ -100,19 +100,20 @@ public final class PartitionLog {
     this.appender = new LogAppender(this, segments, recoveryPoint, jitter);
   }
 
-  private PartitionLog(
+  PartitionLog(
       Disk disk,
       String folder,
       TopicIdPartition partition,
       LogConfig config,
       long timestampMs,
-      double jitter) {
+      double jitter,
+      RecoveryPoint.Thresholds thresholds) {
     this(
         disk,
         folder,
         partition,
         config,
-        RecoveredLog.nothing(disk, folder, partition, timestampMs),
+        RecoveredLog.nothing(disk, folder, partition, timestampMs, thresholds),
         jitter);
     appender.notOnDisk();
   }
@@ -125,7 +126,8 @@ public final class PartitionLog {
       LogConfig config,
       long timestampMs,
       double jitter) {
-    return new PartitionLog(disk, folder, partition, config, timestampMs, jitter);
+    return new PartitionLog(
+        disk, folder, partition, config, timestampMs, jitter, RecoveryPoint.Thresholds.DEFAULT);
   }
 
   public TopicIdPartition partition() {

@@ -27,7 +27,11 @@ record RecoveredLog(
     RecoveryPoint recoveryPoint) {
 
   static RecoveredLog nothing(
-      Disk disk, String folder, TopicIdPartition partition, long timestampMs) {
+      Disk disk,
+      String folder,
+      TopicIdPartition partition,
+      long timestampMs,
+      RecoveryPoint.Thresholds thresholds) {
     LeaderEpochs epochs = new LeaderEpochs();
     ProducerState producers = new ProducerState(ProducerMemory.ofHeap(HeapShare.HEAP_BYTES));
     LogSnapshots snapshots = new LogSnapshots(disk, folder, partition, List.of());
@@ -39,6 +43,6 @@ record RecoveredLog(
         epochs,
         producers,
         snapshots,
-        new RecoveryPoint(disk, folder, partition, epochs, producers, snapshots));
+        new RecoveryPoint(disk, folder, partition, epochs, producers, snapshots, thresholds));
   }
 }

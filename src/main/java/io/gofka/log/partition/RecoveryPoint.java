@@ -53,12 +53,18 @@ final class RecoveryPoint {
   /** The producer state is written again only after this many times its size was appended. */
   private static final long BYTES_PER_PRODUCER = 16 * 128;
 
+  /** The sizes at which the recovery point advances; tests use smaller sizes than the default. */
+  record Thresholds(int intervalBytes, int maxBytes) {
+    static final Thresholds DEFAULT = new Thresholds(INTERVAL_BYTES, MAX_BYTES);
+  }
+
   private final Disk disk;
   private final String folder;
   private final TopicIdPartition partition;
   private final LeaderEpochs epochs;
   private final ProducerState producers;
   private final LogSnapshots snapshots;
+  private final Thresholds thresholds;
   // How far the active segment is covered by a finished or issued disk task.
   private long segmentBaseOffset = -1;
   private int provenBytes;
@@ -76,13 +82,15 @@ final class RecoveryPoint {
       TopicIdPartition partition,
       LeaderEpochs epochs,
       ProducerState producers,
-      LogSnapshots snapshots) {
+      LogSnapshots snapshots,
+      Thresholds thresholds) {
     this.disk = disk;
     this.folder = folder;
     this.partition = partition;
     this.epochs = epochs;
     this.producers = producers;
     this.snapshots = snapshots;
+    this.thresholds = thresholds;
   }
 
   /** The index of the segment covers this many bytes of it. */
@@ -115,7 +123,7 @@ final class RecoveryPoint {
     int unproven = unprovenBytes(active);
     boolean writtenBack = lastAppendMs - firstAppendMs >= WRITTEN_BACK_MS;
     boolean much =
-        unproven >= (writtenBack ? INTERVAL_BYTES : MAX_BYTES)
+        unproven >= (writtenBack ? thresholds.intervalBytes() : thresholds.maxBytes())
             && unproven >= producers.size() * BYTES_PER_PRODUCER;
     boolean first = (!known || provenBytes == 0) && flushedOffset > active.baseOffset();
     return much || first;
@@ -127,7 +135,7 @@ final class RecoveryPoint {
    */
   boolean isLeftBehind(Segment active, long sinceMs) {
     boolean idle = !appended || lastAppendMs - sinceMs < 0;
-    return idle && unprovenBytes(active) >= INTERVAL_BYTES;
+    return idle && unprovenBytes(active) >= thresholds.intervalBytes();
   }
 
   private int unprovenBytes(Segment active) {

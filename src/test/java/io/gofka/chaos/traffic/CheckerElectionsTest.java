@@ -10,6 +10,7 @@ import io.gofka.client.SentRecord;
 import io.gofka.client.Topic;
 import io.gofka.client.TopicPartition;
 import io.gofka.common.Clock;
+import io.gofka.support.Seeds;
 import io.gofka.system.process.Await;
 import io.gofka.testing.GofkaCluster;
 import io.vertx.core.Context;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Test;
 /** The checker among unclean elections between two replicas. */
 class CheckerElectionsTest {
   private static final TopicPartition ORDERS_0 = new TopicPartition("orders", 0);
-  private static final int SEEDS = 200;
+  private static final Seeds SEEDS = Seeds.of(5, 200, 200);
 
   /** Two logs of record numbers; the reader goes back to where they part, as the client does. */
   private static final class Run {
@@ -80,7 +81,7 @@ class CheckerElectionsTest {
   @Test
   void exactlyTheRecordsThatTheLastLogLacksAreLost() {
     long lost = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       SplittableRandom random = new SplittableRandom(seed);
       Run run = new Run();
       for (int step = 0; step < 300; step++) {
@@ -94,7 +95,9 @@ class CheckerElectionsTest {
       assertEquals(0, run.checker.duplicates(), "seed " + seed);
       lost += run.checker.lost();
     }
-    assertTrue(lost > SEEDS, "hardly anything was lost");
+    if (SEEDS.isFullSample()) {
+      assertTrue(lost > SEEDS.count(), "hardly anything was lost");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.gofka.chaos.traffic;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.client.TopicPartition;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class CheckerSimulationTest {
   private static final int PARTITIONS = 3;
   private static final int STEPS = 3_000;
-  private static final int SEEDS = 60;
+  private static final Seeds SEEDS = Seeds.of(1, 60, 60);
 
   private record Stored(String producer, long number) {}
 
@@ -147,7 +148,7 @@ class CheckerSimulationTest {
 
   @Test
   void everyLossAndRepetitionIsCountedOnce() {
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Run run = new Run(seed);
       for (int step = 0; step < STEPS; step++) {
         run.step();

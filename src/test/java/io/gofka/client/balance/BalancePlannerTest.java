@@ -10,6 +10,7 @@ import io.gofka.client.balance.ClusterLoad.Member;
 import io.gofka.client.balance.ClusterLoad.Participation;
 import io.gofka.client.balance.ClusterLoad.Placement;
 import io.gofka.common.TopicPartition;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -230,7 +231,7 @@ class BalancePlannerTest {
 
   @Test
   void randomClustersBecomeEvenWithoutLosingAReplica() {
-    for (long seed = 0; seed < 200; seed++) {
+    for (long seed : Seeds.of(10, 200, 200)) {
       Random random = new Random(seed);
       brokers.clear();
       partitions.clear();

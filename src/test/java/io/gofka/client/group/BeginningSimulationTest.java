@@ -2,23 +2,21 @@ package io.gofka.client.group;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import org.junit.jupiter.api.Test;
 
 /** The rules of {@link GroupBeginning}, in a {@link BeginningWorld}. */
 class BeginningSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.beginnings", 200, 20_000);
+  private static final Seeds SEEDS = Seeds.of(1, 200, 20_000);
 
   private int addedStarts;
 
   @Test
   void latestSkipsAllThatWasThereBeforeTheGroupAndNothingThatCameAfter() {
-    Seeds.run(
-        BeginningSimulationTest.class,
-        SEEDS,
-        seed -> addedStarts += new BeginningWorld(seed).run());
+    SEEDS.forEach(seed -> addedStarts += new BeginningWorld(seed).run());
 
-    assertTrue(addedStarts > 0, "no member has got a partition that was added");
+    if (SEEDS.isFullSample()) {
+      assertTrue(addedStarts > 0, "no member has got a partition that was added");
+    }
   }
 }

@@ -2,7 +2,6 @@ package io.gofka.client.group;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -12,7 +11,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * coordinator.
  */
 class MemberSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.members", 100, 20_000);
+  private static final Seeds CLASSIC_SEEDS = Seeds.of(1, 100, 20_000);
+  private static final Seeds OTHER_SEEDS = Seeds.of(1, 12, 2_500);
 
   private int accepted;
   private int refused;
@@ -20,17 +20,18 @@ class MemberSimulationTest {
   @ParameterizedTest
   @EnumSource
   void noPartitionHasTwoOwnersWhoCanCommitAndEachGetsOne(GroupWorld.Protocols protocols) {
-    Seeds.run(
-        MemberSimulationTest.class,
-        protocols == GroupWorld.Protocols.CLASSIC ? SEEDS : SEEDS / 8,
+    Seeds seeds = protocols == GroupWorld.Protocols.CLASSIC ? CLASSIC_SEEDS : OTHER_SEEDS;
+    seeds.forEach(
         seed -> {
           GroupWorld world = new GroupWorld(seed, protocols);
           world.run();
           accepted += world.acceptedCommits;
           refused += world.refusedCommits;
         });
-    // A world in which nothing happens keeps every promise.
-    assertTrue(accepted > 100, accepted + " accepted commits");
-    assertTrue(refused > 0, refused + " refused commits");
+    if (seeds.isFullSample()) {
+      // A world in which nothing happens keeps every promise.
+      assertTrue(accepted > 100, accepted + " accepted commits");
+      assertTrue(refused > 0, refused + " refused commits");
+    }
   }
 }

@@ -5,14 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.client.queue.SimulatedLeaders.Slot;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The rules of {@link QueueCore} and its sessions, in a {@link QueueWorld}. */
 class QueueSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.queues", 15, 3_000);
+  private static final Seeds SEEDS = Seeds.of(1, 15, 3_000);
 
   private int told;
 
@@ -30,22 +29,20 @@ class QueueSimulationTest {
 
   @Test
   void noRecordIsLostAndEachThatIsHandledTwiceWasReported() {
-    Seeds.run(
-        QueueSimulationTest.class,
-        SEEDS,
+    SEEDS.forEach(
         seed -> {
           QueueWorld world = runToTheEnd(seed, true, 0);
           told += world.toldAsNotAcknowledged.size();
           assertTrue(world.toldAsNotAcknowledged.containsAll(world.handledTwice));
         });
-    assertTrue(told > 0, "no acknowledgement has failed");
+    if (SEEDS.isFullSample()) {
+      assertTrue(told > 0, "no acknowledgement has failed");
+    }
   }
 
   @Test
   void slowHandlersKeepTheirLocksAndLittleMoreIsAcquiredThanTheyTake() {
-    Seeds.run(
-        QueueSimulationTest.class,
-        SEEDS,
+    SEEDS.forEach(
         seed -> {
           QueueWorld world = runToTheEnd(seed, false, 500);
           assertEquals(0, world.leaders.expiredLocks);
@@ -62,9 +59,7 @@ class QueueSimulationTest {
 
   @Test
   void closingAcceptsWhatIsHandledAndReleasesTheRest() {
-    Seeds.run(
-        QueueSimulationTest.class,
-        SEEDS,
+    SEEDS.forEach(
         seed -> {
           QueueWorld world = new QueueWorld(seed, false, 0);
           world.runUntil(() -> world.handled.size() >= 10);

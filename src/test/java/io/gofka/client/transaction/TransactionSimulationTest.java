@@ -13,7 +13,6 @@ import io.gofka.client.transaction.TransactionEffect.Begun;
 import io.gofka.client.transaction.TransactionEffect.Ended;
 import io.gofka.common.ErrorCode;
 import io.gofka.common.TopicPartition;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,11 +28,11 @@ import org.junit.jupiter.api.Test;
  * successor that takes over the id.
  */
 class TransactionSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.transactions", 150, 20_000);
+  private static final Seeds SEEDS = Seeds.of(1, 150, 20_000);
 
   @Test
   void eachTransactionIsWholeOrAbsentAsItsCallerWasTold() {
-    Seeds.run(TransactionSimulationTest.class, SEEDS, seed -> new World(seed).run());
+    SEEDS.forEach(seed -> new World(seed).run());
   }
 
   private record Event(long atMs, long number, Runnable action) {}

@@ -2,26 +2,28 @@ package io.gofka.coordinator.group;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import org.junit.jupiter.api.Test;
 
 class GroupSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.groups", 75, 3_000);
+  private static final Seeds SEEDS = Seeds.of(1, 75, 3_000);
 
   @Test
   void groupKeepsItsPromisesWhateverFails() {
     int generations = 0;
     int acknowledged = 0;
     int refused = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       GroupSimulation.Outcome outcome = new GroupSimulation(seed).run();
       generations += outcome.generations();
       acknowledged += outcome.acknowledgedCommits();
       refused += outcome.refusedCommits();
     }
-    // A world in which nothing happens keeps every promise.
-    assertTrue(generations > 5 * SEEDS, generations + " generations");
-    assertTrue(acknowledged > 100 * SEEDS, acknowledged + " commits");
-    assertTrue(refused > SEEDS, refused + " refused commits");
+    if (SEEDS.isFullSample()) {
+      // A world in which nothing happens keeps every promise.
+      assertTrue(generations > 5 * SEEDS.count(), generations + " generations");
+      assertTrue(acknowledged > 100 * SEEDS.count(), acknowledged + " commits");
+      assertTrue(refused > SEEDS.count(), refused + " refused commits");
+    }
   }
 }

@@ -14,7 +14,7 @@ import io.gofka.coordinator.runtime.Effect.AppendMarker;
 import io.gofka.coordinator.runtime.Effect.Write;
 import io.gofka.log.message.PartitionsInTransaction.Mode;
 import io.gofka.protocol.record.EndTxnMarker;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,7 +35,7 @@ class RandomTransactionalOffsetsTest {
 
   @Test
   void stateEqualsThatOfTheLogAndOfTheCompactedLog() {
-    for (int seed = 0; seed < Amount.of(15, 3_000); seed++) {
+    for (long seed : Seeds.of(1, 15, 3_000)) {
       Random random = new Random(seed);
       CoordinatorDriver world = new CoordinatorDriver();
       world.holdAppends();

@@ -2,6 +2,7 @@ package io.gofka.dashboard.feed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.gofka.support.Seeds;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.SplittableRandom;
@@ -9,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** What browsers and nodes make of the changes that they get. */
 class MergePatchTest {
-  private static final int PAIRS = 2_000;
+  private static final Seeds PAIRS = Seeds.of(100, 2_000, 2_000);
 
   @Test
   void changeNamesOnlyWhatDiffers() {
@@ -23,7 +24,7 @@ class MergePatchTest {
 
   @Test
   void everyStateIsReachedFromEveryOther() {
-    for (int seed = 0; seed < PAIRS; seed++) {
+    for (long seed : PAIRS) {
       SplittableRandom random = new SplittableRandom(seed);
       JsonObject before = object(random, 3);
       JsonObject after = object(random, 3);

@@ -9,7 +9,8 @@ import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.DiskFile;
 import io.gofka.platform.disk.StoppingDisk;
 import io.gofka.platform.disk.StoppingDisk.StoppedException;
-import io.gofka.support.Amount;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,8 +23,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * each time the log is what it was before or after the replacement of one of its segments.
  */
 @ExtendWith(SampledLeaks.class)
+@InCi
 class CompactionCrashTest {
-  private static final int SEEDS = Amount.of("gofka.compaction.crash.seeds", 3, 100);
+  private static final Seeds SEEDS = Seeds.of(1, 3, 100);
   private static final int APPENDS = 60;
 
   /** A log with something to clean, durable as a whole. */
@@ -80,7 +82,7 @@ class CompactionCrashTest {
   void crashAtAnyMomentLeavesTheOldOrTheNew() throws IOException {
     int stops = 0;
     int changed = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Course course = undisturbed(seed);
       changed += course.states().size() - 1;
       for (int operation = 0; operation < course.operations(); operation++) {
@@ -90,8 +92,10 @@ class CompactionCrashTest {
         }
       }
     }
-    assertTrue(changed > SEEDS, "only " + changed + " segments were replaced");
-    assertTrue(stops > 20 * SEEDS, "only " + stops + " crashes");
+    if (SEEDS.isFullSample()) {
+      assertTrue(changed > SEEDS.count(), "only " + changed + " segments were replaced");
+      assertTrue(stops > 20 * SEEDS.count(), "only " + stops + " crashes");
+    }
   }
 
   /** The second round may find that what a marker speaks of has gone in the first. */

@@ -13,6 +13,7 @@ import io.gofka.log.replication.CopiedBatches;
 import io.gofka.log.shard.ShardFixture;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -32,18 +33,20 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietRecovery.class)
 class CopiedLogModelTest {
-  private static final int SEEDS = 200;
+  private static final Seeds SEEDS = Seeds.of(3, 200, 2_000);
   private static final int STEPS = 80;
 
   @Test
   void copyIsTheLeadersLogByteForByte() {
-    RandomHistory.Run run = RandomHistory.runAll("gofka.log", SEEDS, History::new);
-    // Histories that never get into trouble would prove nothing.
-    run.assertMoreThan(0.5, "truncations that took records");
-    run.assertMoreThan(0.1, "copies with gaps");
-    run.assertMoreThan(0.02, "segments that had to wait");
-    run.assertMoreThan(0.125, "crashes that lost anything");
-    run.assertMoreThan(1, "segments of copies");
+    RandomHistory.Run run = RandomHistory.runAll(SEEDS, History::new);
+    if (SEEDS.isFullSample()) {
+      // Histories that never get into trouble would prove nothing.
+      run.assertMoreThan(0.5, "truncations that took records");
+      run.assertMoreThan(0.1, "copies with gaps");
+      run.assertMoreThan(0.02, "segments that had to wait");
+      run.assertMoreThan(0.125, "crashes that lost anything");
+      run.assertMoreThan(1, "segments of copies");
+    }
   }
 
   private static final class Node {

@@ -8,6 +8,7 @@ import io.gofka.log.QuietRecovery;
 import io.gofka.log.disk.LogFiles;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.support.Amount;
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -78,6 +79,7 @@ public class DiskFaultTest {
   }
 
   @Test
+  @InCi
   void everyFlippedBitIsFoundOrDoesNoHarm() throws IOException {
     DamagedLog log = smallLog(1);
     SortedMap<String, byte[]> image = log.image();
@@ -108,6 +110,7 @@ public class DiskFaultTest {
   }
 
   @Test
+  @InCi
   void smallFilesTornAtAnyByteAreMadeAnewOrRefused() throws IOException {
     DamagedLog log = smallLog(2);
     SortedMap<String, byte[]> image = log.image();
@@ -136,6 +139,7 @@ public class DiskFaultTest {
   }
 
   @Test
+  @InCi
   void lastBytesOfALogTornAnywhereCostOnlyWhatWasNotDurable() throws IOException {
     DamagedLog log = new DamagedLog(3, 1 << 20);
     for (int i = 0; i < 24; i++) {

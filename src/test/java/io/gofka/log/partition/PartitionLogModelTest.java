@@ -15,6 +15,7 @@ import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
 import io.gofka.protocol.record.compression.Codec;
 import io.gofka.protocol.record.compression.Compression;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.buffer.UnpooledByteBufAllocator;
@@ -35,7 +36,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  */
 @ExtendWith(QuietRecovery.class)
 class PartitionLogModelTest {
-  private static final int SEEDS = 500;
+  private static final Seeds SEEDS = Seeds.of(3, 500, 5_000);
   private static final int STEPS = 120;
   private static final int MAX_RECORDS = 4;
 
@@ -44,12 +45,14 @@ class PartitionLogModelTest {
 
   @Test
   void logIsTheListOfItsBatchesWhateverHappens() {
-    RandomHistory.Run run = RandomHistory.runAll("gofka.log", SEEDS, History::new);
-    // Histories that never get into trouble would prove nothing.
-    run.assertMoreThan(0.1, "crashes that lost anything");
-    run.assertMoreThan(1, "segments");
-    run.assertMoreThan(0.1, "compactions");
-    run.assertMoreThan(0.1, "batches too old or too much");
+    RandomHistory.Run run = RandomHistory.runAll(SEEDS, History::new);
+    if (SEEDS.isFullSample()) {
+      // Histories that never get into trouble would prove nothing.
+      run.assertMoreThan(0.1, "crashes that lost anything");
+      run.assertMoreThan(1, "segments");
+      run.assertMoreThan(0.1, "compactions");
+      run.assertMoreThan(0.1, "batches too old or too much");
+    }
   }
 
   private static final class History extends LogHistory {

@@ -8,7 +8,9 @@ import io.gofka.common.Uuids;
 import io.gofka.log.Batches;
 import io.gofka.log.disk.DiskTask;
 import io.gofka.log.disk.LogFiles;
+import io.gofka.log.producer.ProducerMemory;
 import io.gofka.platform.disk.FileDisk;
+import io.gofka.support.TestRun;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,7 +24,14 @@ import org.junit.jupiter.api.io.TempDir;
 /** When a log that is written to is synced, so that a crash costs no more than it has to. */
 class RecoveryPointTest {
   private static final long NOW = 1_700_000_000_000L;
-  private static final int BATCH_BYTES = 8 << 20;
+
+  /** With a broker's thresholds, these tests write 800 MB. */
+  private static final RecoveryPoint.Thresholds THRESHOLDS =
+      TestRun.CURRENT == TestRun.LONG
+          ? RecoveryPoint.Thresholds.DEFAULT
+          : new RecoveryPoint.Thresholds(64 << 10, 256 << 10);
+
+  private static final int BATCH_BYTES = THRESHOLDS.intervalBytes() / 8;
   private static final String FOLDER = "topic-0";
 
   @TempDir Path directory;
@@ -39,7 +48,8 @@ class RecoveryPointTest {
   @BeforeEach
   void create() {
     log =
-        PartitionLog.create(new FileDisk(directory), FOLDER, partition, LogConfig.DEFAULT, NOW, 0);
+        new PartitionLog(
+            new FileDisk(directory), FOLDER, partition, LogConfig.DEFAULT, NOW, 0, THRESHOLDS);
   }
 
   /** Appends a little more than that, in so long. */
@@ -80,39 +90,39 @@ class RecoveryPointTest {
 
   @Test
   void whatTheKernelHasWrittenInTheMeantimeIsSynced() throws IOException {
-    append(RecoveryPoint.INTERVAL_BYTES, 0, RecoveryPoint.WRITTEN_BACK_MS);
+    append(THRESHOLDS.intervalBytes(), 0, RecoveryPoint.WRITTEN_BACK_MS);
     assertTrue(isProven(RecoveryPoint.WRITTEN_BACK_MS));
   }
 
   @Test
   void littleIsNotSynced() throws IOException {
-    append(RecoveryPoint.INTERVAL_BYTES / 2, 0, 10 * RecoveryPoint.WRITTEN_BACK_MS);
+    append(THRESHOLDS.intervalBytes() / 2, 0, 10 * RecoveryPoint.WRITTEN_BACK_MS);
     assertFalse(isProven(10 * RecoveryPoint.WRITTEN_BACK_MS));
   }
 
   @Test
   void whatWasJustWrittenWaitsForTheKernel() throws IOException {
-    append(RecoveryPoint.INTERVAL_BYTES, 0, RecoveryPoint.WRITTEN_BACK_MS - 1);
+    append(THRESHOLDS.intervalBytes(), 0, RecoveryPoint.WRITTEN_BACK_MS - 1);
     assertFalse(isProven(RecoveryPoint.WRITTEN_BACK_MS));
   }
 
   @Test
   void muchDoesNotWait() throws IOException {
-    append(RecoveryPoint.MAX_BYTES, 0, 2_000);
+    append(THRESHOLDS.maxBytes(), 0, 2_000);
     assertTrue(isProven(2_000));
   }
 
   @Test
   void theTimeIsThatOfWhatIsNotProvenYet() throws IOException {
-    append(RecoveryPoint.INTERVAL_BYTES, 0, RecoveryPoint.WRITTEN_BACK_MS);
+    append(THRESHOLDS.intervalBytes(), 0, RecoveryPoint.WRITTEN_BACK_MS);
     assertTrue(isProven(RecoveryPoint.WRITTEN_BACK_MS));
-    append(RecoveryPoint.INTERVAL_BYTES, RecoveryPoint.WRITTEN_BACK_MS, 1_000);
+    append(THRESHOLDS.intervalBytes(), RecoveryPoint.WRITTEN_BACK_MS, 1_000);
     assertFalse(isProven(2 * RecoveryPoint.WRITTEN_BACK_MS));
   }
 
   @Test
   void whatNobodyAddsToAnyMoreIsSynced() throws IOException {
-    append(RecoveryPoint.INTERVAL_BYTES, 0, 1_000);
+    append(THRESHOLDS.intervalBytes(), 0, 1_000);
     log.tidy(NOW, 1_000);
     assertFalse(hasDiskTasks(), "it was written to just now");
     log.tidy(NOW, 1_001);
@@ -123,7 +133,7 @@ class RecoveryPointTest {
 
   @Test
   void littleIsNotSyncedForBeingOld() throws IOException {
-    append(RecoveryPoint.INTERVAL_BYTES / 2, 0, 1_000);
+    append(THRESHOLDS.intervalBytes() / 2, 0, 1_000);
     log.tidy(NOW, Long.MAX_VALUE);
     assertFalse(hasDiskTasks());
   }
@@ -131,9 +141,11 @@ class RecoveryPointTest {
   /** Recovery leaves a tail of that length as it is. */
   @Test
   void whatACrashHasLeftUnprovenIsSyncedOnceItIsIdle() throws IOException {
-    append(RecoveryPoint.INTERVAL_BYTES, 0, 1_000);
+    append(THRESHOLDS.intervalBytes(), 0, 1_000);
     log =
-        LogRecovery.open(new FileDisk(directory), FOLDER, partition, LogConfig.DEFAULT, NOW, 1_000);
+        new LogRecovery(
+                new FileDisk(directory), FOLDER, partition, LogConfig.DEFAULT, NOW, THRESHOLDS)
+            .openLog(1_000, ProducerMemory.ofHeap(64 << 20));
     log.tidy(NOW, 0);
     assertTrue(hasDiskTasks());
   }

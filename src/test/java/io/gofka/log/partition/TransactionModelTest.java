@@ -12,6 +12,7 @@ import io.gofka.log.segment.AbortedTransaction;
 import io.gofka.log.segment.Segment;
 import io.gofka.protocol.record.EndTxnMarker;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
@@ -31,7 +32,7 @@ import org.junit.jupiter.api.Test;
  * whatever rolls, restarts, crashes, deletions and damaged files come between. Reliability T6, T8.
  */
 class TransactionModelTest {
-  private static final int SEEDS = 30;
+  private static final Seeds SEEDS = Seeds.of(3, 30, 300);
   private static final int STEPS = 150;
   private static final int PRODUCERS = 5;
   private static final long PRODUCER_EXPIRATION_MS = 15_000;
@@ -41,11 +42,13 @@ class TransactionModelTest {
 
   @Test
   void readersOfCommittedRecordsAreToldWhatAScanWouldTellThem() {
-    RandomHistory.Run run = RandomHistory.runAll("gofka.log", SEEDS, History::new);
-    // Histories without any of this would prove nothing.
-    run.assertMoreThan(20, "aborted transactions told of");
-    run.assertMoreThan(0.25, "damaged indexes");
-    run.assertMoreThan(5, "looks at an open transaction");
+    RandomHistory.Run run = RandomHistory.runAll(SEEDS, History::new);
+    if (SEEDS.isFullSample()) {
+      // Histories without any of this would prove nothing.
+      run.assertMoreThan(20, "aborted transactions told of");
+      run.assertMoreThan(0.25, "damaged indexes");
+      run.assertMoreThan(5, "looks at an open transaction");
+    }
   }
 
   /** A batch as it lies in the log(). */

@@ -17,6 +17,7 @@ import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.support.Amount;
+import io.gofka.support.InCi;
 import io.netty.buffer.Unpooled;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * consumers get the committed records from before or after a replacement, or the log refuses.
  */
 @ExtendWith(QuietRecovery.class)
+@InCi
 class CompactedFaultTest {
   private static final int SEED = 4;
   private static final int APPENDS = 60;

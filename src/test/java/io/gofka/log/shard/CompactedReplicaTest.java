@@ -10,7 +10,7 @@ import io.gofka.log.partition.Cleanings;
 import io.gofka.log.partition.LogDirectory;
 import io.gofka.log.replication.ShardPush;
 import io.gofka.log.shard.ReplicatedShards.Broker;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Followers of logs that have gaps, since their leaders have compacted them. */
 class CompactedReplicaTest {
-  private static final int SEEDS = Amount.of("gofka.compacted.replica.seeds", 30, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 30, 1_000);
   private static final int RECORDS = 24;
 
   /** A leader, and a broker that has never heard of the topic. */
@@ -119,7 +119,7 @@ class CompactedReplicaTest {
 
   @Test
   void recordsThatAPowerLossHasTakenFromTheCopyAreCopiedAgain() throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Random random = new Random(seed);
       Pair pair = new Pair();
       pair.compact();
@@ -129,11 +129,7 @@ class CompactedReplicaTest {
       pair.follower.losePower(random);
       pair.cluster.connect(1, 2);
       pair.cluster.advance(5_000);
-      try {
-        pair.assertWhole();
-      } catch (AssertionError failure) {
-        throw new AssertionError("seed " + seed, failure);
-      }
+      pair.assertWhole();
       pair.cluster.stop();
     }
   }

@@ -22,6 +22,7 @@ import io.gofka.platform.config.TopicConfig;
 import io.gofka.platform.disk.FaultyDisk;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.platform.disk.MemoryDisk;
+import io.gofka.support.InCi;
 import io.netty.buffer.ByteBuf;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -350,6 +351,7 @@ class FullDiskTest {
 
   /** More and more expires, and the process or the machine stops at any moment of it. */
   @Test
+  @InCi
   void crashAtAnyMomentLeavesALogThatIsServedAgain() throws IOException {
     for (int change = 1; change <= 40; change++) {
       for (long seed = 0; seed < 5; seed++) {

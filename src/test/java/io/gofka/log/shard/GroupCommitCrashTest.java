@@ -22,7 +22,8 @@ import io.gofka.platform.disk.StoppingDisk;
 import io.gofka.protocol.record.LogRecord;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordReader;
-import io.gofka.support.Amount;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -41,11 +42,10 @@ import org.junit.jupiter.api.Test;
  * is there afterwards. Producers then send again what they have no answer to, and in the end every
  * record is there once, in its producer's order.
  *
- * <p>A failing run is named by seed and call; {@code run(seed, call)} replays it; {@code
- * -Dgofka.group.commit.seeds=} makes it try more.
+ * <p>A failing run is named by seed and call.
  */
 class GroupCommitCrashTest {
-  private static final int SEEDS = Amount.of("gofka.group.commit.seeds", 1, 20);
+  private static final Seeds SEEDS = Seeds.of(1, 1, 20);
   private static final int PRODUCERS = 4;
   private static final int IN_FLIGHT = 5;
   private static final int BATCHES_OF_EACH = 8;
@@ -82,8 +82,9 @@ class GroupCommitCrashTest {
   }
 
   @Test
+  @InCi
   void whatIsAcknowledgedIsThereWheneverThePowerGoes() throws IOException {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       int calls = run(seed, NEVER);
       assertTrue(calls > 50, "the run has only " + calls + " calls of the disk");
       for (int call = 0; call < 2 * calls; call++) {

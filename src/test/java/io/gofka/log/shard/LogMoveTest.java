@@ -20,6 +20,7 @@ import io.gofka.log.replication.ThrottledCopy;
 import io.gofka.platform.config.BrokerConfig;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.protocol.record.RecordBatch;
+import io.gofka.support.InCi;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -290,6 +291,7 @@ class LogMoveTest extends TwoDirectories {
   }
 
   @Test
+  @InCi
   void crashAtAnyOperationOfAMoveLeavesOneWholeLog() throws IOException {
     for (boolean onTarget : List.of(true, false)) {
       for (int k = 1; k < 90; k++) {

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.Logger;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.gofka.platform.disk.FaultyDisk.Fault;
 import io.gofka.support.Amount;
+import io.gofka.support.InCi;
+import io.gofka.support.Seeds;
 import io.netty.util.ResourceLeakDetector;
 import java.io.IOException;
 import java.util.List;
@@ -20,20 +22,16 @@ import org.slf4j.LoggerFactory;
  * #STRIDE}): whatever was acknowledged as durable is served intact afterwards, everything is served
  * again once the fault is over, and only the partition with the fault is affected.
  */
+@InCi
 class ShardFaultTest {
-  private static final long SEED = Long.getLong("gofka.seed", 3);
   private static final int OPERATIONS = 2_000;
-  private static final int FIRST = Integer.getInteger("gofka.fault.k", 1);
-  private static final int LAST = Integer.getInteger("gofka.fault.k", OPERATIONS);
-
   private static final int STRIDE = Amount.of(29, 1);
-
-  /** Each operation fails in every way that lasts, not only in one of them by turns. */
-  private static final boolean EVERY_KIND = Boolean.getBoolean("gofka.fault.every");
 
   private static final Logger LOG = (Logger) LoggerFactory.getLogger("io.gofka.log");
 
   private static ResourceLeakDetector.Level leaks;
+
+  private final long seed = Seeds.single(3);
 
   /**
    * Thousands of failures would be logged. The scenario counts references itself; the leak
@@ -54,7 +52,7 @@ class ShardFaultTest {
 
   @Test
   void scenarioHasAsManyOperationsAsItIsSaidToHave() throws IOException {
-    long operations = ShardFaultScenario.operations(SEED);
+    long operations = ShardFaultScenario.operations(seed);
     assertTrue(operations >= OPERATIONS, () -> "only " + operations);
   }
 
@@ -65,42 +63,32 @@ class ShardFaultTest {
   @Test
   void noSingleFailureOfTheDiskLosesWhatWasAcknowledged() {
     int writes = 0;
-    for (int k = FIRST; k <= LAST; k += STRIDE) {
+    for (int k = 1; k <= OPERATIONS; k += STRIDE) {
       if (fail(k, Fault.EIO, false).hasFailedInWrite()) {
         fail(k, Fault.SHORT, false);
         writes++;
       }
     }
-    assertTrue(writes > 0 || FIRST == LAST, "no write has failed");
+    assertTrue(writes > 0, "no write has failed");
   }
 
   /** Until space returns or the disk is repaired. */
   @Test
   void noLastingFailureOfTheDiskLosesWhatWasAcknowledged() {
     List<Fault> faults = List.of(Fault.values());
-    for (int k = FIRST; k <= LAST; k += STRIDE) {
-      for (Fault fault : EVERY_KIND ? faults : List.of(faults.get(k / STRIDE % faults.size()))) {
-        fail(k, fault, true);
-      }
+    for (int k = 1; k <= OPERATIONS; k += STRIDE) {
+      fail(k, faults.get(k / STRIDE % faults.size()), true);
     }
   }
 
   @CanIgnoreReturnValue
-  private static ShardFaultScenario fail(int k, Fault fault, boolean lasting) {
-    ShardFaultScenario scenario = new ShardFaultScenario(SEED, k);
+  private ShardFaultScenario fail(int k, Fault fault, boolean lasting) {
+    ShardFaultScenario scenario = new ShardFaultScenario(seed, k);
     try {
       scenario.run(k, fault, lasting);
     } catch (IOException | RuntimeException | AssertionError failed) {
       throw new AssertionError(
-          (lasting ? "lasting " : "single ")
-              + fault
-              + " at operation "
-              + k
-              + "; replay with -Dgofka.seed="
-              + SEED
-              + " -Dgofka.fault.every=true -Dgofka.fault.k="
-              + k,
-          failed);
+          (lasting ? "lasting " : "single ") + fault + " at operation " + k, failed);
     }
     return scenario;
   }

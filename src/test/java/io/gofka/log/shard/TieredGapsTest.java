@@ -11,7 +11,7 @@ import io.gofka.log.tier.format.Piece;
 import io.gofka.metadata.image.TierPointer;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -138,12 +138,13 @@ class TieredGapsTest extends UploadingShards {
   }
 
   static LongStream seeds() {
-    return LongStream.range(0, Amount.of("gofka.sim.seeds", 20, 2_000));
+    return Seeds.of(1, 20, 2_000).stream();
   }
 
   @ParameterizedTest
   @MethodSource("seeds")
   void replicasWithDifferentGapsLoseNothingAmidElectionsAndLostObjects(long seed) {
+    Seeds.begin(seed);
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     cluster.connect(1, 2);
     cluster.advance(2_000);

@@ -46,6 +46,7 @@ import io.gofka.protocol.message.ScramCredentialRemovalRecord;
 import io.gofka.protocol.message.TopicRecord;
 import io.gofka.protocol.message.TopicRemovalRecord;
 import io.gofka.support.Requests;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -59,9 +60,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** What the log says is all there is: whoever reads it comes to the same image. */
 class MetadataReplayTest {
@@ -247,8 +249,9 @@ class MetadataReplayTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
+  @MethodSource("seeds")
   void replayComesToTheSameImageAfterEveryEntry(long seed) {
+    Seeds.begin(seed);
     Leader leader = new Leader(seed);
     leader.machine.onLeadershipChanged("n1");
     for (int i = 0; i < 2_000; i++) {
@@ -267,6 +270,10 @@ class MetadataReplayTest {
       ImageChange change = follower.onCommitted(index, () -> records);
       assertEquals(leader.images.get(index), change.image(), "entry " + index);
     }
+  }
+
+  static LongStream seeds() {
+    return Seeds.of(1, 6, 6).from(1).stream();
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.gofka.metadata.raft.QuorumState;
 import io.gofka.metadata.raft.ReplicaKey;
 import io.gofka.metadata.raft.Voter;
 import io.gofka.metadata.raft.VoterSet;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,10 +27,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.pcollections.HashTreePMap;
 import org.pcollections.TreePMap;
 
@@ -245,8 +247,9 @@ class StopPermitsTest {
    * the cluster as a whole is never stopped. A permission is used up to the last moment.
    */
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
+  @MethodSource("seeds")
   void neverAreTwoReplicasAbsentAtOnce(long seed) {
+    Seeds.begin(seed);
     Random random = new Random(seed);
     TreeMap<Integer, Long> stopsAtMs = new TreeMap<>();
     TreeMap<Integer, Long> backAtMs = new TreeMap<>();
@@ -279,5 +282,9 @@ class StopPermitsTest {
       }
     }
     assertTrue(stops > 30, "number of stops: " + stops);
+  }
+
+  static LongStream seeds() {
+    return Seeds.of(1, 8, 8).from(1).stream();
   }
 }

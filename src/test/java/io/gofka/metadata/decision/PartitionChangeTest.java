@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.metadata.decision.PartitionChange.Election;
 import io.gofka.metadata.image.LeaderRecoveryState;
 import io.gofka.metadata.image.PartitionImage;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -332,7 +333,8 @@ class PartitionChangeTest {
   void randomHistoriesKeepTheInvariants() {
     int led = 0;
     int moved = 0;
-    for (long seed = 0; seed < 600; seed++) {
+    Seeds seeds = Seeds.of(20, 600, 600);
+    for (long seed : seeds) {
       History history = new History(seed);
       for (int step = 0; step < 80; step++) {
         history.step();
@@ -341,7 +343,9 @@ class PartitionChangeTest {
       led += history.elections;
       moved += history.moves;
     }
-    assertTrue(led > 1_000 && moved > 500, led + " elections and " + moved + " moves in all");
+    if (seeds.isFullSample()) {
+      assertTrue(led > 1_000 && moved > 500, led + " elections and " + moved + " moves in all");
+    }
   }
 
   /** One partition, and who has everything that was committed in it. */

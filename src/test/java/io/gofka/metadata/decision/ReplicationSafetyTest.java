@@ -3,25 +3,23 @@ package io.gofka.metadata.decision;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import org.junit.jupiter.api.Test;
 
 /**
  * The cores of leading and following, and the controllers' rules of who leads, under everything
- * that a network and processes do. A seed that fails is run alone with {@code -Dgofka.seed=…}, more
- * of them with {@code -Dgofka.seeds=…}.
+ * that a network and processes do.
  */
 class ReplicationSafetyTest {
-  private static final int SEEDS = Amount.of("gofka.seeds", 150, 4_000);
+  private static final Seeds SEEDS = Seeds.of(1, 150, 4_000);
   private static final int STEPS = 3_000;
 
   @Test
   void whatIsCommittedStaysWhateverHappens() {
-    Integer only = Integer.getInteger("gofka.seed");
     long committed = 0;
     long elections = 0;
     long joins = 0;
-    for (int seed = only == null ? 0 : only; seed < (only == null ? SEEDS : only + 1); seed++) {
+    for (long seed : SEEDS) {
       ReplicationWorld world = new ReplicationWorld(seed);
       try {
         world.run(STEPS);
@@ -33,12 +31,12 @@ class ReplicationSafetyTest {
       elections += world.leaderEpoch();
       joins += world.joins();
     }
-    if (only == null) { // The runs must have come to where things can go wrong.
+    if (SEEDS.isFullSample()) { // The runs must have come to where things can go wrong.
       assertTrue(
-          committed > 20L * SEEDS,
+          committed > 20L * SEEDS.count(),
           "committed " + committed + ", elections " + elections + ", joins " + joins);
-      assertTrue(elections > 5L * SEEDS, "elections " + elections);
-      assertTrue(joins > 2L * SEEDS, "joins " + joins);
+      assertTrue(elections > 5L * SEEDS.count(), "elections " + elections);
+      assertTrue(joins > 2L * SEEDS.count(), "joins " + joins);
     }
   }
 

@@ -8,6 +8,7 @@ import io.gofka.metadata.image.ClusterImage;
 import io.gofka.metadata.image.ImageChange;
 import io.gofka.metadata.image.ImageDifference;
 import io.gofka.protocol.message.TopicRemovalRecord;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class MetadataSnapshotTest {
   @Test
   void everyImageComesBackAsItWas() {
-    for (long seed = 0; seed < 300; seed++) {
+    for (long seed : Seeds.of(20, 300, 300)) {
       ClusterImage image = new RandomImages(seed).next();
       ByteBuf bytes = MetadataSnapshot.encode(image);
       assertEquals(image, MetadataSnapshot.decode(image.metadataOffset(), bytes), "seed " + seed);

@@ -16,7 +16,7 @@ import io.gofka.mirror.copy.CopyStep.MoveStart;
 import io.gofka.mirror.copy.CopyStep.Stop;
 import io.gofka.mirror.copy.SimulatedSource.Answer;
 import io.gofka.protocol.record.RecordBatch;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
  * nothing is omitted that the source still has, and a topic stops only with cause.
  */
 class MirroredPartitionModelTest {
-  private static final int SEEDS = Amount.of("gofka.seeds", 600, 10_000);
+  private static final Seeds SEEDS = Seeds.of(5, 600, 10_000);
   private static final int FAULTY_TURNS = 300;
   private static final int QUIET_TURNS = 400;
 
@@ -39,19 +39,17 @@ class MirroredPartitionModelTest {
   void copyEqualsTheSourceOrStopsWithCause() {
     Map<StopReason, Integer> outcomes = new EnumMap<>(StopReason.class);
     int unverifiable = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Run run = new Run(new Random(seed * 0x9E3779B97F4A7C15L));
-      try {
-        run.run();
-      } catch (AssertionError | RuntimeException failure) {
-        throw new AssertionError("seed " + seed, failure);
-      }
+      run.run();
       outcomes.merge(run.stopped, 1, Integer::sum);
       unverifiable += run.isUnverifiable ? 1 : 0;
     }
-    assertEquals(3, outcomes.size(), outcomes.toString());
-    assertTrue(outcomes.get(StopReason.NONE) > SEEDS / 3, outcomes.toString());
-    assertTrue(unverifiable < SEEDS / 10, unverifiable + " runs can't be judged");
+    if (SEEDS.isFullSample()) {
+      assertEquals(3, outcomes.size(), outcomes.toString());
+      assertTrue(outcomes.get(StopReason.NONE) > SEEDS.count() / 3, outcomes.toString());
+      assertTrue(unverifiable < SEEDS.count() / 10, unverifiable + " runs can't be judged");
+    }
   }
 
   private static final class Run {

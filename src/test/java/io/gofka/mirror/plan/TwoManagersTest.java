@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.TopicPartition;
 import io.gofka.metadata.image.MirroredTopicImage;
 import io.gofka.metadata.image.TopicImage;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
  * group coordinator is the real one, and its image lags.
  */
 class TwoManagersTest {
-  private static final int SEEDS = 100;
+  private static final Seeds SEEDS = Seeds.of(1, 100, 100);
   private static final int EVENTS = 300;
   private static final List<String> TOPICS = List.of("a", "b", "c");
   private static final List<String> GROUPS = List.of("g", "h");
@@ -28,14 +29,12 @@ class TwoManagersTest {
   void
       offsetsStayWithinTheLogAndFallOnlyWithTheSourcesOnlyDeletedTopicsStopAndOneManagerMakesBothEqual() {
     int commits = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
-      try {
-        commits += new Run(seed).run();
-      } catch (AssertionError failure) {
-        throw new AssertionError("seed " + seed, failure);
-      }
+    for (long seed : SEEDS) {
+      commits += new Run(seed).run();
     }
-    assertTrue(commits > SEEDS, "commits: " + commits);
+    if (SEEDS.isFullSample()) {
+      assertTrue(commits > SEEDS.count(), "commits: " + commits);
+    }
   }
 
   private record Sent(long version, Step step) {}
@@ -51,7 +50,7 @@ class TwoManagersTest {
     private int commits;
     private long latestOffset;
 
-    Run(int seed) {
+    Run(long seed) {
       random = new Random(seed);
       sourceRewinds = seed % 2 == 0;
     }

@@ -9,7 +9,6 @@ import io.gofka.streams.assign.SimulatedGroup.Instance;
 import io.gofka.streams.topology.Layout;
 import io.gofka.streams.topology.Subtopology;
 import io.gofka.streams.topology.TaskId;
-import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.HashMap;
@@ -22,10 +21,7 @@ import org.junit.jupiter.api.Test;
 class AssignmentSimulationTest {
   @Test
   void groupSettlesAfterJoinsLeavesAndUpgrades() {
-    Seeds.run(
-        AssignmentSimulationTest.class,
-        Amount.of("gofka.sim.seeds", 12, 1000),
-        AssignmentSimulationTest::simulate);
+    Seeds.of(1, 12, 1000).forEach(AssignmentSimulationTest::simulate);
   }
 
   private static void simulate(long seed) {

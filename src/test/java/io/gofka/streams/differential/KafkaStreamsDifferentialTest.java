@@ -10,7 +10,6 @@ import io.gofka.streams.KeyedStream;
 import io.gofka.streams.differential.Program.Run;
 import io.gofka.streams.differential.StreamTwin.Join;
 import io.gofka.streams.differential.StreamTwin.Maker;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @ExtendWith(QuietDriver.class)
 class KafkaStreamsDifferentialTest {
-  private static final int SEEDS = Amount.of("gofka.differential.seeds", 8, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 8, 1_000);
 
   /** In a chain, nothing may be late for Kafka Streams. */
   private static final int LONG_GRACE_MS = 10_000;
@@ -42,10 +41,7 @@ class KafkaStreamsDifferentialTest {
 
   private static void forSeeds(Consumer<Random> test) {
     // Neighbouring seeds would begin with almost the same numbers.
-    Seeds.run(
-        KafkaStreamsDifferentialTest.class,
-        SEEDS,
-        seed -> test.accept(new Random(seed * 0x9e3779b97f4a7c15L)));
+    SEEDS.forEach(seed -> test.accept(new Random(seed * 0x9e3779b97f4a7c15L)));
   }
 
   @Test

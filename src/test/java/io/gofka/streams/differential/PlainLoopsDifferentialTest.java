@@ -16,7 +16,6 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.TestDriver;
 import io.gofka.streams.Windows;
 import io.gofka.streams.differential.Program.Run;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
 import java.time.Duration;
@@ -39,14 +38,11 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** Compares what Kafka Streams doesn't have with loops that compute the same. */
 @ExtendWith(QuietDriver.class)
 class PlainLoopsDifferentialTest {
-  private static final int SEEDS = Amount.of("gofka.differential.seeds", 12, 1_000);
+  private static final Seeds SEEDS = Seeds.of(1, 12, 1_000);
   private static final Topic<String, String> OUTPUT = Topic.ofStrings(OUT);
 
   private static void forSeeds(Consumer<Random> test) {
-    Seeds.run(
-        PlainLoopsDifferentialTest.class,
-        SEEDS,
-        seed -> test.accept(new Random(seed * 0x9e3779b97f4a7c15L)));
+    SEEDS.forEach(seed -> test.accept(new Random(seed * 0x9e3779b97f4a7c15L)));
   }
 
   private static KeyedStream<String, String> source(Streams app, int graceMs) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.gofka.simulation.Mutant;
 import io.gofka.simulation.MutationProof;
 import io.gofka.simulation.QuietLogs;
+import io.gofka.support.InCi;
 import io.gofka.support.InLongRuns;
 import java.util.List;
 import java.util.Set;
@@ -64,6 +65,7 @@ class StreamsMutationTest {
               "> TOMBSTONES_KEPT_MS * 2"));
 
   @Test
+  @InCi
   void deliberateBugsAreFound() {
     hunt(MUTANTS);
   }

@@ -3,7 +3,6 @@ package io.gofka.streams.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Both stores behave as sorted maps do, under random writes, drops, reads and restarts. */
 class StoreContractTest {
-  private static final int SEEDS = Amount.of(3, 100);
+  private static final Seeds SEEDS = Seeds.of(1, 3, 100);
   private static final int STEPS = 2_000;
 
   /** The ends of the order, and the place where signed bytes would be in another one. */
@@ -36,9 +35,7 @@ class StoreContractTest {
 
   @Test
   void storeOnTheHeapIsLikeTheModel() {
-    Seeds.run(
-        getClass(),
-        SEEDS,
+    SEEDS.forEach(
         seed -> {
           try (Store store = new HeapStore()) {
             new Run(seed, () -> store).toItsEnd();
@@ -49,9 +46,7 @@ class StoreContractTest {
   @Test
   void storeInAFolderIsLikeTheModel(@TempDir Path parent) {
     UUID id = new UUID(1, 1);
-    Seeds.run(
-        getClass(),
-        SEEDS,
+    SEEDS.forEach(
         seed -> {
           try (var folder = StateFolder.open(parent.resolve("seed-" + seed), "shop", id)) {
             new Run(seed, () -> folder.store(id, 8 << 20)).toItsEnd();

@@ -7,7 +7,6 @@ import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
 import io.gofka.common.Uuids;
 import io.gofka.streams.operator.Times;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -125,21 +124,20 @@ class TimedStateTest {
 
   @Test
   void batchesAndStoreTogetherAreOneMapByKeyAndByTime() {
-    Seeds.run(
-        TimedStateTest.class,
-        Amount.of(6, 300),
-        seed -> {
-          var random = new Random(seed);
-          var model = new Model(random);
-          for (int i = 0; i < 300; i++) {
-            model.step();
-            model.checkScan();
-            if (random.nextInt(8) == 0) {
-              model.commitAndSeal();
-            }
-            model.expire(random.nextInt(random.nextInt(60) == 0 ? 600 : 5) - 300);
-          }
-          model.expire(Times.FOREVER_MS);
-        });
+    Seeds.of(1, 6, 300)
+        .forEach(
+            seed -> {
+              var random = new Random(seed);
+              var model = new Model(random);
+              for (int i = 0; i < 300; i++) {
+                model.step();
+                model.checkScan();
+                if (random.nextInt(8) == 0) {
+                  model.commitAndSeal();
+                }
+                model.expire(random.nextInt(random.nextInt(60) == 0 ? 600 : 5) - 300);
+              }
+              model.expire(Times.FOREVER_MS);
+            });
   }
 }

@@ -20,7 +20,6 @@ import io.gofka.streams.Streams;
 import io.gofka.streams.Window;
 import io.gofka.streams.Windows;
 import io.gofka.streams.task.TaskEffect.Call;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import io.smallrye.mutiny.Uni;
 import java.io.IOException;
@@ -233,25 +232,24 @@ class CallQueueTest {
 
   @Test
   void outputIsThatOfMapHoweverAnswersBatchesAndRestartsFall() {
-    Seeds.run(
-        CallQueueTest.class,
-        Amount.of("gofka.differential.seeds", 40, 5_000),
-        seed -> {
-          var random = new Random(seed * 0x9e3779b97f4a7c15L);
-          List<String> input = new ArrayList<>();
-          for (int i = 0; i < 80; i++) {
-            input.add(random.nextInt(5) + "=v" + i + "@" + (100 + i - random.nextInt(12)));
-          }
-          input.add("z=end@9999");
-          var plain = new OwnedTask(withTime((stream, concurrency) -> stream));
-          plain.fetch("in", input.toArray(String[]::new));
+    Seeds.of(1, 40, 5_000)
+        .forEach(
+            seed -> {
+              var random = new Random(seed * 0x9e3779b97f4a7c15L);
+              List<String> input = new ArrayList<>();
+              for (int i = 0; i < 80; i++) {
+                input.add(random.nextInt(5) + "=v" + i + "@" + (100 + i - random.nextInt(12)));
+              }
+              input.add("z=end@9999");
+              var plain = new OwnedTask(withTime((stream, concurrency) -> stream));
+              plain.fetch("in", input.toArray(String[]::new));
 
-          var task =
-              new OwnedTask(
-                  withTime((stream, concurrency) -> stream.mapAsync(concurrency, this::call)));
+              var task =
+                  new OwnedTask(
+                      withTime((stream, concurrency) -> stream.mapAsync(concurrency, this::call)));
 
-          assertEquals(plain.output(), runAtRandom(task, input, random));
-        });
+              assertEquals(plain.output(), runAtRandom(task, input, random));
+            });
   }
 
   private static List<String> runAtRandom(OwnedTask task, List<String> input, Random random) {

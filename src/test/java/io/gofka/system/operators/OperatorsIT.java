@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 class OperatorsIT {
   private static final Duration SHRINK_LIMIT =
-      Duration.ofMinutes(Amount.of("gofka.sim.shrink.minutes", 2, 10));
+      Duration.ofMinutes(Integer.getInteger("gofka.sim.shrink.minutes", Amount.of(2, 10)));
 
   private static S3Server server;
 
@@ -47,36 +46,24 @@ class OperatorsIT {
     if (files != null) {
       return Stream.of(files.split(",")).map(this::replay);
     }
-    return seeds()
+    return Seeds.of(1, 3, 60).stream()
         .mapToObj(
             seed ->
                 DynamicTest.dynamicTest(
                     "seed " + seed,
-                    () -> check("-Dgofka.sim.seed=" + seed, ScenarioGenerator.generate(seed))));
+                    () -> {
+                      Seeds.begin(seed);
+                      check("of seed " + seed, ScenarioGenerator.generate(seed));
+                    }));
   }
 
   private DynamicTest replay(String file) {
     return DynamicTest.dynamicTest(
-        file,
-        () -> check("-Dgofka.sim.steps=" + file, Scenario.parse(Files.readString(Path.of(file)))));
+        file, () -> check(file, Scenario.parse(Files.readString(Path.of(file)))));
   }
 
-  private static LongStream seeds() {
-    if (Seeds.isReplay()) {
-      return LongStream.of(Long.getLong("gofka.sim.seed"));
-    }
-    long from = Long.getLong("gofka.sim.from", 0);
-    Long minutes = Long.getLong("gofka.sim.minutes");
-    if (minutes == null) {
-      return LongStream.range(from, from + Amount.of("gofka.sim.seeds", 3, 60));
-    }
-    long deadlineNanos = System.nanoTime() + Duration.ofMinutes(minutes).toNanos();
-    return LongStream.iterate(
-        from, seed -> System.nanoTime() - deadlineNanos < 0, seed -> seed + 1);
-  }
-
-  private void check(String option, Scenario scenario) throws IOException {
-    System.out.println("Scenario " + option);
+  private void check(String name, Scenario scenario) throws IOException {
+    System.out.println("Scenario " + name);
     Optional<ScenarioRun.Failure> failure = ScenarioRun.run(server, scenario);
     if (failure.isEmpty()) {
       return;
@@ -92,11 +79,10 @@ class OperatorsIT {
     throw new AssertionError(
         """
         %s
-        repeat: ./mvnw verify -Dit.test=OperatorsIT -Dtest=None -Dsurefire.failIfNoSpecifiedTests=false %s
-        or only these steps, with -Dgofka.sim.steps=%s
+        only these steps run with -Dgofka.sim.steps=%s
         %s
         """
-            .formatted(shortest.cause().getMessage(), option, file, shortest.scenario()),
+            .formatted(shortest.cause().getMessage(), file, shortest.scenario()),
         failure.get().cause());
   }
 }

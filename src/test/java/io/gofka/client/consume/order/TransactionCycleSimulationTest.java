@@ -16,7 +16,6 @@ import io.gofka.client.consume.order.HandlingRules.Order;
 import io.gofka.client.value.HandlerPolicy;
 import io.gofka.client.value.StoredRecord;
 import io.gofka.common.TopicPartition;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,11 +35,11 @@ import org.junit.jupiter.api.Test;
  * fail, seeks, pauses, and partitions that move away and come back.
  */
 class TransactionCycleSimulationTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.cycles", 150, 20_000);
+  private static final Seeds SEEDS = Seeds.of(1, 150, 20_000);
 
   @Test
   void committedOutputsAreExactlyThoseOfTheRecordsBelowTheCommittedOffsets() {
-    Seeds.run(TransactionCycleSimulationTest.class, SEEDS, seed -> new World(seed).run());
+    SEEDS.forEach(seed -> new World(seed).run());
   }
 
   private record Event(long atMs, long number, Runnable action) {}

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.TopicPartition;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,7 +28,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.junit.jupiter.api.Test;
 
 class AssignorTest {
-  private static final int GROUPS = Amount.of("gofka.assignments", 2_000, 200_000);
+  private static final Seeds GROUPS = Seeds.of(50, 2_000, 200_000);
 
   /** A random group whose members come and go while topics grow. */
   private static final class Group {
@@ -103,7 +103,7 @@ class AssignorTest {
 
   @Test
   void everyPartitionHasOneOwnerWhoSubscribesToItsTopic() {
-    for (int seed = 0; seed < GROUPS; seed++) {
+    for (long seed : GROUPS) {
       Group group = new Group(seed);
       for (Assignor assignor : Assignor.values()) {
         group.change();
@@ -121,7 +121,7 @@ class AssignorTest {
 
   @Test
   void noMoveOfOnePartitionWouldMakeAStickyAssignmentMoreEqual() {
-    for (int seed = 0; seed < GROUPS; seed++) {
+    for (long seed : GROUPS) {
       Group group = new Group(seed);
       for (int generation = 0; generation < 4; generation++) {
         group.change();
@@ -143,7 +143,7 @@ class AssignorTest {
 
   @Test
   void onlyWhatHasToMoveMoves() {
-    for (int seed = 0; seed < GROUPS; seed++) {
+    for (long seed : GROUPS) {
       Group group = new Group(seed);
       group.assign(Assignor.COOPERATIVE_STICKY);
       Map<String, List<TopicPartition>> before = group.assignment;
@@ -189,7 +189,7 @@ class AssignorTest {
 
   @Test
   void rangeAndRoundRobinAssignAsKafkasOwnClient() {
-    for (int seed = 0; seed < GROUPS; seed++) {
+    for (long seed : GROUPS) {
       Group group = new Group(seed);
       group.assign(Assignor.RANGE);
       assertEquals(byKafka(new RangeAssignor(), group), sorted(group.assignment), group::toString);

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.coordinator.group.assign.Assignor.Subscriber;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Optional;
@@ -58,7 +58,7 @@ class RangeAssignorTest {
 
   @Test
   void topicsStayCoPartitionedAndBalancedWhateverTheRacks() {
-    for (int seed = 0; seed < Amount.of(100, 20_000); seed++) {
+    for (long seed : Seeds.of(10, 100, 20_000)) {
       Random random = new Random(seed);
       group = new AssignedGroup(new RangeAssignor(), 3);
       int count = 1 + random.nextInt(12);

@@ -11,6 +11,7 @@ import io.gofka.metadata.image.Images;
 import io.gofka.metadata.image.PartitionImage;
 import io.gofka.metadata.image.TopicImage;
 import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashSet;
@@ -144,7 +145,8 @@ class SimpleAssignorTest {
 
   @Test
   void anyGroupIsCoveredBalancedAndLeftAloneWithoutAChange() {
-    for (int seed = 0; seed < Amount.of(20, 3_000); seed++) {
+    long first = Seeds.single(0); // The members stay from seed to seed, so this is one history.
+    for (long seed = first; seed < first + Amount.of(20, 3_000); seed++) {
       Random random = new Random(seed);
       int most = 1 + random.nextInt(12);
       IntStream.range(0, 4).forEach(topic -> topic(topic, 1 + random.nextInt(most)));

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.assign.Assignor.Subscriber;
 import io.gofka.metadata.image.ClusterImage;
-import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Seeds;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class UniformAssignorTest {
-  private static final int SEEDS = Amount.of(40, 5_000);
+  private static final Seeds SEEDS = Seeds.of(5, 40, 5_000);
 
   private AssignedGroup group = new AssignedGroup(new UniformAssignor(), 3);
 
@@ -44,7 +44,7 @@ class UniformAssignorTest {
 
   @Test
   void equalSubscriptionsAreBalancedWithTheFewestMoves() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Random random = new Random(seed);
       group = new AssignedGroup(new UniformAssignor(), 1);
       int partitions = 1 + random.nextInt(30);
@@ -63,7 +63,7 @@ class UniformAssignorTest {
 
   @Test
   void differentSubscriptionsAreBalancedAndStayAsTheyAre() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Random random = new Random(seed);
       group = new AssignedGroup(new UniformAssignor(), 4);
       for (int topic = 0; topic < 5; topic++) {
@@ -82,7 +82,7 @@ class UniformAssignorTest {
 
   @Test
   void noBalancedAssignmentHasMorePartitionsInTheirRacks() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Random random = new Random(seed);
       group = new AssignedGroup(new UniformAssignor(), 4);
       int partitions = 1 + random.nextInt(6);
@@ -163,7 +163,7 @@ class UniformAssignorTest {
     return best;
   }
 
-  private void assertBalanced(int seed) {
+  private void assertBalanced(long seed) {
     for (Subscriber giver : group.members()) {
       for (Subscriber taker : group.members()) {
         assertFalse(

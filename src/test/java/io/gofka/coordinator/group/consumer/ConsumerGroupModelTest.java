@@ -11,7 +11,7 @@ import io.gofka.common.PartitionId;
 import io.gofka.coordinator.group.CoordinatorDriver;
 import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.metadata.image.TopicImage;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,20 +31,18 @@ import org.junit.jupiter.api.Test;
  * end each has one.
  */
 class ConsumerGroupModelTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.consumerGroups", 40, 5_000);
+  private static final Seeds SEEDS = Seeds.of(1, 40, 5_000);
   private static final List<String> TOPICS = List.of("t0", "t1", "t2");
 
   @Test
   void noPartitionHasTwoOwnersAndEachGetsOne() {
     int moves = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
-      try {
-        moves += new Run(seed).run();
-      } catch (AssertionError | RuntimeException failure) {
-        throw new AssertionError("seed " + seed, failure);
-      }
+    for (long seed : SEEDS) {
+      moves += new Run(seed).run();
     }
-    assertTrue(moves > 10 * SEEDS, moves + " partitions moved");
+    if (SEEDS.isFullSample()) {
+      assertTrue(moves > 10 * SEEDS.count(), moves + " partitions moved");
+    }
   }
 
   private static final class Run {
@@ -63,7 +61,7 @@ class ConsumerGroupModelTest {
     private int numStarted;
     private int moves;
 
-    Run(int seed) {
+    Run(long seed) {
       random = new SplittableRandom(seed);
       world =
           new CoordinatorDriver(

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.coordinator.group.CoordinatorDriver;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.util.HashSet;
 import java.util.Map;
@@ -24,7 +23,7 @@ class MigrationModelTest {
 
   @Test
   void noPartitionHasTwoOwnersAndEachGetsOne() {
-    Seeds.run(getClass(), Amount.of(8, 2_000), seed -> new Run(seed).run());
+    Seeds.of(1, 8, 2_000).forEach(seed -> new Run(seed).run());
   }
 
   private static final class Run {

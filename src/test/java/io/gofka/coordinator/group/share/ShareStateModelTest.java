@@ -12,7 +12,7 @@ import io.gofka.coordinator.group.epoch.Current;
 import io.gofka.coordinator.share.state.ShareState;
 import io.gofka.coordinator.share.state.StateOperation;
 import io.gofka.coordinator.share.state.StateResult;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,17 +33,20 @@ class ShareStateModelTest {
   @Test
   void membersOnlyFindStateThatTheyOrAnAdministratorLeft() {
     int numUses = 0;
-    for (int seed = 0; seed < Amount.of(15, 3_000); seed++) {
+    Seeds seeds = Seeds.of(1, 15, 3_000);
+    for (long seed : seeds) {
       numUses += new Run(seed).run();
     }
-    assertTrue(numUses > 100, "members have read partitions: " + numUses);
+    if (seeds.isFullSample()) {
+      assertTrue(numUses > 100, "members have read partitions: " + numUses);
+    }
   }
 
   private static final class Run {
     private static final int STEPS = 400;
     private static final String LONG_SESSION_MS = "100000000";
 
-    private final int seed;
+    private final long seed;
     private final Random random;
     private final ShareWorld world =
         new ShareWorld(
@@ -66,7 +69,7 @@ class ShareStateModelTest {
 
     private record Change(long requestId, long startOffset) {}
 
-    Run(int seed) {
+    Run(long seed) {
       this.seed = seed;
       this.random = new Random(seed);
     }

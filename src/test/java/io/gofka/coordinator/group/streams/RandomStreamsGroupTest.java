@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.common.ApiException;
 import io.gofka.common.ErrorCode;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** Threads come, go and stall, answers and writes get lost, and topics and settings change. */
 class RandomStreamsGroupTest extends StreamsGroupFixture {
-  private static final int SEEDS = Amount.of("gofka.simulation.streams", 12, 3_000);
+  private static final Seeds SEEDS = Seeds.of(1, 12, 3_000);
   private static final int STEPS = 200;
 
   private final Map<String, StreamThread> running = new TreeMap<>();
@@ -28,7 +28,7 @@ class RandomStreamsGroupTest extends StreamsGroupFixture {
   @Test
   void noTaskIsActiveTwiceOrTwiceInAProcessAndTheGroupSettles() {
     int standbysSeen = 0;
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Random random = new Random(seed);
       newCoordinator();
       running.clear();
@@ -39,7 +39,9 @@ class RandomStreamsGroupTest extends StreamsGroupFixture {
       }
       assertSettles("seed " + seed);
     }
-    assertTrue(standbysSeen > SEEDS * STEPS / 4, standbysSeen + " standbys");
+    if (SEEDS.isFullSample()) {
+      assertTrue(standbysSeen > SEEDS.count() * STEPS / 4, standbysSeen + " standbys");
+    }
   }
 
   private void reconfigure(Random random) {

@@ -12,7 +12,6 @@ import io.gofka.coordinator.share.state.StateOperation.Delete;
 import io.gofka.coordinator.share.state.StateOperation.Initialize;
 import io.gofka.coordinator.share.state.StateOperation.Read;
 import io.gofka.coordinator.share.state.StateOperation.Write;
-import io.gofka.support.Amount;
 import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +36,7 @@ class ShareStateModelTest {
 
   @Test
   void stateInMemoryAndAfterReplayIsThatOfTheModel() {
-    Seeds.run(ShareStateModelTest.class, Amount.of(10, 1_000), seed -> new Run(seed).run());
+    Seeds.of(1, 10, 1_000).forEach(seed -> new Run(seed).run());
   }
 
   private record Cell(DeliveryState state, int count) {

@@ -12,14 +12,12 @@ import io.gofka.platform.bucket.BucketException;
 import io.gofka.simulation.MutationProof;
 import io.gofka.simulation.QuietLogs;
 import io.gofka.simulation.World;
-import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Seeds;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -34,10 +32,16 @@ public class CopiesSimulationTest {
 
   @Test
   void noNeededObjectIsDeletedAndAllOthersAreInTheEnd() {
-    Seeds.run(
-        getClass(),
-        Integer.getInteger("gofka.sim.seeds", Amount.of(15, 3_000)),
-        seed -> new Run(seed).all());
+    for (long seed : Seeds.of(1, 15, 3_000)) {
+      Run run = new Run(seed);
+      try {
+        run.all();
+      } finally {
+        if (Seeds.isReplay()) {
+          System.out.println(run.world.lastTrace());
+        }
+      }
+    }
   }
 
   @InLongRuns
@@ -56,15 +60,14 @@ public class CopiesSimulationTest {
 
   /** For {@link MutationProof}. */
   public static String firstFailure(long from, long count) {
-    try {
-      Seeds.run(
-          CopiesSimulationTest.class,
-          LongStream.range(from, from + count),
-          seed -> new Run(seed).all());
-      return "";
-    } catch (AssertionError found) {
-      return found.getMessage();
+    for (long seed = from; seed < from + count; seed++) {
+      try {
+        new Run(seed).all();
+      } catch (AssertionError | RuntimeException found) {
+        return "seed " + seed + ": " + found.getMessage();
+      }
     }
+    return "";
   }
 
   private static final class Run {

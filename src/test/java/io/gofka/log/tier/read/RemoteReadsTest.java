@@ -19,6 +19,7 @@ import io.gofka.metadata.image.TierPointer;
 import io.gofka.platform.bucket.MemoryBucket;
 import io.gofka.protocol.record.RecordBatch;
 import io.gofka.protocol.record.RecordBatchBuilder;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import java.io.IOException;
@@ -31,9 +32,11 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RemoteReadsTest {
@@ -340,8 +343,9 @@ class RemoteReadsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3})
+  @MethodSource("seeds")
   void searchesFindWhatAScanOfAllRecordsFromTheStartFinds(long seed) throws IOException {
+    Seeds.begin(seed);
     List<Long> times = uploadTimes(seed);
     for (int start = 0; start < times.size(); start++) {
       List<Long> visible = times.subList(start, times.size());
@@ -358,6 +362,10 @@ class RemoteReadsTest {
             find(start, time, Goal.FIRST).map(one -> (int) one.offset()));
       }
     }
+  }
+
+  static LongStream seeds() {
+    return Seeds.of(1, 3, 3).from(1).stream();
   }
 
   @ParameterizedTest

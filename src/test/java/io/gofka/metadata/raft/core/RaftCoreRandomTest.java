@@ -2,7 +2,7 @@ package io.gofka.metadata.raft.core;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -10,24 +10,16 @@ import org.junit.jupiter.api.Test;
 
 /** Replicas under random faults; the simulation does this at length and with worse disks. */
 class RaftCoreRandomTest {
-  private static final int SEEDS = Amount.of("gofka.raft.seeds", 40, 1_000);
-  private static final long FIRST = Long.getLong("gofka.raft.seed", 0);
-  private static final boolean TRACE = Boolean.getBoolean("gofka.raft.trace");
+  private static final Seeds SEEDS = Seeds.of(1, 40, 1_000);
 
   @Test
   void whatIsDeliveredOnceStaysAndWorkGoesOnWhenTheFaultsEnd() {
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      try {
-        run(seed);
-      } catch (RuntimeException | AssertionError failed) {
-        throw new AssertionError("-Dgofka.raft.seeds=1 -Dgofka.raft.seed=" + seed, failed);
-      }
-    }
+    SEEDS.forEach(RaftCoreRandomTest::run);
   }
 
   private static void run(long seed) {
     RaftWorld world = new RaftWorld(seed);
-    if (TRACE) {
+    if (Seeds.isReplay()) {
       world.tellMessages = true;
       world.listener = line -> System.out.println(world.nowMs + " " + line);
     }

@@ -13,6 +13,7 @@ import io.gofka.metadata.raft.formation.FormationEffect.Form;
 import io.gofka.metadata.raft.formation.FormationEffect.Join;
 import io.gofka.metadata.raft.formation.FormationEffect.Waits;
 import io.gofka.metadata.raft.formation.QuorumFormation.Self;
+import io.gofka.support.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -370,7 +371,8 @@ class QuorumFormationTest {
   @Test
   void neverDoesADirectoryFormThatTheQuorumDoesNotCountOn() {
     int losses = 0;
-    for (int seed = 0; seed < 2_000; seed++) {
+    Seeds seeds = Seeds.of(20, 2_000, 2_000);
+    for (long seed : seeds) {
       SplittableRandom random = new SplittableRandom(seed);
       nodes.clear();
       for (String name : THREE.keySet()) {
@@ -408,6 +410,8 @@ class QuorumFormationTest {
       assertTrue(voters >= 2, "seed " + seed + ": only " + voters + " ever had a vote");
       losses += wiped.size();
     }
-    assertTrue(losses > 500, "directories lost: " + losses);
+    if (seeds.isFullSample()) {
+      assertTrue(losses > 500, "directories lost: " + losses);
+    }
   }
 }

@@ -19,7 +19,7 @@ import io.gofka.metadata.raft.storage.RaftStorage.Recovered;
 import io.gofka.platform.disk.Disk;
 import io.gofka.platform.disk.MemoryDisk;
 import io.gofka.platform.disk.StoppingDisk;
-import io.gofka.support.Amount;
+import io.gofka.support.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -388,7 +388,7 @@ class RaftStorageTest {
     int operations = live(life, new ArrayList<>());
     assertTrue(operations > 60, "operations " + operations);
     for (int failing = 1; failing <= operations; failing++) {
-      for (int seed = 0; seed < Amount.of(10, 40); seed++) {
+      for (long seed : Seeds.of(2, 10, 40)) {
         begin();
         List<Expected> states = new ArrayList<>();
         if (seed % 2 == 0) {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.gofka.coordinator.group.streams.assign.TaskAssignor.Member;
 import io.gofka.coordinator.group.streams.assign.TaskAssignor.Tasks;
-import io.gofka.support.Amount;
 import io.gofka.support.InLongRuns;
+import io.gofka.support.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /** A member's id is its process id, a dash and a number. Subtopology {@code s} is stateful. */
 class TaskAssignorTest {
-  private static final int SEEDS = Amount.of("gofka.simulation.taskAssignor", 25, 5_000);
+  private static final Seeds SEEDS = Seeds.of(5, 25, 5_000);
 
   private final Map<String, Integer> numTasks = new TreeMap<>();
   private final Set<String> members = new TreeSet<>();
@@ -133,7 +133,7 @@ class TaskAssignorTest {
 
   @Test
   void everyAssignmentIsCompleteBalancedAndStable() {
-    for (int seed = 0; seed < SEEDS; seed++) {
+    for (long seed : SEEDS) {
       Random random = new Random(seed);
       members.clear();
       numTasks.clear();

@@ -3,7 +3,6 @@ package io.gofka.bench;
 import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.support.WireClient;
-import io.gofka.system.process.Patience;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -30,7 +29,7 @@ final class FirstAnswer {
   /** The same until it names so many brokers. */
   static void await(int port, int brokers) {
     long start = System.nanoTime();
-    while (!Patience.isOver(start, LIMIT)) {
+    while (System.nanoTime() - start < LIMIT.toNanos()) {
       try (var socket = new Socket()) {
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 1_000);
         socket.setTcpNoDelay(true);

@@ -4,7 +4,6 @@ import static io.gofka.support.Hang.LIMIT;
 
 import io.gofka.system.KafkaClients;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.Patience;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -212,7 +211,7 @@ final class MixedLoad implements AutoCloseable {
           throw new AssertionError("repeated, changed or not committed: " + record);
         }
       }
-      if (!missing.isEmpty() && Patience.isOver(start, LIMIT)) {
+      if (!missing.isEmpty() && System.nanoTime() - start > LIMIT.toNanos()) {
         throw new AssertionError(
             missing.size() + " records did not come, such as " + missing.first());
       }

@@ -20,6 +20,9 @@ public final class Hang {
   /** For a whole test, a build, or work on much data. */
   public static final Duration LONG_LIMIT = LIMIT.multipliedBy(10);
 
+  /** For a timeout of the product that must not expire: a test that waits for it fails first. */
+  public static final int NEVER_MS = 3_600_000;
+
   private Hang() {}
 
   /** The future's result. Its failure is the cause of the {@link ExecutionException}. */

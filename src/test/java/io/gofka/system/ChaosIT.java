@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,7 +10,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Demo;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -17,8 +17,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -67,9 +65,7 @@ class ChaosIT {
   }
 
   private static List<String> gofka(String... words) {
-    var options = new ArrayList<>(List.of("-jar", GofkaProcess.jar().toString()));
-    options.addAll(List.of(words));
-    return Java.command("256m", options);
+    return GofkaProcess.shortLived("256m", List.of(), words);
   }
 
   private static JsonObject ask(HttpRequest.Builder request) {
@@ -145,7 +141,7 @@ class ChaosIT {
       })
   void scenariosEndWithoutALostRecord(String scenario) {
     ForkedProcess.Result run =
-        ForkedProcess.run(gofka("chaos", "run", scenario, "--page", page), Duration.ofMinutes(3));
+        ForkedProcess.run(gofka("chaos", "run", scenario, "--page", page), LONG_LIMIT);
     if (scenario.equals("controllers-lost")) {
       assertEquals(1, run.exitCode(), run.all());
       assertTrue(run.err().contains("with one controller there is no majority"), run.all());

@@ -39,6 +39,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -76,13 +77,19 @@ class ClientConsumerIT {
   private static Topic<String, String> topicWith(int records) throws Exception {
     String name = fresh("orders");
     createTopic(admin, name, PARTITIONS, Map.of());
+    fill(name, records);
+    return Topic.ofStrings(name);
+  }
+
+  /** Returns the number of records. */
+  private static int fill(String name, int records) {
     try (var producer = producer(FIXTURE.bootstrap(), Map.of())) {
       for (int i = 0; i < records; i++) {
         producer.send(new ProducerRecord<>(name, "key" + i % KEYS, "v" + i));
       }
       producer.flush();
     }
-    return Topic.ofStrings(name);
+    return records;
   }
 
   private static Map<Integer, Long> committed(String group) throws Exception {
@@ -109,10 +116,13 @@ class ClientConsumerIT {
       try (var process = ConsumerProgram.start(FIXTURE.bootstrap(), topic.name(), group)) {
         Await.until("offsets are committed", () -> !committed(group).equals(from));
         long lines = lines(process);
+        records += fill(topic.name(), 500); // The process may have handled all earlier records.
+
         Await.until("more records are handled", () -> lines(process) > lines + 500);
         process.kill();
         check(ConsumerProgram.steps(process), from, committed(group), handled);
       }
+      records += fill(topic.name(), 500);
     }
     Map<Integer, Long> from = committed(group);
     try (var process = ConsumerProgram.start(FIXTURE.bootstrap(), topic.name(), group)) {
@@ -158,8 +168,8 @@ class ClientConsumerIT {
 
   @Test
   void memberThatLeavesFinishesItsRecordsSoThatNoneComesTwice() throws Exception {
-    int records = 3_000;
-    Topic<String, String> topic = topicWith(records);
+    var records = new AtomicInteger(3_000);
+    Topic<String, String> topic = topicWith(records.get());
     String group = fresh("billing");
     Collection<String> first = new ConcurrentLinkedQueue<>();
     Collection<String> second = new ConcurrentLinkedQueue<>();
@@ -167,15 +177,22 @@ class ClientConsumerIT {
     var leaving = consumer.startBlocking(record -> handleSlowly(record, first));
     Await.until("the first member works", () -> first.size() > 100);
     var staying = consumer.startBlocking(record -> handleSlowly(record, second));
-    Await.until("the second member works", () -> second.size() > 100);
+    Await.until(
+        "the second member works",
+        () -> {
+          if (records.get() - first.size() - second.size() < 1_000) {
+            records.addAndGet(fill(topic.name(), 1_000));
+          }
+          return second.size() > 100;
+        });
     leaving.close();
-    awaitAllCommitted(group, records);
+    awaitAllCommitted(group, records.get());
     staying.close();
     assertEquals(
         GroupDetails.Type.CONSUMER, kafka.admin().groupDetails(group).await().atMost(LIMIT).type());
-    assertEquals(records, first.size() + second.size());
+    assertEquals(records.get(), first.size() + second.size());
     first.addAll(second);
-    assertEquals(records, Set.copyOf(first).size());
+    assertEquals(records.get(), Set.copyOf(first).size());
   }
 
   /** The coordinator gives it the assignment from before, without a rebalance. */

@@ -2,6 +2,7 @@ package io.gofka.system;
 
 import static io.gofka.client.Position.earliest;
 import static io.gofka.client.Position.latest;
+import static io.gofka.support.Hang.LIMIT_MS;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.get;
@@ -18,6 +19,7 @@ import io.gofka.client.group.GroupSettings;
 import io.gofka.client.group.Subscription;
 import io.gofka.common.TopicPartition;
 import io.gofka.support.Amount;
+import io.gofka.support.Hang;
 import io.gofka.support.TestLoop;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -49,6 +51,7 @@ class ClientGroupsIT {
   static final BrokerFixture FIXTURE =
       new BrokerFixture(
           BrokerSettings.named("client-groups")
+              .with("group.max.session.timeout.ms", "" + Hang.NEVER_MS)
               .with("group.consumer.min.session.timeout.ms", "6000")
               .with("group.consumer.session.timeout.ms", "6000")
               .with("group.consumer.min.heartbeat.interval.ms", "1000")
@@ -85,6 +88,13 @@ class ClientGroupsIT {
   private ClientMember member(
       Optional<String> instanceId, Subscription subscription, Position ifNoOffset) {
     return new ClientMember(bootstrap, group, instanceId, subscription, ifNoOffset, settings());
+  }
+
+  /** A member whose session doesn't expire, as far as its protocol lets it choose. */
+  private ClientMember lastingMember(Optional<String> instanceId) {
+    var lasting = new GroupSettings(Hang.NEVER_MS, 500, LIMIT_MS, settings().protocol());
+    return new ClientMember(
+        bootstrap, group, instanceId, new Subscription.ToTopic(topic), earliest(), lasting);
   }
 
   private static void grow(String topic, int partitions) throws Exception {
@@ -143,7 +153,7 @@ class ClientGroupsIT {
   @Test
   void membersThatComeAndGoShareAllPartitions() throws Exception {
     createTopic(admin, topic, 7, Map.of());
-    try (var first = member(earliest())) {
+    try (var first = lastingMember(Optional.empty())) {
       balanced(7, first);
       try (var second = member(earliest());
           var third = member(earliest())) {
@@ -176,14 +186,13 @@ class ClientGroupsIT {
   @Test
   void staticMemberThatIsBackInTimeFindsItsPartitionsWithoutARebalance() throws Exception {
     createTopic(admin, topic, 4, Map.of());
-    var subscription = new Subscription.ToTopic(topic);
-    try (var other = member(earliest())) {
-      var first = member(Optional.of("i1"), subscription, earliest());
+    try (var other = lastingMember(Optional.empty())) {
+      var first = lastingMember(Optional.of("i1"));
       balanced(4, other, first);
       Set<TopicPartition> owned = first.owned();
       List<String> before = List.copyOf(other.events);
       first.close();
-      try (var back = member(Optional.of("i1"), subscription, earliest())) {
+      try (var back = lastingMember(Optional.of("i1"))) {
         balanced(4, other, back);
         assertEquals(owned, back.owned());
         assertEquals(before, other.events);

@@ -23,7 +23,6 @@ import io.gofka.system.process.BrokerProcess;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.smallrye.mutiny.Uni;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -281,14 +280,13 @@ class ClientLoginIT {
       properties.store(out, null);
     }
     List<String> command =
-        List.of(
-            "-XX:TieredStopAtLevel=1",
-            "-jar",
-            GofkaProcess.jar().toString(),
+        GofkaProcess.shortLived(
+            "128m",
+            List.of(),
             "topics",
             "--bootstrap=" + broker.bootstrap(),
             "--command-config=" + file);
-    ForkedProcess.Result result = ForkedProcess.run(Java.command("128m", command), LIMIT);
+    ForkedProcess.Result result = ForkedProcess.run(command, LIMIT);
     assertTrue(result.exitCode() == 0 && result.out().contains("tokens"), result::all);
   }
 }

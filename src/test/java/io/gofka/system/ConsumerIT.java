@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
 import java.time.Duration;
@@ -143,23 +143,29 @@ class ConsumerIT {
   @Test
   void fetchWaitsForItsMinimumOfBytesButNotLongerThanTold() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("wait"));
-    var settings = Map.of("fetch.min.bytes", "1000000", "fetch.max.wait.ms", "700");
+    var settings =
+        Map.of(
+            "fetch.min.bytes",
+            "1000000",
+            "fetch.max.wait.ms",
+            "700",
+            "request.timeout.ms",
+            "" + Hang.NEVER_MS);
     try (var consumer = consumer(bootstrap, settings)) {
       consumer.assign(List.of(partition));
       consumer.poll(Duration.ofMillis(50)); // Positions are known, the first fetch is on its way.
-      long startNanos = System.nanoTime();
+
       send(bootstrap, partition, List.of("less than the minimum"));
-      read(consumer, 1);
-      long waitedMs = (System.nanoTime() - startNanos) / 1_000_000;
-      // Who doesn't keep to the time answers only when the client has given up after 30 s.
-      assertTrue(waitedMs < 20_000, "waited " + waitedMs + " ms");
+      assertEquals(List.of("less than the minimum"), valuesOf(read(consumer, 1)));
     }
   }
 
   @Test
   void waitingConsumerGetsARecordAsSoonAsItIsAppended() throws Exception {
     TopicPartition partition = createTopic(admin, fresh("wakeup"));
-    var patient = Map.of("fetch.max.wait.ms", "25000");
+    var patient =
+        Map.of(
+            "fetch.max.wait.ms", "" + Hang.NEVER_MS, "request.timeout.ms", "" + 2 * Hang.NEVER_MS);
     try (var consumer = consumer(bootstrap, patient);
         var producer = producer(bootstrap, Map.of("linger.ms", "0"))) {
       consumer.assign(List.of(partition));
@@ -167,9 +173,8 @@ class ConsumerIT {
       for (int i = 0; i < 20; i++) {
         producer.send(new ProducerRecord<>(partition.topic(), 0, null, "v" + i));
         producer.flush();
-        long startNanos = System.nanoTime();
+
         assertEquals("v" + i, read(consumer, 1).get(0).value());
-        assertTrue(System.nanoTime() - startNanos < Duration.ofSeconds(15).toNanos());
       }
       consumer.close(CloseOptions.timeout(Duration.ZERO)); // Else it waits for its last fetch.
     }

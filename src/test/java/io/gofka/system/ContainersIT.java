@@ -55,7 +55,7 @@ class ContainersIT {
   }
 
   private static void awaitHealthy(ContainerProcess container) {
-    Await.until(
+    Await.slowlyUntil(
         () -> container.service().name() + " is healthy:\n" + container.log(),
         container::isHealthy);
   }

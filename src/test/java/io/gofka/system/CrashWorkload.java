@@ -1,6 +1,7 @@
 package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 
 import io.gofka.system.process.Await;
 import java.time.Duration;
@@ -108,7 +109,7 @@ final class CrashWorkload implements AutoCloseable {
             "compression.type", KafkaClients.CODECS.get(partition),
             "linger.ms", "2",
             "batch.size", "8000",
-            "delivery.timeout.ms", "120000",
+            "delivery.timeout.ms", "" + LONG_LIMIT.toMillis(),
             "request.timeout.ms", "5000");
     try (var producer = KafkaClients.producer(bootstrap, settings)) {
       while (!stopping) {
@@ -278,7 +279,7 @@ final class CrashWorkload implements AutoCloseable {
   void finish() throws InterruptedException {
     stopping = true;
     for (Thread thread : threads) {
-      thread.join(LIMIT.multipliedBy(2).toMillis());
+      thread.join(LONG_LIMIT.toMillis());
       check(!thread.isAlive(), thread.getName() + " ends");
     }
     throwFailures();

@@ -1,5 +1,7 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
@@ -10,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -64,8 +65,7 @@ final class DataSet {
     if (!Files.isExecutable(Path.of("/usr/bin/apt-cache"))) {
       return "";
     }
-    return ForkedProcess.run(List.of("/usr/bin/apt-cache", "dumpavail"), Duration.ofSeconds(60))
-        .out();
+    return ForkedProcess.run(List.of("/usr/bin/apt-cache", "dumpavail"), LIMIT).out();
   }
 
   private void addFiles(OutputStream out) throws IOException {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
@@ -71,7 +72,6 @@ class FullDiskIT {
     }
   }
 
-  /** Half of the time that {@code file.delete.delay.ms} would leave it there. */
   @Test
   void topicLeavesADiskAtOnceThatOnlyProducersHaveFilled() throws Exception {
     Broker broker = broker();
@@ -94,6 +94,7 @@ class FullDiskIT {
     return Broker.create(
         BrokerSettings.named("full-disk")
             .with("log.segment.bytes", "1048576")
+            .with("log.segment.delete.delay.ms", "" + Hang.NEVER_MS)
             .allowingInLog("ShardFailures")
             .allowingInLog("GofkaNode"));
   }

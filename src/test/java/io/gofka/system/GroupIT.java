@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.system.clients.GroupMember;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerFixture;
@@ -51,7 +52,9 @@ class GroupIT {
   private static final String SESSION_MS = "6000";
 
   @RegisterExtension
-  static final BrokerFixture FIXTURE = new BrokerFixture(BrokerSettings.named("group"));
+  static final BrokerFixture FIXTURE =
+      new BrokerFixture(
+          BrokerSettings.named("group").with("group.max.session.timeout.ms", "" + Hang.NEVER_MS));
 
   private static Admin admin;
   private static String bootstrap;
@@ -77,7 +80,7 @@ class GroupIT {
     var settings = new HashMap<String, String>();
     settings.put("group.id", group);
     settings.put("partition.assignment.strategy", assignor);
-    settings.put("session.timeout.ms", SESSION_MS);
+    settings.put("session.timeout.ms", "" + Hang.NEVER_MS);
     settings.put("heartbeat.interval.ms", "200");
     for (int i = 0; i < more.length; i += 2) {
       settings.put(more[i], more[i + 1]);
@@ -110,10 +113,10 @@ class GroupIT {
   void membersThatComeAndGoAlwaysShareAllPartitions(String assignor) throws Exception {
     String topic = topicWithPartitions(6);
     String group = fresh("sharing");
-    String[] longSessions = {"session.timeout.ms", "45000"};
-    var first = member(group, assignor, longSessions);
-    var second = member(group, assignor, longSessions);
-    var third = member(group, assignor, longSessions);
+
+    var first = member(group, assignor);
+    var second = member(group, assignor);
+    var third = member(group, assignor);
     try (first;
         second;
         third) {
@@ -124,9 +127,8 @@ class GroupIT {
       balance(topic, 6, List.of(first, second, third));
 
       third.close(); // Leaves the group: the others need no session timeout.
-      long startNanos = System.nanoTime();
+
       balance(topic, 6, List.of(first, second));
-      assertTrue(System.nanoTime() - startNanos < Duration.ofSeconds(30).toNanos());
     }
   }
 
@@ -164,22 +166,23 @@ class GroupIT {
             "64m", GroupMember.class.getName(), List.of(bootstrap, group, topic, SESSION_MS));
     try (var lively = member(group, EAGER);
         var silent = ForkedProcess.start(program)) {
+      Await.until(silent::out, () -> silent.out().contains(GroupMember.READY));
+      long beforeLastJoinNanos = System.nanoTime();
       lively.subscribe(List.of(topic));
       Await.until(
           () -> "each has a partition:\n" + silent.out(),
           () -> {
             lively.poll(Duration.ofMillis(20));
-            return silent.out().contains(GroupMember.READY) && lively.assignment().size() == 1;
+            return lively.assignment().size() == 1;
           });
 
       silent.kill();
 
-      long killedNanos = System.nanoTime();
       balance(topic, 2, List.of(lively));
       // Its broken connection is no farewell: until the session is over, it may come back.
-      long heartbeatMs = 200;
-      long tookMs = Duration.ofNanos(System.nanoTime() - killedNanos).toMillis();
-      assertTrue(tookMs >= Long.parseLong(SESSION_MS) - 5 * heartbeatMs, "after " + tookMs + " ms");
+
+      long tookMs = Duration.ofNanos(System.nanoTime() - beforeLastJoinNanos).toMillis();
+      assertTrue(tookMs >= Long.parseLong(SESSION_MS), "after " + tookMs + " ms");
     }
   }
 
@@ -288,7 +291,8 @@ class GroupIT {
     String topic = topicWithPartitions(2);
     TopicPartition partition = new TopicPartition(topic, 0);
     String group = fresh("late");
-    try (var late = member(group, EAGER, "max.poll.interval.ms", "1000");
+    try (var late =
+            member(group, EAGER, "max.poll.interval.ms", "1000", "session.timeout.ms", SESSION_MS);
         var other = member(group, EAGER)) {
       late.subscribe(List.of(topic));
       balance(topic, 2, List.of(late));

@@ -1,9 +1,12 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.support.InLongRuns;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
+import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Java;
 import io.gofka.system.process.NameServer;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +32,7 @@ class HostNamesIT {
   private final Path folder = TestFolders.create("host-names");
   private final Path hosts = folder.resolve("hosts");
   private final Path nameServers = folder.resolve("resolv.conf");
-  private final List<Process> processes = new ArrayList<>();
+  private final List<ForkedProcess> processes = new ArrayList<>();
   private NetworkNamespaces network;
 
   @BeforeEach
@@ -40,10 +44,7 @@ class HostNamesIT {
 
   @AfterEach
   void close() throws Exception {
-    processes.forEach(Process::destroyForcibly);
-    for (Process process : processes) {
-      process.waitFor();
-    }
+    processes.forEach(ForkedProcess::close);
     if (network != null) {
       network.close();
     }
@@ -56,11 +57,11 @@ class HostNamesIT {
     Files.writeString(hosts, "127.0.0.1 localhost\n");
     Path broker = startBroker();
     awaitLine(broker, "there is no host of that name", 1);
-    Process controller = startController(1);
+    ForkedProcess controller = startController(1);
     moveController(hosts, 1);
     awaitLine(broker, READY, 1);
-    controller.destroy();
-    controller.waitFor();
+    controller.terminate();
+    controller.await(LIMIT);
     startController(2); // Its disk goes with it.
     moveController(hosts, 2);
     awaitLine(broker, FOLLOWS, 2);
@@ -89,7 +90,7 @@ class HostNamesIT {
     Files.writeString(names, network.address(host) + " controller.test\n");
   }
 
-  private Process startController(int host) throws IOException {
+  private ForkedProcess startController(int host) throws IOException {
     start(
         host,
         "controller-on-" + host,
@@ -135,24 +136,18 @@ class HostNamesIT {
   private List<String> node(String yaml, String name) throws IOException {
     Path config = folder.resolve(name + ".yaml");
     Files.writeString(config, yaml.formatted(folder.resolve(name)));
-    return Java.command(
-        "256m",
-        List.of("-jar", GofkaProcess.jar().toString(), "server", "--config", config.toString()));
+    return GofkaProcess.shortLived("256m", List.of(), "server", "--config", config.toString());
   }
 
   /** A process on a host that has our files in place of its own; returns what it says. */
   private Path start(int host, String name, List<String> command) throws IOException {
-    Path log = folder.resolve(name + ".log");
+    Path log = Path.of(folder + "-" + name + "-" + processes.size() + ".log");
     String mount =
         "mount --bind %s /etc/hosts && mount --bind %s /etc/resolv.conf && exec \"$@\""
             .formatted(hosts, nameServers);
     List<String> inside = new ArrayList<>(List.of("sh", "-c", mount, "sh"));
     inside.addAll(command);
-    processes.add(
-        new ProcessBuilder(network.on(host, inside))
-            .redirectErrorStream(true)
-            .redirectOutput(log.toFile())
-            .start());
+    processes.add(ForkedProcess.logging(network.on(host, inside), Map.of(), log));
     return log;
   }
 

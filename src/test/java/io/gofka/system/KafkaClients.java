@@ -1,6 +1,7 @@
 package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LIMIT_MS;
 
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
@@ -83,6 +84,7 @@ public final class KafkaClients {
     var all = common(bootstrap, Map.of());
     all.put("auto.offset.reset", "earliest");
     all.put("enable.auto.commit", "false");
+    all.put("default.api.timeout.ms", "" + LIMIT_MS);
     all.putAll(settings);
     return all;
   }

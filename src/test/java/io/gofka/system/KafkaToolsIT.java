@@ -1,6 +1,7 @@
 package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LIMIT_MS;
 import static io.gofka.system.KafkaClients.fresh;
 import static io.gofka.system.KafkaClients.values;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -369,7 +370,7 @@ class KafkaToolsIT {
             "--num-records",
             "50000",
             "--timeout",
-            "20000");
+            "" + LIMIT_MS);
     assertMatches(", 50000, ", consumed);
   }
 

@@ -21,7 +21,10 @@ public final class Kcat {
 
   /** Runs kcat with a file as its standard input, and asks for a good end. */
   public static String run(String bootstrap, Path in, String... args) {
-    try (var kcat = start(bootstrap, in, args)) {
+    // -m: the seconds that kcat waits for metadata and coordinators, 5 by default.
+    var all = new ArrayList<>(List.of("-m", "" + LIMIT.toSeconds()));
+    all.addAll(List.of(args));
+    try (var kcat = start(bootstrap, in, all.toArray(String[]::new))) {
       var result = kcat.await(LIMIT);
       if (result.exitCode() != 0) {
         throw new AssertionError(

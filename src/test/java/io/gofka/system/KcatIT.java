@@ -203,10 +203,8 @@ class KcatIT {
   void transactionOfKcatEndsAnOpenOneAndOnlyCommittedRecordsAreRead() throws Exception {
     String topic = KafkaClients.fresh("kcat-transactions");
     var partition = new org.apache.kafka.common.TopicPartition(topic, 0);
-    // -m: the seconds that kcat waits for its transaction coordinator, 5 by default.
-    String[] produce = {
-      "-P", "-t", topic, "-p", "0", "-m", "60", "-X", "transactional.id=" + topic
-    };
+
+    String[] produce = {"-P", "-t", topic, "-p", "0", "-X", "transactional.id=" + topic};
     Kcat.run(FIXTURE.bootstrap(), linesFile(List.of("first", "second")), produce);
 
     try (var producer =

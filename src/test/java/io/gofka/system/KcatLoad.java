@@ -13,7 +13,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -80,7 +79,7 @@ final class KcatLoad implements AutoCloseable {
 
   private static Path pipe() {
     Path pipe = TestFolders.create("kcat").resolve("lines");
-    var made = ForkedProcess.run(List.of("mkfifo", pipe.toString()), Duration.ofSeconds(10));
+    var made = ForkedProcess.run(List.of("mkfifo", pipe.toString()), LIMIT);
     if (made.exitCode() != 0) {
       throw new IllegalStateException(made.all());
     }

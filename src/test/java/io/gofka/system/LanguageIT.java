@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.support.Hang.LONG_LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -10,7 +10,6 @@ import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
 import java.nio.file.Files;
@@ -49,13 +48,11 @@ class LanguageIT {
         config,
         "server.data_dir: \"%s\"\nhttp.port: 0\nkafka.listeners: \"PLAINTEXT://%s\"\n"
             .formatted(folder.resolve("data"), bootstrap()));
-    List<String> command = new ArrayList<>(options);
-    command.addAll(
-        List.of("-jar", GofkaProcess.jar().toString(), "server", "--config", config.toString()));
-    try (var node = ForkedProcess.start(Java.command("128m", command), Map.of(), null)) {
+    List<String> command =
+        GofkaProcess.shortLived("128m", options, "server", "--config", config.toString());
+    try (var node = ForkedProcess.start(command, Map.of(), null)) {
       Await.until(
           () -> options + ": the node is ready: " + node.out() + node.err(),
-          LONG_LIMIT,
           () -> node.out().contains(bootstrap()) || !node.isAlive());
       String value = "with " + options;
       KafkaClients.send(bootstrap(), WRITTEN, List.of(value));
@@ -65,7 +62,7 @@ class LanguageIT {
           KafkaClients.valuesOf(KafkaClients.readAll(bootstrap(), WRITTEN, written.size())),
           () -> options + ": " + node.out());
       node.terminate();
-      assertEquals(143, node.await(LONG_LIMIT).exitCode(), node::out);
+      assertEquals(143, node.await(LIMIT).exitCode(), node::out);
     }
   }
 
@@ -93,7 +90,7 @@ class LanguageIT {
         ForkedProcess.run(
             List.of(
                 "sh", "-c", "cd \"$1\" && mv \"$2\" " + persian, "sh", "" + metadata, "" + usual),
-            LONG_LIMIT);
+            LIMIT);
     assertEquals(0, renamed.exitCode(), renamed::all);
     assertFalse(Files.exists(usual));
     run(List.of("-Dsun.jnu.encoding=ANSI_X3.4-1968"));

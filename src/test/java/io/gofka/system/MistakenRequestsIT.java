@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.support.WireClient;
 import io.gofka.system.process.BrokerFixture;
 import io.gofka.system.process.BrokerSettings;
@@ -137,10 +138,10 @@ class MistakenRequestsIT {
   void fetchOfNothingButUnknownPartitionsIsAnsweredAtOnce() throws Exception {
     Timed answer =
         ask(
-            fetch(0, NO_SESSION_EPOCH, topic(fresh("unknown"), Uuid.ZERO_UUID, 0)),
+            fetch(0, NO_SESSION_EPOCH, topic(fresh("unknown"), Uuid.ZERO_UUID, 0))
+                .setMaxWaitMs(Hang.NEVER_MS),
             FIRST_FETCH_WITH_SESSIONS);
     assertEquals(List.of(Errors.UNKNOWN_TOPIC_OR_PARTITION), answer.errors());
-    assertTrue(answer.tookMs() < MAX_WAIT_MS / 2, answer + " has nothing to wait for");
   }
 
   // ---- groups

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.support.WireClient;
@@ -39,7 +40,7 @@ public final class OrphanedTransaction {
         new ProduceRequestData()
             .setTransactionalId("lost")
             .setAcks((short) -1)
-            .setTimeoutMs(60_000);
+            .setTimeoutMs(LIMIT_MS);
     request
         .topicData()
         .add(

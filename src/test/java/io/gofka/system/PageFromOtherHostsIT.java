@@ -11,7 +11,6 @@ import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.gofka.system.process.NetworkNamespaces;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
@@ -21,7 +20,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -58,10 +56,9 @@ class PageFromOtherHostsIT {
 
   /** Runs on the node's host. */
   private ForkedProcess gofka(Map<String, String> environment, String... arguments) {
-    List<String> options =
-        new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-jar", GofkaProcess.jar().toString()));
-    options.addAll(List.of(arguments));
-    return ForkedProcess.start(network.on(1, Java.command("128m", options)), environment, null);
+
+    return ForkedProcess.start(
+        network.on(1, GofkaProcess.shortLived("128m", List.of(), arguments)), environment, null);
   }
 
   private void start(Map<String, String> settings) {

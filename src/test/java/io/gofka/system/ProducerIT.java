@@ -1,6 +1,7 @@
 package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LIMIT_MS;
 import static io.gofka.system.KafkaClients.bytes;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.fresh;
@@ -256,7 +257,7 @@ class ProducerIT {
 
   @Test
   void topicNameThatKafkaForbidsIsRefused() {
-    try (var producer = producer(bootstrap, Map.of("max.block.ms", "5000"))) {
+    try (var producer = producer(bootstrap, Map.of("max.block.ms", "" + LIMIT_MS))) {
       var failure =
           assertThrows(
               ExecutionException.class,

@@ -1,6 +1,7 @@
 package io.gofka.system;
 
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -55,10 +56,14 @@ class QuorumIT {
   private static Admin admin(String bootstrap) {
     return Admin.create(
         Map.of(
-            "bootstrap.servers", bootstrap,
-            "request.timeout.ms", "5000",
-            "default.api.timeout.ms", "60000",
-            "reconnect.backoff.max.ms", "200"));
+            "bootstrap.servers",
+            bootstrap,
+            "request.timeout.ms",
+            "" + LIMIT_MS / 4,
+            "default.api.timeout.ms",
+            "" + LIMIT_MS,
+            "reconnect.backoff.max.ms",
+            "200"));
   }
 
   private static void create(Admin admin, String topic) throws Exception {

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -8,7 +9,6 @@ import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.EarlierRelease;
 import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Ports;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
@@ -162,7 +162,7 @@ class ReleasedDataIT {
     try (var consumer = KafkaClients.consumer(open, modern)) {
       consumer.subscribe(List.of(queue.name));
       KafkaClients.read(consumer, 3);
-      consumer.commitSync(Duration.ofMinutes(1));
+      consumer.commitSync(LIMIT);
     }
   }
 

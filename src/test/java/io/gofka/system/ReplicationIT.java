@@ -15,7 +15,6 @@ import io.gofka.system.process.GofkaProcess;
 import io.gofka.system.process.Hosts;
 import io.gofka.system.process.NetworkNamespaces;
 import io.gofka.system.process.ReplicaLogs;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -33,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(value = 2, unit = TimeUnit.HOURS) // Every wait has a limit of its own.
 class ReplicationIT {
   private static final int NODES = 3;
-  private static final Duration CHAOS = Duration.ofSeconds(Amount.of(15, 600));
+  private static final int FAULTS = Amount.of(2, 100);
 
   private static final Function<BrokerSettings, Broker> PROCESS =
       Broker.testsApacheKafka() ? ApacheKafkaProcess::new : GofkaProcess::new;
@@ -100,16 +99,13 @@ class ReplicationIT {
           var nemesis = new Nemesis(cluster, network, load, new Random(seed))) {
         load.start();
         load.awaitProgress();
-        long begin = System.nanoTime();
-        long end = begin + CHAOS.toNanos();
-        int strikes = 0;
-        while (System.nanoTime() < end) {
+        for (int strikes = 1; strikes <= FAULTS; strikes++) {
           long struck = System.nanoTime();
           String fault = nemesis.strike();
           load.awaitProgress();
           load.checkCommits();
           System.out.printf("%6d ms %s%n", (System.nanoTime() - struck) / 1_000_000, fault);
-          strikes++;
+
           if (strikes % 2 == 0) {
             load.awaitInSync(); // Otherwise the next fault meets a partition with two replicas.
           }
@@ -119,7 +115,7 @@ class ReplicationIT {
         System.out.println(
             name
                 + ": "
-                + strikes
+                + FAULTS
                 + " faults, "
                 + load.history().acknowledgements()
                 + " records acknowledged, surfaced "

@@ -1,6 +1,6 @@
 package io.gofka.system;
 
-import static io.gofka.support.Hang.LONG_LIMIT;
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -50,7 +50,7 @@ class SaslIT {
     NODES.add(node(1, "controller", ports[2], ports[2], controller));
     NODES.add(node(2, "broker", ports[3], ports[2], broker));
     for (ForkedProcess node : NODES) {
-      Await.until(node::out, LONG_LIMIT, () -> node.out().contains(" is ready for "));
+      Await.until(node::out, () -> node.out().contains(" is ready for "));
     }
   }
 
@@ -102,7 +102,6 @@ class SaslIT {
     ForkedProcess node = NODES.get(1);
     Await.until(
         node::out,
-        LONG_LIMIT,
         () -> node.out().lines().anyMatch(line -> line.contains(user) && line.contains(reason)));
   }
 
@@ -114,7 +113,7 @@ class SaslIT {
 
   private static void assertKcatIsTold(String reason, String... args) {
     try (ForkedProcess kcat = Kcat.start(broker, null, args)) {
-      Await.until(kcat::err, LONG_LIMIT, () -> kcat.err().contains(reason));
+      Await.until(kcat::err, () -> kcat.err().contains(reason));
     }
   }
 
@@ -183,7 +182,7 @@ class SaslIT {
                 "--command-config",
                 file.toString()));
     options.addAll(List.of(args.split(" ", -1)));
-    return ForkedProcess.run(Java.command("256m", options), LONG_LIMIT);
+    return ForkedProcess.run(Java.command("256m", options), LIMIT);
   }
 
   private static String succeeds(String mainClass, String login, String args) throws IOException {

@@ -6,7 +6,6 @@ import static java.util.stream.Collectors.joining;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,9 +30,9 @@ public final class Shell {
 
   public Shell(String bootstrap) {
     this.bootstrap = bootstrap;
-    var script = new ArrayList<>(List.of("-jar", GofkaProcess.jar().toString()));
-    script.addAll(List.of("completion", "bash"));
-    var loaded = ForkedProcess.run(Java.command(HEAP, script), LIMIT);
+
+    var loaded =
+        ForkedProcess.run(GofkaProcess.shortLived(HEAP, List.of(), "completion", "bash"), LIMIT);
     if (loaded.exitCode() != 0) {
       throw new AssertionError(loaded.all());
     }
@@ -45,7 +44,7 @@ public final class Shell {
           """
           cd '%s'
           PATH= source completion.bash # Not a gofka that the machine has.
-          java() { command java -Xmx%s %s "$@"; }
+          java() { command java -Xmx%s -XX:TieredStopAtLevel=1 %s "$@"; }
           eval "loaded_$(declare -f gofka)"
           gofka() { loaded_gofka "$@" --bootstrap '%s'; }
           set -o pipefail
@@ -68,10 +67,9 @@ public final class Shell {
 
   /** Starts a command without a shell around it, so that it gets the signals itself. */
   ForkedProcess startAlone(String... words) {
-    var command = new ArrayList<>(List.of("-jar", GofkaProcess.jar().toString()));
-    command.addAll(List.of(words));
+    var command = new ArrayList<>(GofkaProcess.shortLived(HEAP, List.of(), words));
     command.addAll(List.of("--bootstrap", bootstrap));
-    return ForkedProcess.start(Java.command(HEAP, command));
+    return ForkedProcess.start(command);
   }
 
   /** Starts a script, whose standard input is empty. */

@@ -1,5 +1,6 @@
 package io.gofka.system;
 
+import static io.gofka.support.Hang.LIMIT_MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -66,7 +67,7 @@ class SmallHeapIT {
           .partitionData()
           .add(new ProduceRequestData.PartitionProduceData().setIndex(index).setRecords(records));
     }
-    var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(30_000);
+    var request = new ProduceRequestData().setAcks((short) -1).setTimeoutMs(LIMIT_MS);
     request.topicData().add(topic);
     return client
         .ask(request, 9, ProduceResponseData.class)

@@ -4,8 +4,8 @@ import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.KafkaClients.createTopic;
 import static io.gofka.system.KafkaClients.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.gofka.support.Hang;
 import io.gofka.support.Need;
 import io.gofka.support.Needs;
 import io.gofka.system.process.Await;
@@ -55,13 +55,12 @@ class StalledDiskIT {
       disk.stall();
       long end = System.nanoTime() + STALL.toNanos();
       int created = 0;
-      while (System.nanoTime() < end) {
+      do {
         long begin = System.nanoTime();
         createTopic(load.admin, "during-" + created++);
         get(load.admin.describeCluster().nodes());
-        long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begin);
-        assertTrue(tookMs < SESSION_MS, () -> "the controller took " + tookMs + " ms");
-      }
+        Hang.assertWithin(Duration.ofMillis(SESSION_MS), begin, "the controller's answer");
+      } while (System.nanoTime() < end);
       disk.resume();
       load.finish();
     }

@@ -11,7 +11,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import io.gofka.system.process.Ports;
 import io.gofka.system.process.TestFolders;
 import java.io.IOException;
@@ -24,7 +23,6 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +39,7 @@ class StartupIT {
   private static final Pattern METRICS = Pattern.compile("Metrics at (http://\\S+)/metrics");
 
   private static ForkedProcess node(Map<String, String> environment, String... args) {
-    var options = new ArrayList<>(List.of("-jar", GofkaProcess.jar().toString()));
-    options.addAll(List.of(args));
-    return ForkedProcess.start(Java.command("128m", options), environment, null);
+    return ForkedProcess.start(GofkaProcess.shortLived("128m", List.of(), args), environment, null);
   }
 
   private static Path config(String yaml) throws IOException {

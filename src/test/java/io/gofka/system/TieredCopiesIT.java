@@ -81,8 +81,8 @@ class TieredCopiesIT {
       upload(original, List.of("written", "expired"), RECORDS.subList(300, 400), 400);
       original.stop();
       long round = lastRound();
-      Await.until(
-          "the copy has run for two delete delays",
+      Await.slowlyUntil(
+          () -> "the copy has run for two delete delays",
           () -> lastRound() > round + ROUNDS_OF_TWO_DELAYS);
       assertEquals("staging", read(staging, "written", 301).get(300));
       staging.stop();
@@ -210,7 +210,7 @@ class TieredCopiesIT {
 
   private static void awaitStatus(Broker node, String pattern) {
     String[] printed = {""};
-    Await.until(
+    Await.slowlyUntil(
         () -> pattern + " in " + printed[0],
         () -> {
           printed[0] = TieredRestoreIT.gofka(node, 0, "tiered");

@@ -1,6 +1,5 @@
 package io.gofka.system;
 
-import static io.gofka.support.Hang.LIMIT;
 import static io.gofka.system.TieredTopic.ONLY_IN_THE_BUCKET;
 
 import io.gofka.platform.bucket.Bucket;
@@ -50,7 +49,7 @@ class TieredPagesIT {
       server.pause();
       BROWSER.open(page + "/topics/clicks");
       BROWSER.see("Last uploaded");
-      BROWSER.see("Its tiered storage fails.", LIMIT);
+      BROWSER.see("Its tiered storage fails.");
       BROWSER.open(page + "/topics/clicks/messages?from=1h");
       BROWSER.see("Records of clicks-0 don't arrive from the bucket. The bucket ");
       BROWSER.open(page + "/topics/clicks/messages?p=0&offset=1");
@@ -58,12 +57,12 @@ class TieredPagesIT {
       BROWSER.open(page + "/topics/clicks/messages");
       BROWSER.see("The list goes on by itself");
       server.resume();
-      BROWSER.see("in the archive", LIMIT);
+      BROWSER.see("in the archive");
       BROWSER.seeNot("don't arrive");
 
       damaged.keys().stream().filter(key -> key.endsWith(".log")).forEach(bucket::delete);
       BROWSER.open(page + "/topics/damaged/messages?from=1h");
-      BROWSER.see("an object is missing or damaged", LIMIT);
+      BROWSER.see("an object is missing or damaged");
       BROWSER.open("about:blank"); // The node stops while that search still asks for its offsets.
     }
   }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * left to {@code BillingExampleIT}.
  */
 class TutorialsIT {
-  private static final int ATTEMPTS = 10;
+
   private static final Pattern PORT = Pattern.compile("\\b(909\\d|808\\d|420\\d\\d)\\b");
 
   /** Each line of a block with this comment keeps running in its own terminal. */
@@ -126,11 +127,15 @@ class TutorialsIT {
 
   /** Lines may come in any order, as partitions do. Output with "…" for any text is an excerpt. */
   private void assertPrints(String shown, String commands) {
-    ForkedProcess.Result result = run(commands);
+    var last = new AtomicReference<ForkedProcess.Result>();
     // A scenario is refused until the dashboard has a report from each node.
-    for (int attempt = 1; attempt < ATTEMPTS && result.err().contains("Try again"); attempt++) {
-      result = run(commands);
-    }
+    Await.slowlyUntil(
+        () -> commands + " is accepted: " + last.get(),
+        () -> {
+          last.set(run(commands));
+          return !last.get().err().contains("Try again");
+        });
+    ForkedProcess.Result result = last.get();
     String transcript = commands + result.all();
     assertEquals(0, result.exitCode(), transcript);
     List<String> printed = result.out().lines().sorted().toList();

@@ -1,5 +1,6 @@
 package io.gofka.client.connection;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -20,10 +21,8 @@ import io.gofka.protocol.message.CreateTopicsResponse.CreatableTopicResult;
 import io.gofka.protocol.message.DescribeClusterRequest;
 import io.gofka.protocol.message.DescribeClusterResponse;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.Patience;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -61,7 +60,7 @@ class ClusterTest {
 
   private static <T> T await(Future<T> future) throws Exception {
     try {
-      long limitMs = Patience.of(Duration.ofSeconds(40)).toMillis();
+      long limitMs = LIMIT.toMillis();
       return future.toCompletionStage().toCompletableFuture().get(limitMs, TimeUnit.MILLISECONDS);
     } catch (ExecutionException failed) {
       throw (Exception) failed.getCause();

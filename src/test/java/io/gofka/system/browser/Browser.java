@@ -9,7 +9,6 @@ import io.gofka.system.process.Broker;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -214,17 +213,14 @@ public final class Browser
 
   /** Waits until the page shows this text. */
   public void see(String text) {
-    see(text, LIMIT);
-  }
-
-  public void see(String text, Duration limit) {
-    Await.until(
-        () -> "“" + text + "” is shown; there is: " + text(), limit, () -> text().contains(text));
+    Await.slowlyUntil(
+        () -> "“" + text + "” is shown; there is: " + text(), () -> text().contains(text));
   }
 
   /** Waits until the page doesn't show this text any more. */
   public void seeNot(String text) {
-    Await.until(() -> "“" + text + "” is gone; there is: " + text(), () -> !text().contains(text));
+    Await.slowlyUntil(
+        () -> "“" + text + "” is gone; there is: " + text(), () -> !text().contains(text));
   }
 
   /** Clicks what is of this kind and has this name, when it is there and can be used. */

@@ -1,7 +1,5 @@
 package io.gofka.system.browser;
 
-import static io.gofka.support.Hang.LIMIT;
-
 import io.gofka.support.InLongRuns;
 import io.gofka.system.browser.Browser.Kind;
 import io.gofka.system.process.Broker;
@@ -37,19 +35,19 @@ class ClusterPagesIT {
   void nodeThatDiesIsSeenAndComesBack() {
     Broker other = cluster.node(3);
     BROWSER.open(Browser.pageOf(cluster.node(1)) + "/events");
-    BROWSER.see("Broker 3\nup", LIMIT);
+    BROWSER.see("Broker 3\nup");
 
     other.kill();
-    BROWSER.see("Broker 3 sent no heartbeats and was fenced.", LIMIT);
+    BROWSER.see("Broker 3 sent no heartbeats and was fenced.");
     BROWSER.seeNot("Broker 3\nup");
 
     other.start();
-    BROWSER.see("Broker 3 is back.", LIMIT);
-    BROWSER.see("Broker 3\nup", LIMIT);
+    BROWSER.see("Broker 3 is back.");
+    BROWSER.see("Broker 3\nup");
 
     BROWSER.click(Kind.BUTTON, "Earlier event");
-    BROWSER.see("That was at", LIMIT);
+    BROWSER.see("That was at");
     BROWSER.click(Kind.BUTTON, "Back to now");
-    BROWSER.see("Drag the line back", LIMIT);
+    BROWSER.see("Drag the line back");
   }
 }

@@ -1,6 +1,5 @@
 package io.gofka.system.browser;
 
-import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -67,14 +66,14 @@ class DemoPagesIT {
     PAGES.forEach(
         (path, text) -> {
           BROWSER.open(page + path);
-          BROWSER.see(text, LIMIT);
+          BROWSER.see(text);
         });
   }
 
   @Test
   void noLinkIsDeadNothingOverflowsAndAxeFindsNothing() {
     BROWSER.open(page + "/groups/sales-report");
-    BROWSER.see("tumbling 5s", LIMIT);
+    BROWSER.see("tumbling 5s");
     List<String> problems =
         new PageCrawl(BROWSER, Names.LONGEST)
             .problems("/groups/sales-report", "/groups/couriers", "/chaos?table=1");
@@ -84,12 +83,12 @@ class DemoPagesIT {
   @Test
   void transactionShareGroupAndStreamsApplicationAreShown() {
     BROWSER.open(page + "/transactions");
-    BROWSER.see("warehouse", LIMIT);
+    BROWSER.see("warehouse");
     BROWSER.open(page + "/groups/couriers");
-    BROWSER.see("share group", LIMIT);
-    BROWSER.see("courier-2", LIMIT);
+    BROWSER.see("share group");
+    BROWSER.see("courier-2");
     BROWSER.open(page + "/groups/sales-report");
-    BROWSER.see("tumbling 5s", LIMIT);
+    BROWSER.see("tumbling 5s");
   }
 
   @Test
@@ -171,9 +170,9 @@ class DemoPagesIT {
     choose("Broker 1", "Kill broker 1");
     BROWSER.click(Kind.LINK, "Chaos");
     BROWSER.see("Broker 1 was killed, by a page.");
-    BROWSER.see("lead", LIMIT);
+    BROWSER.see("lead");
     BROWSER.click(Kind.BUTTON, "Undo all");
-    BROWSER.see("The cluster recovered. No record was lost.", LIMIT);
+    BROWSER.see("The cluster recovered. No record was lost.");
     BROWSER.see("Records lost\n0");
     BROWSER.press("t");
     BROWSER.see("Second");

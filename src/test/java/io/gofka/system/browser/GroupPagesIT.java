@@ -124,7 +124,7 @@ class GroupPagesIT {
         () -> "the table has the new record: " + BROWSER.run(cells),
         () -> List.of("mail", "0", "1", "2", "1", "nobody").equals(BROWSER.run(cells)));
     BROWSER.open(page + "/");
-    BROWSER.see("1 record waits.", LIMIT);
+    BROWSER.see("1 record waits.");
     Await.until(
         "there is an event",
         () ->

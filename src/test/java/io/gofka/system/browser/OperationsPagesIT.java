@@ -1,6 +1,5 @@
 package io.gofka.system.browser;
 
-import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -100,7 +99,7 @@ class OperationsPagesIT {
     BROWSER.type("Replicas of each partition", "3");
     BROWSER.see("1 partition changes");
     BROWSER.click(Kind.BUTTON, "Give orders 3 replicas");
-    BROWSER.see("done\n1 of 1 partition", LIMIT);
+    BROWSER.see("done\n1 of 1 partition");
     assertFalse(gofka("configs broker 1").contains(RATE));
 
     var reordered = Optional.of(new NewPartitionReassignment(List.of(2, 1, 3)));
@@ -157,7 +156,7 @@ class OperationsPagesIT {
     cluster.node(2).kill();
     cluster.node(2).start();
     open(1, "/nodes");
-    BROWSER.see("throttle is set", LIMIT);
+    BROWSER.see("throttle is set");
     gofka("cluster balance --cancel");
     BROWSER.seeNot("throttle is set");
   }
@@ -165,7 +164,7 @@ class OperationsPagesIT {
   private static void startSlowMove(int node) {
     open(node, "/topics/large#move?kind=replicas&topic=large&replicas=2");
     BROWSER.type("Throttle in MiB/s", "1");
-    BROWSER.see("1 partition changes", LIMIT);
+    BROWSER.see("1 partition changes");
     BROWSER.click(Kind.BUTTON, "Give large 2 replicas");
     Await.until(
         "the move is under way",

@@ -37,7 +37,7 @@ class StreamsPageIT {
       kafka.send(ORDERS.record("o-1", "<b>7</b>")).await().atMost(LIMIT);
       RunningStreams running = app.on(kafka).start();
       BROWSER.open(Browser.pageOf(NODE.broker()) + "/groups/shop");
-      BROWSER.see("orders-0 holds time back, also for by-customer: it is stuck.", LIMIT);
+      BROWSER.see("orders-0 holds time back, also for by-customer: it is stuck.");
       BROWSER.see("Time stands still in shop.");
       BROWSER.see("<b>7</b>");
       assertEquals(

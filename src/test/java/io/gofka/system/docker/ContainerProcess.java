@@ -2,6 +2,7 @@ package io.gofka.system.docker;
 
 import static io.gofka.support.Hang.LIMIT;
 
+import io.gofka.support.Hang;
 import io.gofka.system.docker.ComposeFile.Service;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
@@ -119,9 +120,12 @@ public final class ContainerProcess implements AutoCloseable {
   }
 
   /** SIGTERM; returns the exit code. */
-  public int stop(Duration limit) {
+  public int stop(Duration gracePeriod) {
+    long startNanos = System.nanoTime();
     process.terminate();
-    return process.await(limit).exitCode();
+    int exitCode = process.await(LIMIT).exitCode();
+    Hang.assertWithin(gracePeriod, startNanos, "the stop of " + service.name());
+    return exitCode;
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.gofka.system.kubernetes;
 
+import static io.gofka.support.Hang.LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.HTTPGetAction;
+import io.gofka.support.Hang;
 import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
@@ -150,9 +152,11 @@ public final class PodProcess implements AutoCloseable {
 
   /** SIGTERM, and the end within the pod's grace period. */
   public void terminate() {
+    long startNanos = System.nanoTime();
     process.terminate();
     long seconds = pod.set().getSpec().getTemplate().getSpec().getTerminationGracePeriodSeconds();
-    var result = process.await(Duration.ofSeconds(seconds));
+    var result = process.await(LIMIT);
+    Hang.assertWithin(Duration.ofSeconds(seconds), startNanos, "the stop of " + name());
     assertEquals(STOPPED, result.exitCode(), result::all);
   }
 

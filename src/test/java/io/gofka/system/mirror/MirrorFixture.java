@@ -1,16 +1,14 @@
 package io.gofka.system.mirror;
 
-import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LONG_LIMIT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.gofka.system.process.ApacheKafkaProcess;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
-import io.gofka.system.process.ClassArchive;
 import io.gofka.system.process.ForkedProcess;
 import io.gofka.system.process.GofkaProcess;
-import io.gofka.system.process.Java;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,12 +44,11 @@ final class MirrorFixture implements AutoCloseable {
 
   /** Runs {@code gofka mirror WORDS} to its end, whatever that is. */
   ForkedProcess.Result run(String... words) {
-    var command = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-    command.addAll(ClassArchive.options());
-    command.addAll(List.of("-jar", GofkaProcess.jar().toString(), "mirror"));
+    var command =
+        new ArrayList<>(GofkaProcess.shortLived("200m", List.of("-XX:+UseSerialGC"), "mirror"));
     command.addAll(List.of(words));
     command.addAll(List.of("--bootstrap", target.bootstrap()));
-    return ForkedProcess.run(Java.command("200m", command), LIMIT.multipliedBy(2));
+    return ForkedProcess.run(command, LONG_LIMIT);
   }
 
   /** Runs a command that has to succeed, and returns what it has printed. */
@@ -70,7 +67,7 @@ final class MirrorFixture implements AutoCloseable {
   /** Waits until one status of a mirror has all these patterns. */
   String awaitStatus(String name, String... patterns) {
     var last = new AtomicReference<String>();
-    Await.until(
+    Await.slowlyUntil(
         () -> "the status has " + List.of(patterns) + ":\n" + last.get(),
         () -> {
           last.set(run(name).all());
@@ -87,7 +84,7 @@ final class MirrorFixture implements AutoCloseable {
   List<Side.Seen> awaitSame(String topic) {
     var here = new AtomicReference<List<Side.Seen>>(List.of());
     for (String isolation : List.of("read_uncommitted", "read_committed")) {
-      Await.until(
+      Await.slowlyUntil(
           () -> "%s is as at the source, with %s:%n%s".formatted(topic, isolation, run().all()),
           () -> {
             here.set(target.read(topic, isolation));

@@ -13,6 +13,7 @@ import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.Producer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -76,7 +77,15 @@ class PromoteCommandIT {
   @Order(1)
   void onlyQuietTopicsArePromotedAndHaveTheLatestOffsets() throws Exception {
     assertFails(both.run("promote", "old", "--topics", "view"), "no topics that match 'view'");
-    assertFails(both.run("promote", "old", "--timeout", "1"), "Nothing has been changed.");
+    var last = new AtomicReference<ForkedProcess.Result>();
+    // The timeout also applies to connecting, which can take longer on a busy machine.
+    Await.slowlyUntil(
+        () -> "the cluster answers: " + last.get(),
+        () -> {
+          last.set(both.run("promote", "old", "--timeout", "1"));
+          return last.get().exitCode() == 0 || last.get().all().contains("Still waiting after 1 s");
+        });
+    assertFails(last.get(), "Nothing has been changed.");
     commit("counter", VIEWS, 1);
     var readHere = Map.of(VIEWS, new OffsetAndMetadata(1));
     get(both.target.admin().alterConsumerGroupOffsets("tried", readHere).all());
@@ -87,7 +96,8 @@ class PromoteCommandIT {
         """
         [{"group":"tried","topic":"views","partition":0,"offset":1,"sourceOffset":0}]""",
         String.valueOf(new JsonObject(checked).getValue("differentOffsets")));
-    String printed = both.mirror("promote", "old", "--topics", "view.*", "--timeout", "120");
+    String printed =
+        both.mirror("promote", "old", "--topics", "view.*", "--timeout", "" + LIMIT.toSeconds());
 
     assertEquals(
         """

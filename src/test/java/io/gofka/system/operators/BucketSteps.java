@@ -2,13 +2,10 @@ package io.gofka.system.operators;
 
 import io.gofka.system.operators.Step.Ending;
 import io.gofka.system.operators.Step.Loss;
-import java.time.Duration;
 import java.util.List;
 
 /** Disturbs and examines the bucket. A step returns false if it is skipped. */
 final class BucketSteps {
-  /** Several rounds of retention and of uploads. */
-  private static final Duration RETENTION_TIME = Duration.ofMillis(1_500);
 
   private final Deployment deployment;
   private final Site main;
@@ -55,7 +52,10 @@ final class BucketSteps {
     main.start();
     TopicSteps.attemptChange(main, topic, "local.retention.ms=1");
     if (step.whileRunning()) {
-      new TopicCheck(main, topic).repeatFor(RETENTION_TIME);
+      var check = new TopicCheck(main, topic);
+      check.runRepeatedly();
+      TopicSteps.awaitRetention(main, topic);
+      check.run();
       if (Deployment.PROTECTS_BUCKET
           && main.attempt("tiered verify " + topic.name).exitCode() != 0) {
         // Only a new leader is sure to list the folder within the hour.

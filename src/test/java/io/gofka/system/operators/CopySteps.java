@@ -6,7 +6,6 @@ import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
 import io.gofka.system.process.TestFolders;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,8 +22,8 @@ import java.util.TreeMap;
 final class CopySteps {
   private static final String ALARM = "tiered claim";
 
-  /** Long enough for a copy that ignores the original to delete objects. */
-  private static final Duration HARM_TIME = Duration.ofMillis(2L * Scenario.Setup.SHORT_DELAY_MS);
+  /** Two delete delays, in which a copy that ignores the original would delete objects. */
+  private static final int HARMFUL_ROUNDS = 20;
 
   private final Deployment deployment;
   private final Site main;
@@ -32,6 +31,7 @@ final class CopySteps {
   private final Path disks = TestFolders.create("operators-copy");
   private final Map<String, TopicModel> copiedTopics = new TreeMap<>();
   private final Set<String> copiedFolders = new HashSet<>();
+  private String marks;
   private boolean hasCopy;
   private boolean isStagingRunning;
   private boolean isCopyUsed;
@@ -51,27 +51,31 @@ final class CopySteps {
     }
     writes.endTransaction(true);
     tiered.forEach(it -> copiedFolders.add(main.folder(it.name)));
-    String marks = main.admin().describeCluster().clusterId().get() + "/marks";
+    marks = main.admin().describeCluster().clusterId().get() + "/marks";
     main.awaitReplicas();
     main.end(Ending.STOP);
     main.saveDisks(disks);
     deployment.mainTopics().forEach(it -> copiedTopics.put(it.name, it.copy()));
     Set<String> seen = new HashSet<>(deployment.objects(marks));
-    // The first new mark may have been committed before the stop.
-    int enough = seen.size() + 3;
     main.start();
+    // The original must reach the bucket within the delay. A slow machine can't promise that later.
+    // The first new mark may have been committed before the stop.
+    awaitNewMarks(seen, 3);
+    hasCopy = true;
+    return true;
+  }
+
+  /** Each round of a cluster leaves a mark. With a long delay, rounds are too rare to wait for. */
+  private void awaitNewMarks(Set<String> seen, int count) {
     if (Deployment.PROTECTS_BUCKET && deployment.setup.hasShortDelay()) {
-      // The original must reach the bucket within the delay. A slow machine can't promise that
-      // later.
+      int enough = seen.size() + count;
       Await.until(
-          "the original marks the bucket",
+          count + " new marks in the bucket",
           () -> {
             seen.addAll(deployment.objects(marks));
             return seen.size() >= enough;
           });
     }
-    hasCopy = true;
-    return true;
   }
 
   /** The copied disks may name objects that no longer exist. */
@@ -148,9 +152,8 @@ final class CopySteps {
       }
     } else {
       awaitAlarm(copy);
-      long start = System.nanoTime();
-      Await.until(
-          "the delete delay has passed", () -> System.nanoTime() - start > HARM_TIME.toNanos());
+      int clusters = isStagingRunning ? 2 : 1;
+      awaitNewMarks(new HashSet<>(deployment.objects(marks)), clusters * HARMFUL_ROUNDS);
     }
   }
 

@@ -9,7 +9,6 @@ import io.gofka.system.process.Await;
 import io.gofka.system.process.Broker;
 import io.gofka.system.process.BrokerSettings;
 import io.gofka.system.process.Cluster;
-import io.gofka.system.process.Patience;
 import io.gofka.system.process.S3Server;
 import io.gofka.system.process.TestFolders;
 import io.vertx.core.json.JsonObject;
@@ -170,7 +169,8 @@ final class Site implements AutoCloseable {
       try {
         return succeeds(request.get(), errors);
       } catch (ExecutionException failed) {
-        if (!(failed.getCause() instanceof RetriableException) || Patience.isOver(start, LIMIT)) {
+        if (!(failed.getCause() instanceof RetriableException)
+            || System.nanoTime() - start > LIMIT.toNanos()) {
           throw failed;
         }
       }
@@ -258,7 +258,7 @@ final class Site implements AutoCloseable {
   /** Repeats a command until its result is as expected. */
   void awaitCommand(String line, Predicate<Printed> isExpected) {
     Printed[] last = {null};
-    Await.until(
+    Await.slowlyUntil(
         () -> "another result of gofka " + line + " than " + last[0],
         () -> {
           last[0] = attempt(line);

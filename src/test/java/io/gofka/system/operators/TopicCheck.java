@@ -6,7 +6,6 @@ import io.gofka.system.KafkaClients;
 import io.gofka.system.operators.PartitionModel.Content;
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
-import io.gofka.system.process.Patience;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ final class TopicCheck {
   /** After so many empty polls in a row, the cluster is asked whether it lacks an object. */
   private static final int EMPTY_POLLS = 250;
 
+  private static final int PASSES = 3;
   private static final Duration POLL = Duration.ofMillis(20);
 
   private final Site site;
@@ -46,12 +46,11 @@ final class TopicCheck {
     }
   }
 
-  /** Reads again and again, to give work in the background the time to do harm. */
-  void repeatFor(Duration time) throws Exception {
-    long start = System.nanoTime();
-    do {
+  /** Reads several times, so that the reads meet work in the background at different stages. */
+  void runRepeatedly() throws Exception {
+    for (int pass = 0; pass < PASSES; pass++) {
       run();
-    } while (System.nanoTime() - start < time.toNanos());
+    }
   }
 
   void run(IsolationLevel isolation) {
@@ -121,7 +120,7 @@ final class TopicCheck {
         emptyPolls = 0;
         String status = site.attempt("tiered " + topic.name).out();
         Violation.unless(
-            !status.contains("is missing") && !Patience.isOver(start, LIMIT),
+            !status.contains("is missing") && System.nanoTime() - start < LIMIT.toNanos(),
             Rule.RECORD_UNREADABLE,
             "%s stays at offset %s of %s with %s\n%s"
                 .formatted(partition, consumer.position(partition), end, isolation, status));

@@ -2,7 +2,6 @@ package io.gofka.system.operators;
 
 import io.gofka.system.operators.Violation.Rule;
 import io.gofka.system.process.Await;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,8 +17,6 @@ import org.apache.kafka.common.errors.TopicExistsException;
 
 /** What the admin API does to topics. A step returns false if it is skipped or refused. */
 final class TopicSteps {
-  /** Several rounds of the cleaner. */
-  private static final Duration COMPACTION_TIME = Duration.ofMillis(500);
 
   private final Deployment deployment;
   private final RestoreSteps restores;
@@ -143,8 +140,17 @@ final class TopicSteps {
 
   boolean settle(TopicModel topic) throws Exception {
     Site site = deployment.home(topic.name);
-    TopicSettings settings = topic.settings();
     awaitUploads(site, topic);
+    awaitRetention(site, topic);
+    if (topic.settings().compacts()) {
+      new TopicCheck(site, topic).runRepeatedly();
+    }
+    return read(topic);
+  }
+
+  /** Waits until retention has removed what the settings promise to remove soon. */
+  static void awaitRetention(Site site, TopicModel topic) {
+    TopicSettings settings = topic.settings();
     topic
         .partitions()
         .forEach(
@@ -159,10 +165,6 @@ final class TopicSteps {
                 }
               }
             });
-    if (settings.compacts()) {
-      new TopicCheck(site, topic).repeatFor(COMPACTION_TIME);
-    }
-    return read(topic);
   }
 
   static void awaitUploads(Site site, TopicModel topic) {

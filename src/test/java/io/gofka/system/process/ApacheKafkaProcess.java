@@ -1,5 +1,7 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -91,8 +93,7 @@ public final class ApacheKafkaProcess extends BrokerProcess {
     }
     var format =
         ForkedProcess.run(
-            Java.onClassPath(classPath, "256m", "kafka.tools.StorageTool", arguments),
-            Duration.ofSeconds(60));
+            Java.onClassPath(classPath, "256m", "kafka.tools.StorageTool", arguments), LIMIT);
     if (format.exitCode() != 0) {
       throw new IllegalStateException("Kafka's data folder was not formatted: " + format.all());
     }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 /** Waiting for a condition, never for a duration. */
 public final class Await {
   private static final long POLL_NANOS = 10_000_000;
+  private static final long SLOW_POLL_NANOS = 250_000_000;
 
   private Await() {}
 
@@ -33,6 +34,18 @@ public final class Await {
   }
 
   public static void until(Supplier<String> what, Duration limit, Callable<Boolean> condition) {
+    poll(what, limit, POLL_NANOS, condition);
+  }
+
+  /**
+   * For a condition that takes much processor time, such as a command: it is checked less often.
+   */
+  public static void slowlyUntil(Supplier<String> what, Callable<Boolean> condition) {
+    poll(what, Hang.LIMIT, SLOW_POLL_NANOS, condition);
+  }
+
+  private static void poll(
+      Supplier<String> what, Duration limit, long pauseNanos, Callable<Boolean> condition) {
     long start = System.nanoTime();
     Exception last = null;
     do {
@@ -44,7 +57,7 @@ public final class Await {
       } catch (Exception notYet) {
         last = notYet;
       }
-      LockSupport.parkNanos(POLL_NANOS);
+      LockSupport.parkNanos(pauseNanos);
       if (Thread.currentThread().isInterrupted()) {
         throw new AssertionError("interrupted while waiting until " + what.get());
       }

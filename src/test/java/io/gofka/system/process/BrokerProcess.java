@@ -1,7 +1,6 @@
 package io.gofka.system.process;
 
 import static io.gofka.support.Hang.LIMIT;
-import static io.gofka.support.Hang.LONG_LIMIT;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,10 +77,6 @@ public abstract class BrokerProcess implements Broker {
     }
   }
 
-  Path logFile() {
-    return logFile;
-  }
-
   @Override
   public boolean isRunning() {
     return process != null && process.isAlive();
@@ -112,7 +107,6 @@ public abstract class BrokerProcess implements Broker {
     Await.until(
         () ->
             settings.name() + " is ready; its log:\n" + tailOfLog() + ProcessDump.of(process.pid()),
-        LONG_LIMIT,
         () -> {
           boolean ready = log().substring(logBefore).contains(readyText());
           if (!ready && !process.isAlive()) {
@@ -162,8 +156,8 @@ public abstract class BrokerProcess implements Broker {
     TestFolders.delete(dataDir());
   }
 
-  String tailOfLog() {
+  private String tailOfLog() {
     String log = log();
-    return log.substring(Math.max(0, log.length() - 6_000));
+    return log.substring(Math.max(0, log.length() - 6_000)) + "\nThe whole log: " + logFile + "\n";
   }
 }

@@ -1,5 +1,7 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,9 +25,6 @@ public final class ForkedProcess implements AutoCloseable {
     }
   }
 
-  /** How often a late process is compared with its limit; its end is seen at once. */
-  private static final long POLL_MS = 500;
-
   private static final File NO_INPUT = ProcessBuilder.Redirect.DISCARD.file();
 
   /** What must not outlive a test run that is interrupted. */
@@ -47,6 +46,7 @@ public final class ForkedProcess implements AutoCloseable {
     this.out = out;
     this.err = err;
     RUNNING.add(process);
+    ProcessLogs.onStarted(process, out, err);
     var unused = process.onExit().thenRun(() -> RUNNING.remove(process));
   }
 
@@ -73,7 +73,8 @@ public final class ForkedProcess implements AutoCloseable {
   }
 
   /** Starts a program whose output of both kinds is appended to one file. */
-  static ForkedProcess logging(List<String> command, Map<String, String> environment, Path log) {
+  public static ForkedProcess logging(
+      List<String> command, Map<String, String> environment, Path log) {
     try {
       Files.createDirectories(log.getParent());
       var builder = new ProcessBuilder(command);
@@ -124,13 +125,10 @@ public final class ForkedProcess implements AutoCloseable {
   /** Waits for the end; a program that is late is killed and reported with its output. */
   public Result await(Duration limit) {
     try {
-      long start = System.nanoTime();
-      while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
-        if (Patience.isOver(start, limit)) {
-          process.destroyForcibly().waitFor();
-          throw new AssertionError(
-              "still running after " + limit.toSeconds() + " s: " + command + "\n" + tail());
-        }
+      if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+        process.destroyForcibly().waitFor();
+        throw new AssertionError(
+            "still running after " + limit.toSeconds() + " s: " + command + "\n" + tail());
       }
     } catch (InterruptedException e) {
       process.destroyForcibly();
@@ -142,7 +140,7 @@ public final class ForkedProcess implements AutoCloseable {
 
   /** Sends a signal by its name without SIG. */
   public void signal(String name) {
-    Result sent = run(List.of("kill", "-" + name, Long.toString(pid())), Duration.ofSeconds(60));
+    Result sent = run(List.of("kill", "-" + name, Long.toString(pid())), LIMIT);
     if (sent.exitCode() != 0) {
       throw new AssertionError("no SIG" + name + " for " + pid() + ": " + sent.all());
     }

@@ -63,6 +63,19 @@ public final class GofkaProcess extends BrokerProcess {
     return Path.of(System.getProperty("gofka.jar", "target/gofka.jar")).toAbsolutePath();
   }
 
+  /**
+   * The command line for a process of the jar that lives for seconds, with options that make its
+   * start cheap.
+   */
+  public static List<String> shortLived(String heap, List<String> jvmOptions, String... arguments) {
+    var all = new ArrayList<>(jvmOptions);
+    all.add("-XX:TieredStopAtLevel=1");
+    all.addAll(ClassArchive.options());
+    all.addAll(List.of("-jar", jar().toString()));
+    all.addAll(List.of(arguments));
+    return Java.command(heap, all);
+  }
+
   @Override
   List<String> command() throws IOException {
     Path config = folder.resolve("node.yaml");

@@ -1,5 +1,6 @@
 package io.gofka.system.process;
 
+import io.gofka.support.TestRun;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,8 +35,8 @@ final class LogAudit {
   private static final int MAX_COMPUTED_MS = 500;
 
   /**
-   * For a loop that neither computes nor shows a wait: the limit that a node has by default. The
-   * host of a virtual machine holds any thread for a second, wherever it is.
+   * For a loop that neither computes nor shows a wait: the limit that a node has by default. Only
+   * the long run applies it, since a busy machine can hold any thread for longer.
    */
   private static final Duration MAX_HELD = Duration.ofSeconds(2);
 
@@ -70,12 +71,16 @@ final class LogAudit {
   private LogAudit() {}
 
   static void check(String log, List<String> allowed, Path file) {
+    check(log, allowed, file, TestRun.CURRENT);
+  }
+
+  static void check(String log, List<String> allowed, Path file, TestRun run) {
     List<Pattern> expected = allowed.stream().map(Pattern::compile).toList();
     var bad = new ArrayList<String>();
     String examined = LATE_CONNECTION.matcher(log).replaceAll("");
     examined = DEAD_WHILE_CONNECTING.matcher(examined).replaceAll("");
     examined = DEAD_WHILE_WRITING.matcher(examined).replaceAll("");
-    for (String line : withoutExcused(examined.lines().toList())) {
+    for (String line : withoutExcused(examined.lines().toList(), run)) {
       if (BAD.matcher(line).find() && expected.stream().noneMatch(p -> p.matcher(line).find())) {
         bad.add(line);
       }
@@ -91,7 +96,7 @@ final class LogAudit {
   }
 
   /** Leaves out warnings of a loop that the machine held up, with their stacks. */
-  private static List<String> withoutExcused(List<String> lines) {
+  private static List<String> withoutExcused(List<String> lines, TestRun run) {
     var rest = new ArrayList<String>();
     for (int i = 0; i < lines.size(); i++) {
       Matcher held = HELD.matcher(lines.get(i));
@@ -100,7 +105,7 @@ final class LogAudit {
         end++;
       }
       List<String> warning = lines.subList(i, end);
-      if (warning.size() == 1 || isAtFault(Long.parseLong(held.group(1)), warning)) {
+      if (warning.size() == 1 || isAtFault(Long.parseLong(held.group(1)), warning, run)) {
         rest.addAll(warning);
       }
       i = end - 1;
@@ -108,11 +113,11 @@ final class LogAudit {
     return rest;
   }
 
-  private static boolean isAtFault(long heldMs, List<String> warning) {
+  private static boolean isAtFault(long heldMs, List<String> warning, TestRun run) {
     String stack = String.join("\n", warning);
     Matcher computed = COMPUTED.matcher(warning.get(0));
     return (WAITING.matcher(stack).find() && !LOCKING.matcher(stack).find())
         || (computed.find() && Long.parseLong(computed.group(1)) >= MAX_COMPUTED_MS)
-        || heldMs >= Patience.of(MAX_HELD).toMillis();
+        || (run == TestRun.LONG && heldMs >= MAX_HELD.toMillis());
   }
 }

@@ -79,8 +79,7 @@ public final class S3Server implements AutoCloseable {
     variables.forEach((name, value) -> shell.add(name + "=" + value));
     Function<String, List<String>> command =
         text -> Stream.concat(shell.stream(), Stream.of("sh", "-c", here.apply(text))).toList();
-    server.process =
-        ForkedProcess.logging(command.apply(script), Map.of(), server.folder.resolve("server.log"));
+    server.process = ForkedProcess.logging(command.apply(script), Map.of(), server.logFile());
     try {
       Await.until(
           "the S3 server of " + server.folder + " is healthy",
@@ -124,6 +123,11 @@ public final class S3Server implements AutoCloseable {
             "--auth-key=" + ACCESS_KEY + "," + SECRET_KEY));
   }
 
+  /** Beside the folder, which is deleted at the end. */
+  private Path logFile() {
+    return Path.of(folder + ".log");
+  }
+
   private int newPort() {
     int free = Ports.free();
     ports.add(free);
@@ -134,7 +138,7 @@ public final class S3Server implements AutoCloseable {
     // Without inherited keys, proxies and files of settings.
     List<String> isolated = new ArrayList<>(List.of("env", "-i", "HOME=" + folder));
     isolated.addAll(command);
-    process = ForkedProcess.logging(isolated, Map.of(), folder.resolve("server.log"));
+    process = ForkedProcess.logging(isolated, Map.of(), logFile());
     try (Bucket bucket = open(Map.of())) {
       String[] failure = {""};
       Await.until(

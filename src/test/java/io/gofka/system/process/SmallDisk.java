@@ -1,10 +1,11 @@
 package io.gofka.system.process;
 
+import static io.gofka.support.Hang.LIMIT;
+
 import io.gofka.support.Need;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 
 /**
@@ -36,6 +37,6 @@ public record SmallDisk(Path root) implements AutoCloseable {
   }
 
   private static boolean run(String... command) {
-    return ForkedProcess.run(List.of(command), Duration.ofSeconds(60)).exitCode() == 0;
+    return ForkedProcess.run(List.of(command), LIMIT).exitCode() == 0;
   }
 }

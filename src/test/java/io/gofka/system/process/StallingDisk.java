@@ -16,7 +16,9 @@ import java.util.List;
  */
 public final class StallingDisk implements AutoCloseable {
   private static final long SIZE_BYTES = 1L << 30;
-  private static final int LONGEST_STALL_S = 60;
+
+  /** A wait that depends on the device fails before the stall ends. */
+  private static final long LONGEST_STALL_S = 2 * LIMIT.toSeconds();
 
   private final Path folder;
   private final Deque<List<String>> undo = new ArrayDeque<>();
@@ -64,7 +66,7 @@ public final class StallingDisk implements AutoCloseable {
   }
 
   /**
-   * From now on the device answers nothing: until {@link #resume}, and for a minute at most,
+   * From now on the device answers nothing: until {@link #resume}, and for some minutes at most,
    * whatever becomes of this JVM. A device that stalls for good can't be unmounted, and whoever
    * touches it can't even be killed.
    */

@@ -3,6 +3,7 @@ package io.gofka.system.streams;
 import static io.gofka.streams.Aggregate.count;
 import static io.gofka.streams.Windows.tumbling;
 import static io.gofka.support.Hang.LIMIT;
+import static io.gofka.support.Hang.LIMIT_MS;
 
 import io.gofka.client.Codec;
 import io.gofka.client.Gofka;
@@ -127,10 +128,12 @@ final class InstanceProcess implements AutoCloseable {
     if (options.containsKey("idleAfter")) {
       app.idleAfter(Duration.parse(options.get("idleAfter")));
     }
+    // No test kills this program, and a repeated transaction would repeat its log lines.
+    int timeoutMs = Program.valueOf(args[1]) == Program.HOURLY ? LIMIT_MS : TIMEOUT_MS;
     Gofka kafka =
         Gofka.builder(args[0])
             .properties(
-                Map.of("session.timeout.ms", TIMEOUT_MS, "transaction.timeout.ms", TIMEOUT_MS))
+                Map.of("session.timeout.ms", timeoutMs, "transaction.timeout.ms", timeoutMs))
             .connect();
     InstanceBuilder instance =
         app.on(kafka).standbys(Integer.parseInt(options.getOrDefault("standbys", "0")));
